@@ -19,13 +19,13 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.JsonTree;
-import org.logdiff.cli.json.VerificationJson;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.VerificationRenderer;
 import org.logdiff.cli.verify.Verification;
+import org.logdiff.cli.verify.VerificationJson;
 import org.logdiff.cli.verify.Verifier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,7 +122,8 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
     }
     Intake intake = Intake.of(brokers);
     intake.failures().forEach(console::complain);
-    Verification verification = verify(new Verifier(read, secret), intake.brokers());
+    Verification verification =
+        verify(new Verifier(read, secret, Build.current().tool(arguments())), intake.brokers());
     boolean written =
         form.write(
             console,

@@ -7,8 +7,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.WholeBatch;
+import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Utf8Writer;
-import org.logdiff.cli.inspect.ItemRenderer;
 
 /**
  * What an inspection finds, as JSON lines: one object each, the first says what follows. To put

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.io.Writer;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
-final class JsonDocument {
+public final class JsonDocument {
   private static final ObjectWriter WRITER = newWriter();
 
   private JsonDocument() {}
 
-  static void write(Object document, Writer out) throws IOException {
+  public static void write(Object document, Writer out) throws IOException {
     WRITER.writeValue(out, document);
     out.write('\n');
   }

@@ -22,6 +22,10 @@ public final class VerificationRenderer {
     Page page = new Page(out, paint, printable);
     list(page, "Does not hold", verification.problems());
     list(page, "Not checked", verification.notChecked());
+    list(
+        page,
+        "Written by another build, and judged differently today",
+        verification.judgedDifferently());
     page.blank();
     boolean holds = verification.problems().isEmpty();
     page.heading(

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param problems what does not hold
  * @param notChecked what could not be checked
+ * @param judgedDifferently where this build finds more or less than the one that wrote the document
  * @param exhibitsInDocument exhibits whose bytes are in the document and agree with the rest of it
  * @param exhibitsInFiles exhibits that lie in the files as the document says
  * @param exhibits how many there are
@@ -18,6 +19,7 @@ import java.util.List;
 public record Verification(
     List<Problem> problems,
     List<Problem> notChecked,
+    List<Problem> judgedDifferently,
     int exhibitsInDocument,
     int exhibitsInFiles,
     int exhibits,
@@ -28,5 +30,6 @@ public record Verification(
   public Verification {
     problems = List.copyOf(problems);
     notChecked = List.copyOf(notChecked);
+    judgedDifferently = List.copyOf(judgedDifferently);
   }
 }

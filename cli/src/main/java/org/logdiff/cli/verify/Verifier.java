@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.Salt;
 
 /**
@@ -20,13 +22,20 @@ public final class Verifier {
 
   private final JsonNode document;
   private final Optional<Salt> salt;
+  private final boolean isOfThisBuild;
+  private final List<Problem> judgedDifferently = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
   private final List<Problem> notChecked = new ArrayList<>();
 
   /**
    * @param salt that a redacted document was made with; empty if it is not there
+   * @param today the build that checks it
    */
-  public Verifier(JsonNode document, Optional<Salt> salt) {
+  public Verifier(JsonNode document, Optional<Salt> salt, ToolJson today) {
+    JsonNode tool = document.path("tool");
+    this.isOfThisBuild =
+        today.version().equals(tool.path("version").textValue())
+            && Objects.equals(today.build(), tool.path("build").textValue());
     this.document = document;
     this.salt = salt;
   }
@@ -71,6 +80,7 @@ public final class Verifier {
     return new Verification(
         problems,
         notChecked,
+        judgedDifferently,
         inside.exhibitsWithBytes(),
         outside.exhibits(),
         count("exhibits"),
@@ -87,20 +97,22 @@ public final class Verifier {
         .map(finding -> sealedFingerprint(finding.fingerprint()))
         .forEach(found::add);
     report.failures().forEach(failure -> notChecked.add(new Problem("", failure)));
+    // Another build may find more or less in the same files, and nobody has forged anything.
+    List<Problem> differences = isOfThisBuild ? problems : judgedDifferently;
     int reproduced = 0;
     for (Place partition : Place.root(document).each("partitions")) {
       for (Place finding : partition.each("findings")) {
         if (found.remove(finding.text("fingerprint"))) {
           reproduced++;
         } else {
-          problems.add(
+          differences.add(
               new Problem(
                   finding.pointer(), "comparing again does not give " + finding.text("id")));
         }
       }
     }
     if (!found.isEmpty() && !isCutShort()) {
-      problems.add(
+      differences.add(
           new Problem("", "comparing again gives findings that are not in the document: " + found));
     }
     return reproduced;

@@ -1,4 +1,4 @@
-package org.logdiff.cli.inspect;
+package org.logdiff.cli.console;
 
 import java.io.IOException;
 import org.logdiff.analysis.inspect.Item;

@@ -1,11 +1,11 @@
-package org.logdiff.cli.json;
+package org.logdiff.cli.verify;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import org.logdiff.cli.verify.Problem;
-import org.logdiff.cli.verify.Verification;
+import org.logdiff.cli.json.JsonDocument;
+import org.logdiff.cli.json.ToolJson;
 
 /** What has become of a document when it was checked, as data for programs. */
 @JsonPropertyOrder({
@@ -14,6 +14,7 @@ import org.logdiff.cli.verify.Verification;
   "holds",
   "problems",
   "notChecked",
+  "judgedDifferently",
   "exhibits",
   "exhibitsInDocument",
   "exhibitsInFiles",
@@ -28,6 +29,7 @@ public record VerificationJson(
     boolean holds,
     List<ProblemJson> problems,
     List<ProblemJson> notChecked,
+    List<ProblemJson> judgedDifferently,
     int exhibits,
     int exhibitsInDocument,
     int exhibitsInFiles,
@@ -45,6 +47,7 @@ public record VerificationJson(
         verification.problems().isEmpty(),
         verification.problems().stream().map(ProblemJson::of).toList(),
         verification.notChecked().stream().map(ProblemJson::of).toList(),
+        verification.judgedDifferently().stream().map(ProblemJson::of).toList(),
         verification.exhibits(),
         verification.exhibitsInDocument(),
         verification.exhibitsInFiles(),

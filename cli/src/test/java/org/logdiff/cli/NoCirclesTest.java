@@ -1,0 +1,26 @@
+package org.logdiff.cli;
+
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.request.RequestResolver;
+
+/** No package of the three modules depends on itself through others. */
+class NoCirclesTest {
+  @Test
+  void packagesFormNoCircles() {
+    slices()
+        .matching("org.logdiff.(**)")
+        .should()
+        .beFreeOfCycles()
+        // The one exception: the request is exported, and stays in its package.
+        .ignoreDependency(RequestResolver.class, ComparisonRequest.class)
+        .check(
+            new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("org.logdiff.format", "org.logdiff.analysis", "org.logdiff.cli"));
+  }
+}
