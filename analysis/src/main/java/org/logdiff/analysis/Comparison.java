@@ -65,7 +65,7 @@ public final class Comparison {
     List<String> failures = new ArrayList<>(resolver.failures());
     Witnesses witnesses =
         new Witnesses(
-            List.copyOf(resolver.logDirs().keySet()),
+            resolver.logDirs(),
             partitions.keySet().stream().map(TopicPartition::topic).distinct().toList(),
             request.config());
     List<PartitionReport> reports = new ArrayList<>();

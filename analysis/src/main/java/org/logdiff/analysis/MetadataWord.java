@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.diagnosis.Leadership;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.witness.Absence;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -24,8 +25,11 @@ final class MetadataWord implements ClusterWord {
   private final TopicHistory topic;
   private final Optional<PartitionHistory> partition;
   private final TopicConfiguration configuration;
+  private final Leadership leadership;
 
-  MetadataWord(TopicHistory topic, int partition, TopicConfiguration configuration) {
+  MetadataWord(
+      TopicHistory topic, int partition, TopicConfiguration configuration, Leadership leadership) {
+    this.leadership = leadership;
     this.topic = topic;
     this.configuration = configuration;
     this.partition = Optional.ofNullable(topic.partitions().get(partition));
@@ -92,13 +96,29 @@ final class MetadataWord implements ClusterWord {
                 .forEach(
                     absence -> {
                       List<Exhibit> exhibits = new ArrayList<>();
-                      exhibits.add(exhibit(absence.left(), "node " + nodeId + " leaves the ISR"));
+                      exhibits.add(
+                          absence
+                              .left()
+                              .at()
+                              .exhibit(
+                                  "node "
+                                      + nodeId
+                                      + (isNew(absence)
+                                          ? " is given a replica"
+                                          : " leaves the ISR")));
                       absence
                           .rejoined()
                           .ifPresent(
                               event ->
                                   exhibits.add(
-                                      exhibit(event, "node " + nodeId + " is back in the ISR")));
+                                      event
+                                          .at()
+                                          .exhibit(
+                                              "node "
+                                                  + nodeId
+                                                  + (isNew(absence)
+                                                      ? " joins the ISR"
+                                                      : " is back in the ISR"))));
                       absences.add(
                           new Absence(
                               text(absence),
@@ -131,24 +151,30 @@ final class MetadataWord implements ClusterWord {
   }
 
   @Override
-  public boolean knowsElectionsAfter(int leaderEpoch) {
-    return !since(leaderEpoch).isEmpty();
+  public Leadership leadership() {
+    return leadership;
   }
 
   @Override
-  public OptionalInt uncleanElectionAfter(int leaderEpoch) {
-    return partition.map(PartitionHistory::events).orElse(List.of()).stream()
-        .filter(event -> event.isUnclean() && event.leaderEpoch() > leaderEpoch)
-        .mapToInt(PartitionEvent::leaderEpoch)
-        .min();
+  public TopicConfiguration configuration() {
+    return configuration;
   }
 
   private List<PartitionEvent> since(int leaderEpoch) {
     return partition.map(history -> history.since(leaderEpoch)).orElse(List.of());
   }
 
+  /** Whether the node had no replica before: it was added, or the partition was made without it. */
+  private boolean isNew(org.logdiff.analysis.witness.Absence absence) {
+    List<PartitionEvent> events = partition.orElseThrow().events();
+    int left = events.indexOf(absence.left());
+    return left == 0
+        ? !absence.isLeftBefore()
+        : !events.get(left - 1).replicas().contains(absence.nodeId());
+  }
+
   /** A snapshot only shows a node gone: it had left some time before. */
-  private static String text(org.logdiff.analysis.witness.Absence absence) {
+  private String text(org.logdiff.analysis.witness.Absence absence) {
     Instant left = Instant.ofEpochMilli(absence.leftMs());
     String from =
         absence.isLeftBefore()
@@ -161,19 +187,9 @@ final class MetadataWord implements ClusterWord {
             : absence.isLeftBefore() ? " and still is" : " on";
     return "node "
         + absence.nodeId()
-        + " was out of the ISR "
+        + (isNew(absence) ? " was a new replica, catching up " : " was out of the ISR ")
         + from
         + to
         + ", by the controller's clock";
-  }
-
-  private static Exhibit exhibit(PartitionEvent event, String shows) {
-    return new Exhibit(
-        event.at().sighting().logDir().getFileName().toString(),
-        event.at().sighting().file(),
-        event.at().sighting().position(),
-        event.at().sighting().length(),
-        event.at().offset(),
-        shows);
   }
 }

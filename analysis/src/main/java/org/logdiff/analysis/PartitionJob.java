@@ -211,7 +211,8 @@ final class PartitionJob {
                               v.key().kafkaName(),
                               v.text(),
                               v.from(),
-                              v.origin() == ConfigOrigin.TOPIC))
+                              v.origin() == ConfigOrigin.TOPIC,
+                              configuration.valueToRestore(v.key()).orElse(null)))
                   .toList(),
               files.get(r).after(work.request().manifest(), failures)));
     }

@@ -4,17 +4,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.diagnosis.Leadership;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.MarkerTime;
+import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.KafkaUuid;
@@ -26,28 +29,41 @@ import org.logdiff.format.TopicPartition;
  */
 final class Witnesses {
   private final List<Path> logDirs;
+  private final MetadataEnds metadataEnds;
   private final List<String> topics;
   private final GivenConfig given;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
 
   /**
+   * @param logDirs the brokers' names by log dir
    * @param topics that will be asked about
    * @param given configuration given by hand
    */
-  Witnesses(List<Path> logDirs, List<String> topics, GivenConfig given) {
+  Witnesses(Map<Path, String> logDirs, List<String> topics, GivenConfig given) {
     this.given = given;
-    this.logDirs = List.copyOf(logDirs);
+    this.logDirs = List.copyOf(logDirs.keySet());
+    this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
   }
 
   /** The cluster metadata's word on a partition. */
   ClusterWord clusterOf(TopicPartition partition, String topicId) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
-    return topic.isEmpty()
-        ? ClusterWord.SILENT
-        : new MetadataWord(
-            topic.get(), partition.partition(), configurationOf(partition, topicId, given));
+    TopicConfiguration configuration = configurationOf(partition, topicId, given);
+    if (topic.isEmpty()) {
+      return ClusterWord.silent(configuration);
+    }
+    PartitionHistory history = topic.get().partitions().get(partition.partition());
+    return new MetadataWord(
+        topic.get(),
+        partition.partition(),
+        configuration,
+        new Leadership(
+            metadata(),
+            partition.topic(),
+            history == null ? List.of() : history.events(),
+            metadataEnds::of));
   }
 
   /** The configuration of a partition's topic, as given, or by the cluster metadata's word. */

@@ -99,7 +99,11 @@ final class HarmCheck {
       if (finding.severity() != Severity.ERROR) {
         continue;
       }
-      if (wrong.isEmpty()) {
+      if (finding.kind() == FindingKind.ONLY_COPY) {
+        if (!isOnlyOnThoseAway(finding.offset())) {
+          problems.add(Harm.FALSE_ALARM + ": " + text(finding));
+        }
+      } else if (wrong.isEmpty()) {
         problems.add(Harm.FALSE_ALARM + ": " + text(finding));
       } else if (blames(finding) && !wrong.contains(finding.replica())) {
         boolean isOpen = Claim.of(finding).map(Claim::replica).anyMatch(wrong::contains);
@@ -121,6 +125,11 @@ final class HarmCheck {
           .flatMap(replica -> lacking(name(replica.nodeId())))
           .forEach(lack -> problems.add(Harm.SILENT + ": " + lack));
     }
+  }
+
+  private boolean isOnlyOnThoseAway(long offset) {
+    return aftermath.replicas().stream()
+        .noneMatch(replica -> replica.inSync() && replica.covers(offset));
   }
 
   /** Two records that contradict each other are told of one of them, and blame neither. */

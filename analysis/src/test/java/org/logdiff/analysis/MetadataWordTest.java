@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.diagnosis.Leadership;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -89,7 +90,8 @@ class MetadataWordTest {
             Map.of(0, new PartitionHistory(0, events)),
             settings),
         0,
-        TopicConfiguration.of(GivenConfig.NONE));
+        TopicConfiguration.of(GivenConfig.NONE),
+        Leadership.UNKNOWN);
   }
 
   private static PartitionEvent event(PartitionEvent.Kind kind, long seconds, Integer... isr) {

@@ -298,17 +298,15 @@ class TransactionHistoriesTest {
                 : p);
   }
 
-  /**
-   * The tail of a dead leader, by its stored high watermark: unreplicated, committed, or unknown.
-   */
+  /** The tail of a dead leader, without metadata: a stored high watermark is only a lower bound. */
   @ParameterizedTest
   @CsvSource({
-    "foo 0 2, diverged-tail, 0",
-    "foo 0 1, diverged-tail, 0",
+    "foo 0 2, conflicting-record, 2",
+    "foo 0 1, conflicting-record, 2",
     "foo 0 3, conflicting-record, 0",
     ", conflicting-record, 2"
   })
-  void aDivergedTailIsToldFromAConflict(String highWatermark, String id, int readings) {
+  void aLowHighWatermarkLeavesBothReadings(String highWatermark, String id, int readings) {
     ReplicaState dead = History.history("k=1 j=1 y=8").replay().replica(1);
     Aftermath others = History.history("k=1 j=1 | leader 2 | x=9").replay();
     Aftermath together =

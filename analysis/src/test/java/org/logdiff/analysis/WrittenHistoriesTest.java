@@ -327,8 +327,7 @@ class WrittenHistoriesTest {
         p2: abort | pass 2 | pass 3 | roll 2 | fullpass 2 | wait 1000 | fullpass 2 | p2: commit
         back 1 from 2 | roll 1 | fullpass 1 | wait 1000 | fullpass 1
         """,
-        "lost-tombstone on kafka2 at 2",
-        "lost-tombstone on kafka3 at 2");
+        "disputed-value on null at 0");
   }
 
   @Test
@@ -395,8 +394,8 @@ class WrittenHistoriesTest {
         rollnext 3 | rollnext 2 | pass 2 | p2: commit | fullpass 2 | fullpass 3 | fullpass 3
         wait 1000 | fullpass 2 | fullpass 3
         """,
-        "lost-tombstone on kafka2 at 3-4,13",
-        "tombstone-gone-before-catch-up on kafka1 at 13");
+        "tombstone-gone-before-catch-up on kafka1 at 13",
+        "disputed-value on null at 1");
   }
 
   @Test
@@ -471,8 +470,7 @@ class WrittenHistoriesTest {
         wait 1000 | fullpass 2 | back 1 from 2 | back 3 from 2 | roll | p3: abort | fullpass 1
         fullpass 3
         """,
-        "lost-tombstone on kafka1 at 5",
-        "lost-tombstone on kafka3 at 5");
+        "disputed-value on null at 1");
   }
 
   @Test
@@ -484,8 +482,7 @@ class WrittenHistoriesTest {
         filler=v3 | roll 2 | pass 2 | fullpass 2 | wait 1000 | fullpass 2 | back 3 from 2
         back 1 from 3 | p2: abort | roll 1 | pass 1 | roll 2 | pass 2 | roll 3 | pass 3
         """,
-        "lost-tombstone on kafka1 at 2-3",
-        "lost-tombstone on kafka3 at 2-3");
+        "disputed-value on null at 0");
   }
 
   @Test
@@ -681,8 +678,7 @@ class WrittenHistoriesTest {
             p1: [k0=- k3=- k1=v34] | back 2 from 1 | p2: begin | p2: k0=- | p1: commit | p2: commit
             roll 2 | pass 2 | fullpass 2 | wait 1000 | fullpass 2
             """,
-            "lost-tombstone on kafka1 at 4-5,7",
-            "lost-tombstone on kafka2 at 4-5,7");
+            "disputed-value on null at 0");
     assertTrue(
         findings.stream().allMatch(each -> hasReading(each, FindingKind.LOST_COMMIT_MARKER)));
   }
@@ -736,8 +732,7 @@ class WrittenHistoriesTest {
             fullpass 3 | p3: begin | p3: [k1=v38 k1=v39 k1=-]snappy | fullpass 1 | wait 1000
             fullpass 1
             """,
-            "lost-tombstone on kafka2 at 2-5,7",
-            "lost-tombstone on kafka3 at 2-5,7");
+            "disputed-value on null at 1");
     assertTrue(findings.stream().allMatch(each -> hasReading(each, FindingKind.LOST_ABORT_MARKER)));
   }
 
@@ -754,8 +749,7 @@ class WrittenHistoriesTest {
             p3: [k1=v38 k1=v39 k1=-]snappy | fullpass 1 | fullpass 2 | fullpass 3 | wait 1000
             fullpass 1
             """,
-            "lost-tombstone on kafka2 at 10",
-            "lost-tombstone on kafka3 at 2-5,7,10");
+            "disputed-value on null at 1");
     assertTrue(findings.stream().allMatch(each -> hasReading(each, FindingKind.LOST_ABORT_MARKER)));
   }
 

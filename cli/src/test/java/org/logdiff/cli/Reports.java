@@ -141,7 +141,9 @@ public final class Reports {
             List.of(
                 new Reading(FindingKind.LOST_TOMBSTONE, List.of("no retention ran")),
                 new Reading(
-                    FindingKind.UNEXPLAINED_LOSS, "kafka1", List.of("somebody edited the files"))))
+                    FindingKind.LOST_COMMIT_MARKER,
+                    "kafka2",
+                    List.of("the tombstone went as aborted"))))
         .picture(picture())
         .build();
   }

@@ -78,7 +78,8 @@ public final class BatchLocator {
         : Optional.empty();
   }
 
-  private Optional<Located> firstEndingAtOrAbove(Replica replica, long offset) throws IOException {
+  /** The batch that covers an offset, or else the next; empty as above. */
+  public Optional<Located> firstEndingAtOrAbove(Replica replica, long offset) throws IOException {
     int number = replica.segmentOf(offset);
     long position = hint(replica.segments().get(number), offset);
     while (number < replica.segments().size()) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.format.Damage;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -126,9 +127,8 @@ final class DamagedFiles {
           draft
               .effect("a broker that starts takes its whole log dir offline")
               .remedy(
-                  "Do not start the broker with it. Rebuild the replica: move the directory "
-                      + context.partition()
-                      + " away before the broker is started.");
+                  "Do not start the broker with it. If another replica is sound, rebuild this one: "
+                      + Rebuild.steps(context.partition()));
       default ->
           draft
               .effect("a broker that starts takes its whole log dir offline")

@@ -12,6 +12,7 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.analysis.report.Step;
 
 /** A finding about one replica by itself, told step by step as a check comes to it. */
@@ -113,9 +114,8 @@ final class FindingDraft {
   FindingDraft rebuild() {
     return remedy(
         "Keep a copy of the replica as it is.",
-        "Rebuild it: stop that broker, move the directory "
-            + context.partition()
-            + " away, start it again, and wait until it is back in the ISR.");
+        "If a comparison shows another replica to be right, rebuild this one: "
+            + Rebuild.steps(context.partition()));
   }
 
   FindingDraft exhibit(WalkedBatch batch, String shows) {

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.align.SpareThreads;
+import org.logdiff.analysis.compare.MissingSegmentFinding;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.diagnosis.MissingSegment;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -93,6 +95,9 @@ final class PartitionCheckup {
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());
+      if (target.isWhole() && bytes.total == 0) {
+        addMissingSegments(findings);
+      }
       return new CheckedPartition(
           source.partition().toString(),
           topicId,
@@ -100,6 +105,21 @@ final class PartitionCheckup {
           findings.listed().stream().filter(target::isAsked).sorted(ORDER).toList(),
           findings.notListed(),
           notes);
+    }
+  }
+
+  private void addMissingSegments(ReplicaFindings findings) throws IOException {
+    CheckContext context = findings.context();
+    for (MissingSegment missing : MissingSegment.of(context.replica())) {
+      findings.add(
+          MissingSegmentFinding.of(
+              context.partition(), context.topicId(), context.replica(), missing));
+      notes.add(
+          new NotExamined(
+              context.name(),
+              "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
+              "their segment seems to be missing",
+              true));
     }
   }
 

@@ -30,7 +30,10 @@ final class ReplicaFindings {
   }
 
   void add(FindingDraft draft) {
-    Finding finding = draft.toFinding();
+    add(draft.toFinding());
+  }
+
+  void add(Finding finding) {
     if (counts.merge(finding.kind(), 1, Integer::sum) <= LISTED_OF_A_KIND) {
       listed.add(finding);
     } else {

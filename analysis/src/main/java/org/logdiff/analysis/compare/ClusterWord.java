@@ -1,30 +1,37 @@
 package org.logdiff.analysis.compare;
 
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.diagnosis.Leadership;
 import org.logdiff.analysis.report.Exhibit;
 
 /** What the cluster's metadata says of a partition. */
 public interface ClusterWord {
   /** No metadata was given. */
-  ClusterWord SILENT =
-      new ClusterWord() {
-        @Override
-        public Policy policy() {
-          return Policy.UNKNOWN;
-        }
+  static ClusterWord silent(TopicConfiguration given) {
+    return new ClusterWord() {
+      @Override
+      public TopicConfiguration configuration() {
+        return given;
+      }
 
-        @Override
-        public List<Integer> assignedNodes() {
-          return List.of();
-        }
+      @Override
+      public Policy policy() {
+        return Policy.UNKNOWN;
+      }
 
-        @Override
-        public List<Absence> absences(int nodeId) {
-          return List.of();
-        }
-      };
+      @Override
+      public List<Integer> assignedNodes() {
+        return List.of();
+      }
+
+      @Override
+      public List<Absence> absences(int nodeId) {
+        return List.of();
+      }
+    };
+  }
 
   /** Whether a topic is or was compacted. */
   enum Policy {
@@ -78,18 +85,13 @@ public interface ClusterWord {
     return Presence.UNKNOWN;
   }
 
-  /** Whether all elections are known that came after a leader epoch. */
-  default boolean knowsElectionsAfter(int leaderEpoch) {
-    return false;
+  /** Elections and the ISR. */
+  default Leadership leadership() {
+    return Leadership.UNKNOWN;
   }
 
-  /**
-   * The epoch of the first leader that was elected uncleanly after a leader epoch: from outside the
-   * ISR, so that what only the others had was cut off. Empty if none is known.
-   */
-  default OptionalInt uncleanElectionAfter(int leaderEpoch) {
-    return OptionalInt.empty();
-  }
+  /** What the brokers go by for the topic. */
+  TopicConfiguration configuration();
 
   /** Of a replica in the ISR. */
   enum Presence {

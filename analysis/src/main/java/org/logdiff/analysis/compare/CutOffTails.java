@@ -1,8 +1,14 @@
 package org.logdiff.analysis.compare;
 
-import java.util.OptionalInt;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.RepeatedKeys;
+import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Whether a replica may lack a value because of a later one that is no part of the log any more. A
@@ -11,20 +17,23 @@ import org.logdiff.analysis.replica.Replica;
  * (docs/semantics.md, 5.1 d).
  */
 final class CutOffTails {
-  /** What speaks for that. */
+  /** What speaks for that, the weakest first. */
   enum Sign {
-    /** All leaders were elected cleanly, or none was elected since. */
+    /** It is ruled out for a replica that lacks the value. */
     NONE,
     /** A leader was elected since, and nobody knows how. */
     POSSIBLE,
-    /** One was elected uncleanly; a lost tombstone would explain the same. */
-    UNCLEAN_ELECTION,
-    /** Likewise, and below the cut there is no place for a tombstone. */
+    /** It explains the files as well as a lost tombstone does. */
+    AS_LIKELY,
+    /** A leader was elected uncleanly, and there is no place for a tombstone that was missed. */
     ONLY_EXPLANATION
   }
 
+  private record Cut(int replica, long offset) {}
+
   private final PartitionContext context;
   private final RecordGaps gaps;
+  private final Map<Cut, Long> lastSuperseded = new HashMap<>();
 
   CutOffTails(PartitionContext context, RecordGaps gaps) {
     this.context = context;
@@ -32,53 +41,105 @@ final class CutOffTails {
   }
 
   /**
-   * @param holder a replica that has the value
-   * @param loser one that covers its offset and lacks it
+   * @param losers the replicas that cover the value's offset and lack it
    */
-  Sign sign(int holder, int loser, long offset) {
-    OptionalInt epoch = epochAt(holder, offset);
-    if (epoch.isEmpty()) {
-      return Sign.POSSIBLE;
+  Sign sign(KeyRecord value, List<Integer> losers) throws IOException {
+    if (losers.isEmpty()) {
+      return Sign.NONE;
     }
-    OptionalInt unclean = context.cluster().uncleanElectionAfter(epoch.getAsInt());
-    if (unclean.isPresent()) {
-      long cut = startOf(unclean.getAsInt());
-      // The value itself may have come with the new leader: then nothing of it was cut off.
-      return offset >= cut || context.receivedAllSince(loser, offset)
-          ? Sign.NONE
-          : gaps.within(offset + 1, Math.min(cut, highestEnd()) - 1, 1).isEmpty()
-              ? Sign.ONLY_EXPLANATION
-              : Sign.UNCLEAN_ELECTION;
+    long offset = value.offset();
+    int epoch =
+        holders(value)
+            .map(r -> context.replicas().get(r).leaderEpochs().epochAt(offset).orElse(-1))
+            .max()
+            .orElse(-1);
+    List<PartitionEvent> elections =
+        context.cluster().leadership().uncleanElectionsAfter(epoch).stream()
+            .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
+            .toList();
+    if (elections.isEmpty()) {
+      return context.knowsElectionsAfter(epoch) ? Sign.NONE : withoutMetadata(value, losers, epoch);
     }
-    return context.cluster().knowsElectionsAfter(epoch.getAsInt())
-            || nextEpochAbove(offset) == Long.MAX_VALUE
-        ? Sign.NONE
-        : Sign.POSSIBLE;
+    int first = elections.get(0).leaderEpoch();
+    long cut = context.startOfEpoch(first);
+    if (losers.stream().anyMatch(loser -> context.receivedAllSinceEpoch(loser, first))
+        || !mayHaveCleanedBeyond(losers, offset, cut)) {
+      return Sign.NONE;
+    }
+    boolean hasAllAboveCut =
+        holders(value)
+            .anyMatch(r -> context.receivedAllSinceEpoch(r, first) && !context.isBehind(r));
+    return hasGap(offset, hasAllAboveCut ? cut : Long.MAX_VALUE)
+        ? Sign.AS_LIKELY
+        : Sign.ONLY_EXPLANATION;
   }
 
-  private OptionalInt epochAt(int replica, long offset) {
-    return context.replicas().get(replica).leaderEpochs().epochAt(offset);
+  /**
+   * Any election may have been unclean. Message formats before magic 2 show no elections at all.
+   */
+  private Sign withoutMetadata(KeyRecord value, List<Integer> losers, int epoch)
+      throws IOException {
+    long offset = value.offset();
+    long cut = context.startOfEpoch(epoch + 1);
+    if (epoch >= 0 && (cut == Long.MAX_VALUE || !mayHaveCleanedBeyond(losers, offset, cut))) {
+      return Sign.NONE;
+    }
+    boolean isAsLikely =
+        (losers.size() < holders(value).count()
+                && holders(value).noneMatch(r -> showsAbsence(r, offset)))
+            || losers.stream()
+                .allMatch(loser -> seemsTruncated(context.replicas().get(loser), offset));
+    return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
   }
 
-  /** The offset with which the log of a leader epoch, or a later one, begins. */
-  private long startOf(int leaderEpoch) {
-    return context.replicas().stream()
-        .flatMap(replica -> replica.leaderEpochs().entries().stream())
-        .filter(entry -> entry.epoch() >= leaderEpoch)
-        .mapToLong(LeaderEpochs.Entry::startOffset)
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /**
+   * A truncation leaves a producer snapshot where the later epoch begins, as a restart does, and
+   * sets the cleaner's checkpoint back. Source: {@code UnifiedLog.truncateTo}, {@code
+   * LogManager.truncateTo}, Kafka 4.4.0.
+   */
+  private static boolean seemsTruncated(Replica replica, long aboveOffset) {
+    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= aboveOffset
+        || replica.snapshots().stream()
+            .map(Replica.SnapshotAt::offset)
+            .filter(
+                at -> at > aboveOffset && at < replica.logEndOffset() && !replica.isSegmentBase(at))
+            .anyMatch(at -> replica.leaderEpochs().nextStartAbove(at - 1) == at);
   }
 
-  /** A follower that copied a cleaned log may lack epochs, so any replica's word counts. */
-  private long nextEpochAbove(long offset) {
-    return context.replicas().stream()
-        .mapToLong(replica -> replica.leaderEpochs().nextStartAbove(offset))
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /**
+   * It is behind, or it was stopped or started where nobody has a record: a tombstone can have been
+   * there.
+   */
+  private boolean showsAbsence(int r, long aboveOffset) {
+    Replica replica = context.replicas().get(r);
+    return context.isBehind(r)
+        || replica.snapshots().stream()
+            .map(Replica.SnapshotAt::offset)
+            .anyMatch(
+                at -> at > aboveOffset && !replica.isSegmentBase(at) && hasGap(at - 1, at + 1));
   }
 
-  private long highestEnd() {
-    return context.replicas().stream().mapToLong(Replica::logEndOffset).max().orElse(0);
+  private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
+      throws IOException {
+    for (int loser : losers) {
+      Cut cut = new Cut(loser, cutOffset);
+      if (!lastSuperseded.containsKey(cut)) {
+        lastSuperseded.put(
+            cut, RepeatedKeys.lastSuperseded(context.replicas().get(loser), cutOffset));
+      }
+      if (lastSuperseded.get(cut) > offset) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasGap(long aboveOffset, long belowOffset) {
+    long end = context.ranges().stream().mapToLong(ReplicaRange::end).max().orElse(0);
+    return !gaps.within(aboveOffset + 1, Math.min(belowOffset, end) - 1, 1).isEmpty();
+  }
+
+  private IntStream holders(KeyRecord value) {
+    return IntStream.range(0, context.replicas().size()).filter(value::isOn);
   }
 }

@@ -78,7 +78,9 @@ final class DamageFindings {
                     null,
                     damage.field() + " stored " + damage.stored())))
         .readings(
-            tail.filter(t -> t == TailCase.UNKNOWN).map(t -> bothReadings()).orElse(List.of()))
+            tail.filter(t -> t == TailCase.UNKNOWN)
+                .map(t -> bothReadings())
+                .orElseGet(() -> isTorn ? List.of() : ifCutShort(span)))
         .build();
   }
 
@@ -91,6 +93,21 @@ final class DamageFindings {
         .ifPresent(cut -> remedy.add(cut.advice()));
     remedy.addAll(Remedies.damage(context, replica.name()));
     return remedy;
+  }
+
+  private static List<Reading> ifCutShort(DifferenceScan.DamagedSpan span) {
+    Damage damage = span.damage();
+    return CutShort.of(span.file(), damage, damage.position(), damage.length())
+        .map(
+            cut ->
+                List.of(
+                    new Reading(
+                        FindingKind.MISSING_SEGMENT,
+                        List.of("copying broke off, and the broker's file is sound")),
+                    new Reading(
+                        FindingKind.DAMAGED_BATCH,
+                        List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))
+        .orElse(List.of());
   }
 
   private static String summary(Replica replica, Damage damage, boolean isTorn) {

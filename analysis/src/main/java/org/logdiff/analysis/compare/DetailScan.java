@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.align.Alignment;
@@ -9,6 +10,7 @@ import org.logdiff.analysis.align.AlignmentListener;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.align.ReplicaCursor;
 import org.logdiff.analysis.key.KeyHash;
+import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -24,6 +26,7 @@ final class DetailScan implements AlignmentListener {
 
   private final Set<KeyHash> suspects;
   private final long lowestOffset;
+  private final long[] ends;
 
   final Map<KeyHash, KeyHistory> histories = new HashMap<>();
 
@@ -47,7 +50,8 @@ final class DetailScan implements AlignmentListener {
   /**
    * @param lowestOffset gaps below do not matter
    */
-  DetailScan(Set<KeyHash> suspects, long lowestOffset) {
+  DetailScan(Set<KeyHash> suspects, long lowestOffset, List<ReplicaRange> ranges) {
+    this.ends = ranges.stream().mapToLong(ReplicaRange::end).toArray();
     this.suspects = suspects;
     this.lowestOffset = lowestOffset;
   }
@@ -71,10 +75,15 @@ final class DetailScan implements AlignmentListener {
   }
 
   @Override
-  public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment)
+  public void record(long offset, int holders, boolean areEqualBytes, Alignment alignment)
       throws IOException {
+    int mask = withoutParted(holders, offset);
+    if (mask == 0) {
+      return;
+    }
     present(offset);
-    ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
+    ReplicaCursor first =
+        alignment.cursor(Integer.numberOfTrailingZeros(areEqualBytes ? holders : mask));
     SegmentCursor batch = first.span();
     RecordCursor record = first.records();
     if (batch.isControl() || !record.hasKey()) {
@@ -99,6 +108,15 @@ final class DetailScan implements AlignmentListener {
                 batch.producerEpoch(),
                 record.sequence(),
                 record.timestamp()));
+  }
+
+  /** What a replica has beyond a parting is of another log, perhaps of another key. */
+  private int withoutParted(int holders, long offset) {
+    int mask = holders;
+    for (int r = 0; r < ends.length; r++) {
+      mask &= offset < ends[r] ? -1 : ~(1 << r);
+    }
+    return mask;
   }
 
   private void present(long offset) {

@@ -3,8 +3,12 @@ package org.logdiff.analysis.compare;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
@@ -26,7 +30,7 @@ final class DisputedValues {
 
   private record Value(KeyEvaluation key, long offset) {}
 
-  private record Dispute(Reading lost, String decidedBy) {}
+  private record Dispute(Set<Reading> lost, String decidedBy) {}
 
   DisputedValues(PartitionContext context, PartitionTransactions transactions) {
     this.context = context;
@@ -37,8 +41,12 @@ final class DisputedValues {
    * @param lost how those without the value may have lost it
    * @param decidedBy what would decide, in words
    */
-  void add(KeyEvaluation key, long offset, Reading lost, String decidedBy) {
-    disputes.putIfAbsent(new Value(key, offset), new Dispute(lost, decidedBy));
+  void add(KeyEvaluation key, long offset, List<Reading> lost, String decidedBy) {
+    disputes
+        .computeIfAbsent(
+            new Value(key, offset), value -> new Dispute(new LinkedHashSet<>(), decidedBy))
+        .lost()
+        .addAll(lost);
   }
 
   List<Finding> findings() throws IOException {
@@ -93,7 +101,7 @@ final class DisputedValues {
                 "Rebuild no replica from another, and write no deletion again, until it is decided.",
                 dispute.decidedBy()))
         .exhibits(exhibits(holder, loser, offset))
-        .readings(List.of(dispute.lost(), deleted(holders)))
+        .readings(Stream.concat(dispute.lost().stream(), deleted(holders)).toList())
         .picture(
             new Pictures(context)
                 .record(offset, holders, "value of the key", true)
@@ -120,13 +128,17 @@ final class DisputedValues {
   }
 
   /** By which those that have the value are wrong. */
-  private Reading deleted(int holders) {
-    return new Reading(
-        FindingKind.LOST_TOMBSTONE,
-        context.name(Integer.numberOfTrailingZeros(holders)),
-        List.of(
-            "the key was deleted, and "
-                + context.names(holders)
-                + " never received the tombstone, which the others have removed since"));
+  private Stream<Reading> deleted(int holders) {
+    return IntStream.range(0, context.replicas().size())
+        .filter(r -> (holders & 1 << r) != 0)
+        .mapToObj(
+            r ->
+                new Reading(
+                    FindingKind.LOST_TOMBSTONE,
+                    context.name(r),
+                    List.of(
+                        "the key was deleted, and "
+                            + context.name(r)
+                            + " never received the tombstone, which others have removed since")));
   }
 }

@@ -34,7 +34,16 @@ final class KeyEvaluation {
 
   KeyEvaluation(KeyHistory history, List<ReplicaRange> ranges, PartitionTransactions transactions) {
     this.history = history;
-    this.ranges = ranges;
+    this.ranges =
+        ranges.stream()
+            .map(
+                range ->
+                    range.hidingOnly(
+                        hidden ->
+                            transactions.mayHoldUnknownRecord(hidden)
+                                || history.records().stream()
+                                    .anyMatch(record -> hidden.contains(record.offset()))))
+            .toList();
     this.transactions = transactions;
     for (KeyRecord record : history.records()) {
       if (!record.isTransactional()) {
@@ -187,9 +196,12 @@ final class KeyEvaluation {
     return part == null || part.outcome() == Outcomes.Outcome.COMMITTED;
   }
 
-  /** Whether the replicas that lack a value are excused under a reading (row c'). */
+  /**
+   * Whether a replica that lacks a value is excused under a reading: by row c', or because its
+   * cleaner may have gone by what it has beyond a parting.
+   */
   boolean isExcused(int replica, long offset, OutcomeReading reading) {
-    return !excuses(replica, offset, reading).isEmpty();
+    return ranges.get(replica).partsAtEnd() || !excuses(replica, offset, reading).isEmpty();
   }
 
   /** The aborted parts that a replica takes for committed and that can have cost it a value. */

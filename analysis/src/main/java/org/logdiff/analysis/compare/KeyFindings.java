@@ -68,6 +68,26 @@ final class KeyFindings {
     this.takenForAborted = new TakenForAbortedFindings(context, transactions, notes);
   }
 
+  /**
+   * As {@link #finding}; a value that nobody can have deleted is lost on each replica that lacks
+   * it.
+   */
+  List<Finding> findings(KeyEvaluation key, KeyJudgement judgement, OutcomeReading reading)
+      throws IOException {
+    List<Finding> findings = new ArrayList<>(finding(key, judgement, reading).stream().toList());
+    if (judgement.row() == KeyCase.D
+        && findings.stream().anyMatch(finding -> finding.kind() == FindingKind.UNEXPLAINED_LOSS)
+        && !transactions.hidesTombstone(judgement.offset())) {
+      for (int loser : key.witnesses(judgement.offset(), reading)) {
+        if (loser != key.witnessOf(judgement)
+            && !context.ranges().get(loser).mayHideAtOrAbove(judgement.offset())) {
+          findings.add(lostValues.finding(key, judgement, loser, judgement.replica()));
+        }
+      }
+    }
+    return findings;
+  }
+
   /** The finding for a judgement; empty if it cannot be decided, which the notes then say. */
   Optional<Finding> finding(KeyEvaluation key, KeyJudgement judgement, OutcomeReading reading)
       throws IOException {
@@ -86,7 +106,7 @@ final class KeyFindings {
             new NotExamined(
                 context.name(judgement.replica()),
                 "the key of the record at " + judgement.offset(),
-                "a damaged range could hide the record that decides",
+                "the record that decides may lie in what is damaged or was not copied",
                 true));
         yield Optional.empty();
       }
@@ -256,6 +276,18 @@ final class KeyFindings {
     if (place.candidates().isEmpty()) {
       return Optional.of(lostValues.finding(key, judgement, w, judgement.replica()));
     }
+    if (context.ranges().get(judgement.replica()).wasReadEarlier() && !place.beyond().isEmpty()) {
+      if (!place.within().isEmpty()
+          && !context.receivedAllSince(judgement.replica(), judgement.offset())) {
+        notes.add(
+            new NotExamined(
+                replica.name(),
+                "the key of the record at " + judgement.offset(),
+                "its tombstone may have come after this copy was made; copy all replicas again, at one time",
+                true));
+      }
+      return Optional.empty();
+    }
     boolean hasSource =
         !place.beyond().isEmpty()
             && new CatchUp(context.ranges())
@@ -400,14 +432,10 @@ final class KeyFindings {
       KeyEvaluation key,
       KeyJudgement judgement,
       OutcomeReading reading,
-      FindingKind kind) {
+      FindingKind kind)
+      throws IOException {
     List<Integer> losers = key.witnesses(judgement.offset(), reading);
-    boolean isPossible =
-        !losers.isEmpty()
-            && losers.stream()
-                .map(loser -> cutOffTails.sign(judgement.replica(), loser, judgement.offset()))
-                .noneMatch(CutOffTails.Sign.NONE::equals);
-    if (!isPossible) {
+    if (cutOffTails.sign(key.history.at(judgement.offset()), losers) == CutOffTails.Sign.NONE) {
       return readings;
     }
     List<Reading> all = new ArrayList<>(readings);

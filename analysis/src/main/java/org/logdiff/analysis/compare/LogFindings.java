@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
@@ -20,28 +19,23 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 
-/**
- * Findings about logs as such (docs/semantics.md, 5.3): partings (rows n and n'), gaps without a
- * cleaner (p), damage (q).
- */
+/** Findings about logs as such (docs/semantics.md, 5.3): gaps without a cleaner (p), damage (q). */
 final class LogFindings {
   private final PartitionContext context;
   private final Survey survey;
-  private final Lineage lineage;
+
   private final List<NotExamined> notes;
 
-  LogFindings(PartitionContext context, Survey survey, Lineage lineage, List<NotExamined> notes) {
+  LogFindings(PartitionContext context, Survey survey, List<NotExamined> notes) {
     this.context = context;
     this.survey = survey;
-    this.lineage = lineage;
+
     this.notes = notes;
   }
 
   List<Finding> findings() throws IOException {
     List<Finding> findings = new ArrayList<>();
-    for (Lineage.Parting parting : lineage.partings()) {
-      findings.add(parting(parting));
-    }
+
     Set<String> known = new HashSet<>();
     for (Conflicts.Conflict conflict : survey.conflicts.listed()) {
       if (conflict.isHeaderOnly()) {
@@ -85,104 +79,6 @@ final class LogFindings {
       }
     }
     return findings;
-  }
-
-  private Finding parting(Lineage.Parting parting) throws IOException {
-    Replica one = context.replicas().get(parting.one());
-    Replica other = context.replicas().get(parting.other());
-    boolean isKnown = parting.replica() >= 0;
-    FindingKind kind =
-        parting.isTail() ? FindingKind.DIVERGED_TAIL : FindingKind.CONFLICTING_RECORD;
-    List<Step> steps = new ArrayList<>();
-    steps.add(
-        new Step(
-            Confidence.OBSERVED,
-            "from "
-                + parting.offset()
-                + " on "
-                + one.name()
-                + " (leader epoch "
-                + epoch(one, parting.offset())
-                + ") and "
-                + other.name()
-                + " (leader epoch "
-                + epoch(other, parting.offset())
-                + ") hold different logs",
-            parting.isTail() ? "5.3 n'" : "5.3 n"));
-    one.highWatermark()
-        .ifPresent(
-            mark ->
-                steps.add(
-                    new Step(
-                        Confidence.OBSERVED,
-                        one.name()
-                            + "'s stored high watermark is "
-                            + mark
-                            + (mark > parting.offset()
-                                ? ": records above the parting were committed there"
-                                : ": nothing at or above the parting was committed there"),
-                        null)));
-    steps.add(
-        new Step(
-            Confidence.DERIVED,
-            "nothing is concluded from what lies beyond the parting on " + one.name(),
-            "5.3 n"));
-    List<Reading> readings =
-        kind == FindingKind.CONFLICTING_RECORD && isKnown && one.highWatermark().isEmpty()
-            ? List.of(
-                new Reading(kind, List.of("records at or above the parting were committed")),
-                new Reading(
-                    FindingKind.DIVERGED_TAIL,
-                    List.of(
-                        "the high watermark of "
-                            + one.name()
-                            + ", which is unknown, was not above the parting")))
-            : List.of();
-    return new FindingBuilder(
-            kind,
-            Fingerprint.of(kind, context, isKnown ? one : null, null, parting.offset()),
-            isKnown ? one.name() : null,
-            parting.isTail()
-                ? one.name()
-                    + " ends in an unreplicated tail from "
-                    + parting.offset()
-                    + " on; it will be cut off there when the broker returns"
-                : one.name()
-                    + " and "
-                    + other.name()
-                    + " hold different records from "
-                    + parting.offset()
-                    + " on")
-        .at(parting.offset())
-        .reasoning(steps)
-        .effects(
-            List.of(
-                new Effect(
-                    one.name() + " and " + other.name(),
-                    null,
-                    "consumers get different records from "
-                        + parting.offset()
-                        + " on, by who leads")))
-        .remedy(
-            parting.isTail()
-                ? List.of("Nothing: the broker cuts the tail off when it starts and follows.")
-                : Remedies.conflict(context))
-        .exhibits(
-            new Exhibits()
-                .batch(one, parting.offset(), "what " + one.name() + " has there")
-                .batch(other, parting.offset(), "what " + other.name() + " has there")
-                .toList())
-        .readings(readings)
-        .build();
-  }
-
-  private static String epoch(Replica replica, long offset) throws IOException {
-    Optional<BatchLocator.Located> batch = new BatchLocator().holding(replica, offset);
-    return batch.isPresent()
-        ? Integer.toString(batch.get().header().partitionLeaderEpoch())
-        : replica.leaderEpochs().epochAt(offset).isPresent()
-            ? Integer.toString(replica.leaderEpochs().epochAt(offset).getAsInt())
-            : "unknown";
   }
 
   /** Only the leader epoch differs, which lies outside the checksum: one header is damaged. */
@@ -305,6 +201,15 @@ final class LogFindings {
                     replica.name(),
                     null,
                     "consumers never get " + Offsets.text(range) + " from it")))
+        .readings(
+            replica.isSegmentBase(range.last() + 1)
+                ? List.of(
+                    new Reading(
+                        FindingKind.MISSING_SEGMENT,
+                        List.of("a segment was left out of the copy: was this copied whole?")),
+                    new Reading(
+                        FindingKind.UNEXPLAINED_LOSS, List.of("it is missing on the broker too")))
+                : List.of())
         .remedy(Remedies.loss(context, replica.name()))
         .exhibits(exhibits.toList())
         .build();

@@ -187,21 +187,22 @@ final class LostSegments {
                   "5.1 g")));
     }
     String witness = context.name(stretch.replica());
+    Reading notCopied =
+        new Reading(
+            FindingKind.MISSING_SEGMENT,
+            witness,
+            List.of(
+                witness
+                    + " has no batch from there to "
+                    + (stretch.goesOnAt() - 1)
+                    + ", where one of its segments ends and another begins: was this copied whole?"));
     List<Reading> readings = new ArrayList<>(told.finding().readings());
     if (readings.isEmpty()) {
       readings.add(
           new Reading(
               told.finding().kind(), List.of("a later tombstone has removed the value elsewhere")));
     }
-    readings.add(
-        new Reading(
-            FindingKind.UNEXPLAINED_LOSS,
-            witness,
-            List.of(
-                witness
-                    + " has lost a segment: it has no batch from there to "
-                    + (stretch.goesOnAt() - 1)
-                    + ", where one of its segments ends and another begins")));
+    readings.add(0, notCopied);
     return told.finding().with(readings);
   }
 
@@ -250,6 +251,12 @@ final class LostSegments {
         .finding(told.key(), judgement, judgement.witness(), judgement.replica(), reasons)
         .with(
             List.of(
+                new Reading(
+                    FindingKind.MISSING_SEGMENT,
+                    List.of(
+                        "a segment was left out of the copy of "
+                            + loser
+                            + ": was this copied whole?")),
                 new Reading(
                     FindingKind.UNEXPLAINED_LOSS,
                     List.of("what is missing there was lost together, as with a segment")),

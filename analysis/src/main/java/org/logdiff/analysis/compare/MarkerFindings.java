@@ -87,7 +87,7 @@ final class MarkerFindings {
                     + " at "
                     + loss.part().firstOffset(),
                 loss.candidates().isEmpty()
-                    ? "a damaged range could hide its marker"
+                    ? "its marker may lie in what is damaged or was not copied"
                     : "so many offsets are missing that it is not known whether one is missing"
                         + " where its marker would have been",
                 true));

@@ -3,13 +3,11 @@ package org.logdiff.analysis.compare;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -21,7 +19,6 @@ import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.key.HashRange;
 import org.logdiff.analysis.key.KeyFilter;
 import org.logdiff.analysis.key.KeyHash;
-import org.logdiff.analysis.key.KeyJudge;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.KeyTable;
@@ -29,15 +26,12 @@ import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.BeyondStable;
-import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.DeletedBatches;
@@ -53,8 +47,6 @@ import org.logdiff.analysis.transaction.VanishedTransactions;
  * pass for their final states; if any of these are suspicious, a pass for their histories.
  */
 public final class PartitionComparison implements AutoCloseable {
-  /** Absences told with a finding: the latest, since an old one explains little. */
-  private static final int ABSENCES_TOLD = 3;
 
   /** Told how many bytes of how many are done in a step. */
   public interface StepProgress {
@@ -186,7 +178,7 @@ public final class PartitionComparison implements AutoCloseable {
 
   private PartitionReport compare() throws IOException {
     survey();
-    Lineage lineage = new Lineage(survey);
+    Lineage lineage = new Lineage(survey, cluster.leadership());
     ranges = withMisplaced(lineage.ranges());
     word = survey.hasTransactions() ? coordinator.get() : CoordinatorWord.SILENT;
     long[] stable = new long[replicas.size()];
@@ -204,6 +196,50 @@ public final class PartitionComparison implements AutoCloseable {
         new PartitionContext(
             partition, topic, topicId, replicas, ranges, stable, beyondStable(stable), cluster);
     deletedSegments = new DeletedSegments(replicas, survey.events, notes);
+    judgeTransactions();
+    suspects = new Suspects(ranges, options.listedFindings());
+    judgeKeys();
+    MissingSegments missing = new MissingSegments(context, isSuspicious());
+    if (!missing.findings().isEmpty()) {
+      ranges = missing.ranges();
+      context = context.with(ranges);
+      ledger.close();
+      ledger = ledger(DeletedBatches.NONE);
+      judgeTransactions();
+    }
+
+    LogFindings logFindings = new LogFindings(context, survey, notes);
+    List<Finding> findings = new ArrayList<>(logFindings.findings());
+    findings.addAll(new LogEndFindings(context, survey).findings());
+    findings.addAll(new PartingFindings(context).of(lineage.partings()));
+    findings.addAll(new OnlyCopyFindings(context).findings());
+    findings.addAll(
+        new InheritedOpenFindings(context, notes)
+            .of(
+                new InheritedLosses(replicas, ranges, survey.events, transactions.ledger())
+                    .find()));
+    findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
+    detailFindings().stream().map(new AbsencesOfLoss(context)::addedTo).forEach(findings::add);
+    findings.addAll(missing.findings());
+    noteReplicasNotGiven();
+    if (suspects.notKept() > 0) {
+      notes.add(
+          new NotExamined(
+              null,
+              suspects.notKept() + " more keys with suspicious differences",
+              "only the " + options.listedFindings() + " with the lowest offsets were worked out",
+              true));
+      for (int r = 0; r < replicas.size(); r++) {
+        if (suspects.isBlamedByOneNotKept(r)) {
+          notes.add(
+              new NotExamined(context.name(r), "some of these keys", "it may be at fault", true));
+        }
+      }
+    }
+    return Remedies.withoutHarm(report(findings));
+  }
+
+  private void judgeTransactions() throws IOException {
     transactions = transactions();
     if (transactions.hasOpenQuestions()) {
       DeletedBatches deleted = deletedSegments.batches();
@@ -213,29 +249,10 @@ public final class PartitionComparison implements AutoCloseable {
         transactions = transactions();
       }
     }
-    suspects = new Suspects(new KeyJudge(ranges), replicas.size(), options.listedFindings());
-    judgeKeys();
+  }
 
-    LogFindings logFindings = new LogFindings(context, survey, lineage, notes);
-    List<Finding> findings = new ArrayList<>(logFindings.findings());
-    findings.addAll(new LogEndFindings(context, survey).findings());
-    findings.addAll(
-        new InheritedOpenFindings(context, notes)
-            .of(
-                new InheritedLosses(replicas, ranges, survey.events, transactions.ledger())
-                    .find()));
-    findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
-    detailFindings().stream().map(this::withAbsences).forEach(findings::add);
-    noteReplicasNotGiven();
-    if (suspects.notKept() > 0) {
-      notes.add(
-          new NotExamined(
-              null,
-              suspects.notKept() + " more keys with suspicious differences",
-              "only the " + options.listedFindings() + " with the lowest offsets were worked out",
-              true));
-    }
-    return report(findings);
+  private boolean isSuspicious() {
+    return !suspects.isEmpty() || !transactions.losses().isEmpty() || transactions.hasDisputes();
   }
 
   private List<EndMissedByIndex> missedByIndex() {
@@ -310,11 +327,7 @@ public final class PartitionComparison implements AutoCloseable {
           new OffsetRange(
               Math.min(misplaced.offset(), misplaced.otherOffset()), misplaced.lastOffset());
       for (int r : new int[] {misplaced.replica(), misplaced.other()}) {
-        ReplicaRange before = hidden.get(r);
-        List<OffsetRange> unknown = new ArrayList<>(before.unknown());
-        unknown.add(range);
-        unknown.sort(Comparator.comparingLong(OffsetRange::last));
-        hidden.set(r, new ReplicaRange(before.start(), before.end(), before.partsAtEnd(), unknown));
+        hidden.set(r, hidden.get(r).hiding(range));
       }
     }
     return hidden;
@@ -390,34 +403,6 @@ public final class PartitionComparison implements AutoCloseable {
     return known == 1 ? "" : "round %d/%d: ".formatted(round, known);
   }
 
-  /** Adds when the replica at fault was out of the ISR, if the metadata says so. */
-  private Finding withAbsences(Finding finding) {
-    Optional<Replica> atFault =
-        replicas.stream().filter(r -> r.name().equals(finding.replica())).findFirst();
-    List<ClusterWord.Absence> absences =
-        atFault.flatMap(Replica::nodeId).map(cluster::absences).orElse(List.of()).stream()
-            .filter(absence -> absence.isOver() || isBehind(atFault.orElseThrow()))
-            .toList();
-    if (absences.isEmpty()) {
-      return finding;
-    }
-    List<TimelineEntry> timeline = new ArrayList<>();
-    List<Exhibit> exhibits = new ArrayList<>(finding.exhibits());
-    int from = Math.max(0, absences.size() - ABSENCES_TOLD);
-    for (ClusterWord.Absence absence : absences.subList(from, absences.size())) {
-      timeline.add(
-          new TimelineEntry(
-              Confidence.OBSERVED, absence.text(), null, absence.fromMs(), absence.untilMs()));
-      exhibits.addAll(absence.exhibits());
-    }
-    timeline.addAll(finding.timeline());
-    return finding.with(timeline, exhibits);
-  }
-
-  private boolean isBehind(Replica replica) {
-    return replicas.stream().anyMatch(other -> other.logEndOffset() > replica.logEndOffset());
-  }
-
   private void noteReplicasNotGiven() {
     List<Integer> assigned = cluster.assignedNodes();
     List<Integer> missing = new ArrayList<>(assigned);
@@ -474,7 +459,7 @@ public final class PartitionComparison implements AutoCloseable {
 
   private List<Finding> detailFindings() throws IOException {
     List<Suspect> sorted = suspects.sorted();
-    if (sorted.isEmpty() && transactions.losses().isEmpty() && !transactions.hasDisputes()) {
+    if (!isSuspicious()) {
       return List.of();
     }
     Set<KeyHash> hashes = suspects.hashes();
@@ -483,7 +468,7 @@ public final class PartitionComparison implements AutoCloseable {
     Map<KeyHash, KeyHistory> histories = new HashMap<>();
     MarkerKeys markerKeys = new MarkerKeys();
     walk.walk(
-        () -> new DetailScan(hashes, lowest),
+        () -> new DetailScan(hashes, lowest, ranges),
         scan -> {
           gaps.take(scan);
           markerKeys.addAll(scan.markerKeys);
@@ -491,7 +476,7 @@ public final class PartitionComparison implements AutoCloseable {
               (hash, history) -> histories.computeIfAbsent(hash, KeyHistory::new).addAll(history));
         },
         stepProgress("histories of keys"));
-    gaps.finish(replicas.stream().mapToLong(Replica::logEndOffset).max().orElseThrow());
+    gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
     transactions.setGaps(gaps);
     transactions.setSequences(sequences(transactions.gapsWithinTakenForCommitted()));
     List<KeyEvaluation> keys = evaluations(sorted, histories);
@@ -625,15 +610,16 @@ public final class PartitionComparison implements AutoCloseable {
             lostValues,
             new MisledCleanerFindings(context, transactions, decisions),
             decisions.reading(),
-            cutOffTails);
+            cutOffTails,
+            keyFindings);
     List<LostSegments.Told> told = new ArrayList<>();
     for (Map.Entry<KeyEvaluation, List<KeyJudgement>> entry : judged.entrySet()) {
       for (KeyJudgement judgement : entry.getValue()) {
         if (!undeleted.explains(entry.getKey(), judgement)
             && !vanished.explains(entry.getKey(), judgement)) {
           keyFindings
-              .finding(entry.getKey(), judgement, decisions.reading())
-              .ifPresent(
+              .findings(entry.getKey(), judgement, decisions.reading())
+              .forEach(
                   finding -> told.add(new LostSegments.Told(entry.getKey(), judgement, finding)));
         }
       }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.BeyondStable;
 
@@ -108,17 +109,44 @@ record PartitionContext(
    * that was away may have been made anew from a replica that had not, however soon it was back.
    */
   boolean receivedAllSince(int replica, long offset) {
-    ClusterWord.Presence presence = presenceSince(replica, offset);
+    OptionalInt epoch = replicas.get(replica).leaderEpochs().epochAt(offset);
+    return epoch.isPresent() && receivedAllSinceEpoch(replica, epoch.getAsInt());
+  }
+
+  /** As {@link #receivedAllSince}, from the beginning of a leader epoch. */
+  boolean receivedAllSinceEpoch(int replica, int leaderEpoch) {
+    ClusterWord.Presence presence =
+        replicas
+            .get(replica)
+            .nodeId()
+            .filter(node -> knowsElectionsAfter(leaderEpoch))
+            .map(node -> cluster.presenceSince(node, leaderEpoch))
+            .orElse(ClusterWord.Presence.UNKNOWN);
     return presence == ClusterWord.Presence.ALWAYS
         || (presence == ClusterWord.Presence.UNTIL_IT_LEFT && !isBehind(replica));
   }
 
-  private ClusterWord.Presence presenceSince(int replica, long offset) {
-    OptionalInt epoch = replicas.get(replica).leaderEpochs().epochAt(offset);
-    Optional<Integer> node = replicas.get(replica).nodeId();
-    return epoch.isPresent() && node.isPresent()
-        ? cluster.presenceSince(node.get(), epoch.getAsInt())
-        : ClusterWord.Presence.UNKNOWN;
+  /** Whether the metadata reaches from a leader epoch to the latest that the logs know. */
+  boolean knowsElectionsAfter(int leaderEpoch) {
+    int latest =
+        replicas.stream()
+            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
+            .max()
+            .orElse(0);
+    return cluster.leadership().isWhole()
+        && cluster.leadership().knowsElections(leaderEpoch, latest);
+  }
+
+  /**
+   * The offset with which the log of a leader epoch, or a later one, begins; MAX_VALUE if unknown.
+   * A follower that copied a cleaned log may lack epochs, so any replica's word counts.
+   */
+  long startOfEpoch(int leaderEpoch) {
+    return replicas.stream()
+        .flatMap(replica -> replica.leaderEpochs().firstAfter(leaderEpoch - 1).stream())
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Whether all replicas are here that the partition has by the metadata. */
@@ -127,9 +155,10 @@ record PartitionContext(
     return !cluster.assignedNodes().isEmpty() && given.containsAll(cluster.assignedNodes());
   }
 
-  private boolean isBehind(int replica) {
-    long end = replicas.get(replica).logEndOffset();
-    return replicas.stream().anyMatch(other -> other.logEndOffset() > end);
+  /** Whether the log that counts has gone on without a replica. */
+  boolean isBehind(int replica) {
+    long end = ranges.get(replica).end();
+    return ranges.stream().anyMatch(other -> other.end() > end);
   }
 
   /**
@@ -149,6 +178,11 @@ record PartitionContext(
                             absence.fromMs() <= toMs + MOST_LAG_MS
                                 && (!absence.isOver() || absence.untilMs() >= fromMs)))
         .isPresent();
+  }
+
+  PartitionContext with(List<ReplicaRange> otherRanges) {
+    return new PartitionContext(
+        partition, topic, topicId, replicas, otherRanges, lastStableOffsets, beyondStable, cluster);
   }
 
   String name(int replica) {

@@ -30,6 +30,7 @@ import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.listing.Outcome;
 
 /** The transactions of a partition, the ends that replicas lack, and what follows for keys. */
 final class PartitionTransactions implements Outcomes {
@@ -406,6 +407,11 @@ final class PartitionTransactions implements Outcomes {
     }
     boolean hasRoom = gaps == null || !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
     return hasRoom ? Optional.of(missed.withRecordGone()) : Optional.empty();
+  }
+
+  /** Whether no replica shows what is at one of some offsets: any key can be there. */
+  boolean mayHoldUnknownRecord(OffsetRange offsets) {
+    return gaps == null || !gaps.within(offsets.first(), offsets.last(), 1).isEmpty();
   }
 
   /** Whether a tombstone above an offset can have been anywhere. */

@@ -15,21 +15,26 @@ import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.KeyState;
 import org.logdiff.analysis.key.KeyTable;
+import org.logdiff.analysis.key.ReplicaRange;
 
 /**
  * The keys under suspicion, those with the lowest offsets kept, the others counted. Which ones are
  * kept does not depend on the order in which they are met.
  */
 final class Suspects implements KeyTable.Visitor {
+  private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
   private final int replicaCount;
   private final int limit;
   private final PriorityQueue<Suspect> kept = new PriorityQueue<>(Collections.reverseOrder());
   private long notKept;
 
-  Suspects(KeyJudge judge, int replicaCount, int limit) {
-    this.judge = judge;
-    this.replicaCount = replicaCount;
+  private int blamedByNotKeptMask;
+
+  Suspects(List<ReplicaRange> ranges, int limit) {
+    this.ranges = ranges;
+    this.judge = new KeyJudge(ranges);
+    this.replicaCount = ranges.size();
     this.limit = limit;
   }
 
@@ -58,12 +63,13 @@ final class Suspects implements KeyTable.Visitor {
   }
 
   private List<Suspects> parts(int threads) {
-    return Stream.generate(() -> new Suspects(judge, replicaCount, limit)).limit(threads).toList();
+    return Stream.generate(() -> new Suspects(ranges, limit)).limit(threads).toList();
   }
 
   private void addAll(List<Suspects> parts) {
     for (Suspects part : parts) {
       notKept += part.notKept;
+      blamedByNotKeptMask |= part.blamedByNotKeptMask;
       part.kept.forEach(this::keep);
     }
   }
@@ -73,7 +79,8 @@ final class Suspects implements KeyTable.Visitor {
     List<KeyJudgement> judgements = new ArrayList<>();
     for (int from = 0; from < states.length; from += replicaCount) {
       if (!KeyJudge.areEqual(states, from, replicaCount) && !isAsBefore(states, from)) {
-        judgements.addAll(judge.judge(Arrays.copyOfRange(states, from, from + replicaCount)));
+        judgements.addAll(
+            judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), this::hasParted));
       }
     }
     if (judgements.isEmpty()) {
@@ -86,7 +93,9 @@ final class Suspects implements KeyTable.Visitor {
   private void keep(Suspect suspect) {
     kept.add(suspect);
     if (kept.size() > limit) {
-      kept.poll();
+      kept.poll()
+          .judgements()
+          .forEach(judgement -> blamedByNotKeptMask |= 1 << judgement.replica());
       notKept++;
     }
   }
@@ -100,6 +109,18 @@ final class Suspects implements KeyTable.Visitor {
   /** Suspects that were not kept. */
   long notKept() {
     return notKept;
+  }
+
+  boolean isBlamedByOneNotKept(int replica) {
+    return (blamedByNotKeptMask & 1 << replica) != 0;
+  }
+
+  boolean isEmpty() {
+    return kept.isEmpty();
+  }
+
+  private boolean hasParted(int replica, long offset) {
+    return ranges.get(replica).partsAtEnd();
   }
 
   List<Suspect> sorted() {

@@ -2,16 +2,17 @@ package org.logdiff.analysis.compare;
 
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.report.Finding;
@@ -33,6 +34,7 @@ final class UndeletedValues {
   private final MisledCleanerFindings misledCleaners;
   private final OutcomeReading reading;
   private final CutOffTails cutOffTails;
+  private final KeyFindings keyFindings;
   private final DisputedValues disputed;
   private final Set<UndeletedValue> values = new LinkedHashSet<>();
 
@@ -45,7 +47,9 @@ final class UndeletedValues {
       LostValueFindings lostValues,
       MisledCleanerFindings misledCleaners,
       OutcomeReading reading,
-      CutOffTails cutOffTails) {
+      CutOffTails cutOffTails,
+      KeyFindings keyFindings) {
+    this.keyFindings = keyFindings;
     this.context = context;
     this.transactions = transactions;
     this.lostValues = lostValues;
@@ -61,7 +65,7 @@ final class UndeletedValues {
    *
    * @return whether it was taken
    */
-  boolean explains(KeyEvaluation key, KeyJudgement judgement) {
+  boolean explains(KeyEvaluation key, KeyJudgement judgement) throws IOException {
     if (judgement.row() != KeyCase.D) {
       return false;
     }
@@ -79,22 +83,27 @@ final class UndeletedValues {
     return isOfCutOffTail(key, judgement, losers) || mayBeOfMissedAbort(key, offset, losers);
   }
 
-  private boolean isOfCutOffTail(KeyEvaluation key, KeyJudgement judgement, List<Integer> losers) {
+  private boolean isOfCutOffTail(KeyEvaluation key, KeyJudgement judgement, List<Integer> losers)
+      throws IOException {
     int holder = judgement.replica();
     long offset = judgement.offset();
-    Set<CutOffTails.Sign> signs = EnumSet.noneOf(CutOffTails.Sign.class);
-    losers.forEach(loser -> signs.add(cutOffTails.sign(holder, loser, offset)));
-    // One that lacks the value for another reason shows it deleted.
-    if (signs.contains(CutOffTails.Sign.NONE) || signs.contains(CutOffTails.Sign.POSSIBLE)) {
+    CutOffTails.Sign sign = cutOffTails.sign(key.history.at(offset), losers);
+    if (sign == CutOffTails.Sign.NONE || sign == CutOffTails.Sign.POSSIBLE) {
       return false;
     }
-    if (signs.contains(CutOffTails.Sign.UNCLEAN_ELECTION)) {
+    if (sign == CutOffTails.Sign.AS_LIKELY) {
+      Optional<Finding> deleted = keyFindings.finding(key, judgement, reading);
+      if (deleted.isEmpty()) {
+        return true;
+      }
       disputed.add(
           key,
           offset,
-          cutOff(context, losers.get(0)),
-          "Find out what the leader before the unclean election had of the key, as from a consumer's"
-              + " or an application's state of that time.");
+          Stream.concat(
+                  losers.stream().map(loser -> cutOff(context, loser)),
+                  otherReadings(deleted.get()))
+              .toList(),
+          "Ask the application that wrote the key whether it was deleted. __cluster_metadata-0, or the controller's log, tells whether an election was unclean.");
     } else {
       losers.forEach(
           loser ->
@@ -102,6 +111,18 @@ final class UndeletedValues {
                   new UndeletedValue(key, offset, loser, holder, UndeletedValue.Why.CUT_OFF)));
     }
     return true;
+  }
+
+  /** Those beside the lost tombstone itself, each with its replica named. */
+  private static Stream<Reading> otherReadings(Finding deleted) {
+    return deleted.readings().stream()
+        .filter(other -> other.kind() != FindingKind.LOST_TOMBSTONE)
+        .map(
+            other ->
+                new Reading(
+                    other.kind(),
+                    Objects.requireNonNullElse(other.replica(), deleted.replica()),
+                    other.assumptions()));
   }
 
   /** By which a replica lacks a value wrongly, since what had superseded it was cut off. */
@@ -141,7 +162,7 @@ final class UndeletedValues {
     disputed.add(
         key,
         offset,
-        misledCleaners.reading(missed.get()),
+        List.of(misledCleaners.reading(missed.get())),
         "Ask the application that wrote the key whether it was deleted.");
     return true;
   }

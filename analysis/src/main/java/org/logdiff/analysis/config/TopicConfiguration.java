@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.RecordPoint;
@@ -116,6 +117,17 @@ public final class TopicConfiguration {
       }
     }
     return history;
+  }
+
+  /** What is set for the topic itself, or was before compaction was paused; empty for nothing. */
+  public Optional<String> valueToRestore(ConfigKey key) {
+    List<ConfigSetting> unpaused =
+        ofTopic.stream()
+            .filter(
+                change -> !KafkaCommands.isPause(change.name(), change.value().orElse("").strip()))
+            .toList();
+    return lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, key.kafkaName(), AT_THE_END)
+        .map(ConfigValue::text);
   }
 
   /** A setting is itself only: another one may say the same again. */

@@ -21,6 +21,7 @@ public final class CatchUp {
    */
   public boolean isSource(int source, int behind, long orphan, long offset) {
     return source != behind
+        && !ranges.get(behind).wasReadEarlier()
         && ranges.get(source).end() > offset
         && ranges.get(source).start() <= orphan
         && canLead(source);

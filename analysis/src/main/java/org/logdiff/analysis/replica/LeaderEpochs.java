@@ -1,6 +1,7 @@
 package org.logdiff.analysis.replica;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -66,5 +67,10 @@ public record LeaderEpochs(List<Entry> entries) {
     return entries.isEmpty()
         ? OptionalInt.empty()
         : OptionalInt.of(entries.get(entries.size() - 1).epoch());
+  }
+
+  /** The first entry of a later epoch: where a follower of that epoch is told to truncate. */
+  public Optional<Entry> firstAfter(int epoch) {
+    return entries.stream().filter(entry -> entry.epoch() > epoch).findFirst();
   }
 }

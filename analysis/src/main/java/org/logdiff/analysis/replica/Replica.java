@@ -86,6 +86,11 @@ public record Replica(
     return low;
   }
 
+  /** Whether a segment begins at an offset. */
+  public boolean isSegmentBase(long offset) {
+    return segments.get(segmentOf(offset)).baseOffset() == offset;
+  }
+
   @Override
   public void close() throws IOException {
     for (Segment segment : segments) {

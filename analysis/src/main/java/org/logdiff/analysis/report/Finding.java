@@ -74,6 +74,16 @@ public record Finding(
         .build();
   }
 
+  /** The same finding with other things to do. */
+  public Finding withRemedy(List<String> steps) {
+    return toBuilder().remedy(steps).build();
+  }
+
+  /** Whether by its first reading nothing is wrong with a broker: files were not copied whole. */
+  public boolean mayBeOfIncompleteCopy() {
+    return !readings.isEmpty() && readings.get(0).kind() == FindingKind.MISSING_SEGMENT;
+  }
+
   /** The same finding, no surer than what it rests on. */
   public Finding inferredFrom(List<String> otherAssumptions) {
     return toBuilder().confidence(Confidence.INFERRED).assumptions(otherAssumptions).build();

@@ -9,7 +9,7 @@ public enum FindingKind {
   TOMBSTONE_GONE_BEFORE_CATCH_UP("tombstone-gone-before-catch-up", Severity.ERROR),
   MARKER_GONE_BEFORE_CATCH_UP("marker-gone-before-catch-up", Severity.ERROR),
   UNEXPLAINED_LOSS("unexplained-loss", Severity.ERROR),
-  DISPUTED_VALUE("disputed-value", Severity.WARNING),
+
   CONFLICTING_RECORD("conflicting-record", Severity.ERROR),
   DAMAGED_BATCH("damaged-batch", Severity.ERROR),
   TOMBSTONE_AT_RISK("tombstone-at-risk", Severity.WARNING),
@@ -56,7 +56,11 @@ public enum FindingKind {
   UNFINISHED_SWAP("unfinished-swap", Severity.WARNING),
   LEFTOVER_FILES("leftover-files", Severity.INFO),
   STALLED_CLEANER("stalled-cleaner", Severity.WARNING),
-  LINGERING_TOMBSTONES("lingering-tombstones", Severity.INFO);
+  LINGERING_TOMBSTONES("lingering-tombstones", Severity.INFO),
+  DISPUTED_VALUE("disputed-value", Severity.WARNING),
+  MISSING_SEGMENT("missing-segment", Severity.WARNING),
+  ONLY_COPY("only-copy", Severity.ERROR),
+  UNCLEAN_ELECTION("unclean-election", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

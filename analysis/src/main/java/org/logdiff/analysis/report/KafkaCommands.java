@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -58,6 +59,29 @@ public final class KafkaCommands {
         (added.isEmpty() ? "" : "--add-config " + added)
             + (added.isEmpty() || deleted.isEmpty() ? "" : " ")
             + (deleted.isEmpty() ? "" : "--delete-config " + String.join(",", deleted)));
+  }
+
+  /**
+   * Undoes {@link #stopTheClock}.
+   *
+   * @param before those of its two settings that the topic had, by name
+   */
+  public static String resumeCompaction(String topic, Map<String, String> before) {
+    return startTheClock(
+        topic, before, LAGS.stream().filter(name -> !before.containsKey(name)).toList());
+  }
+
+  /** Whether a setting only pauses compaction, and so is nothing to go back to. */
+  public static boolean isPause(String name, String value) {
+    return name.equals(MIN_LAG)
+        ? value.matches("\\d+") && Double.parseDouble(value) >= NO_CLEANING_MS
+        : name.equals(MAX_LAG) && value.equals(Long.toString(NO_CLEANING_MS));
+  }
+
+  /** A path as one word for a shell, which no command takes for an option. */
+  public static String pathWord(Path path) {
+    String text = path.toString().startsWith("-") ? "./" + path : path.toString();
+    return text.matches("[\\w./,:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
   private static String topicConfig(String topic, String change) {

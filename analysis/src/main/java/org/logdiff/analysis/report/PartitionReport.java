@@ -29,7 +29,8 @@ public record PartitionReport(
     List<NotExamined> notExamined,
     List<ReplicaEvidence> evidence,
     TouchedTransactions transactions,
-    PartitionOutline outline) {
+    PartitionOutline outline,
+    PartitionBackground background) {
   /** Of findings. */
   public static final Comparator<Finding> ORDER =
       Comparator.comparing(Finding::severity)
@@ -43,6 +44,36 @@ public record PartitionReport(
     findings = List.copyOf(findings);
     notExamined = List.copyOf(notExamined);
     evidence = List.copyOf(evidence);
+  }
+
+  /** Without a background. */
+  public PartitionReport(
+      String partition,
+      String topicId,
+      Verdict verdict,
+      List<ReplicaSummary> replicas,
+      List<Finding> findings,
+      long findingsNotListed,
+      int findingsKnown,
+      OffsetRange compared,
+      List<NotExamined> notExamined,
+      List<ReplicaEvidence> evidence,
+      TouchedTransactions transactions,
+      PartitionOutline outline) {
+    this(
+        partition,
+        topicId,
+        verdict,
+        replicas,
+        findings,
+        findingsNotListed,
+        findingsKnown,
+        compared,
+        notExamined,
+        evidence,
+        transactions,
+        outline,
+        PartitionBackground.NONE);
   }
 
   /** Without what it rests on. */
@@ -95,7 +126,8 @@ public record PartitionReport(
         notExamined,
         evidence,
         touched,
-        outline);
+        outline,
+        background);
   }
 
   /**
@@ -117,7 +149,8 @@ public record PartitionReport(
         notExamined,
         collected,
         transactions,
-        drawn);
+        drawn,
+        background);
   }
 
   /** The same with further findings, none of which is an error. */
@@ -146,6 +179,8 @@ public record PartitionReport(
             notExamined,
             evidence,
             transactions,
-            outline);
+            outline,
+            background.withKnown(
+                findings.stream().filter(f -> knownFingerprints.contains(f.fingerprint()))));
   }
 }

@@ -27,8 +27,21 @@ public record ReplicaEvidence(
    * @param name of the topic's configuration
    * @param from in words, as in {@code set for the topic}
    * @param isOfTopic whether it is set for the topic itself
+   * @param valueToRestore what the topic itself has, or had before compaction was paused; null for
+   *     nothing
    */
-  public record Setting(String name, String value, String from, boolean isOfTopic) {}
+  public record Setting(
+      String name, String value, String from, boolean isOfTopic, String valueToRestore) {
+    /** One of which no earlier value is known. */
+    public Setting(String name, String value, String from, boolean isOfTopic) {
+      this(
+          name,
+          value,
+          from,
+          isOfTopic,
+          isOfTopic && !KafkaCommands.isPause(name, value) ? value : null);
+    }
+  }
 
   /** An epoch and the offset from which on it led. */
   public record LeaderEpoch(int epoch, long startOffset) {}

@@ -7,7 +7,8 @@ import java.util.Set;
 /** What findings and gaps in the examination make of a partition. */
 public final class VerdictRule {
   private static final Set<FindingKind> LEAVES_OPEN =
-      EnumSet.of(FindingKind.DAMAGED_BATCH, FindingKind.DISPUTED_VALUE);
+      EnumSet.of(
+          FindingKind.DAMAGED_BATCH, FindingKind.DISPUTED_VALUE, FindingKind.MISSING_SEGMENT);
 
   private VerdictRule() {}
 

@@ -196,7 +196,11 @@ public final class PartitionRiskAssessment {
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
     long errorsElsewhere =
         report.findings().stream()
-            .filter(f -> f.severity() == Severity.ERROR && !GONE.contains(f.kind()))
+            .filter(
+                f ->
+                    f.severity() == Severity.ERROR
+                        && !GONE.contains(f.kind())
+                        && !RiskRemedy.isOfOnlyCopy(f))
             .count();
     return new PartitionRisk(
         report.partition(),
@@ -230,7 +234,9 @@ public final class PartitionRiskAssessment {
                       record.findingKind() == finding.kind()
                           && finding.candidateOffsets().stream()
                               .anyMatch(range -> range.contains(record.offset())));
-      if (GONE.contains(finding.kind()) || AT_RISK.contains(finding.kind()) && !isListed) {
+      if (GONE.contains(finding.kind())
+          || RiskRemedy.isOfOnlyCopy(finding)
+          || AT_RISK.contains(finding.kind()) && !isListed) {
         findings.add(finding);
       }
     }
@@ -238,7 +244,8 @@ public final class PartitionRiskAssessment {
   }
 
   private List<OverallRemedy.Step> remedy(NeededRecords needed, List<Finding> ofReplicas) {
-    return new RiskRemedy(partition.topic(), partition.partition(), options.atMs(), configs.get(0))
+    return new RiskRemedy(
+            partition.topic(), partition.partition(), options.atMs(), configs.get(0), configuration)
         .steps(needed.atRisk().sorted(), needed.kept().sorted(), ofReplicas);
   }
 

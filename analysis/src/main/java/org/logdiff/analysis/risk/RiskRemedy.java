@@ -11,20 +11,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigOrigin;
-import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.OverallRemedy.Step;
 import org.logdiff.analysis.report.RecordAtRisk;
 
 /** What to do about what is at risk, in order. */
 final class RiskRemedy {
+  private static final String IF_IN_SYNC =
+      " If kafka-topics.sh --describe shows it in the ISR, leave it running and read all replicas again.";
+
   private final String topic;
   private final String partition;
   private final long atMs;
   private final ReplicaConfig config;
+  private final TopicConfiguration history;
 
   /** Replicas that are behind, with the time by which they must be back. */
   private final Map<String, Long> behind = new TreeMap<>();
@@ -36,7 +40,9 @@ final class RiskRemedy {
    * @param partition as in {@code foo-0}
    * @param config of any replica
    */
-  RiskRemedy(String topic, String partition, long atMs, ReplicaConfig config) {
+  RiskRemedy(
+      String topic, String partition, long atMs, ReplicaConfig config, TopicConfiguration history) {
+    this.history = history;
     this.topic = topic;
     this.partition = partition;
     this.atMs = atMs;
@@ -54,12 +60,17 @@ final class RiskRemedy {
     ofReplicas.stream().map(Finding::replica).filter(Objects::nonNull).forEach(uncertain::add);
     behind.keySet().removeAll(uncertain);
     List<Step> steps = new ArrayList<>();
+    for (Finding finding : ofReplicas) {
+      if (isOfOnlyCopy(finding)) {
+        finding.remedy().forEach(step -> steps.add(new Step(step, null)));
+        uncertain.remove(finding.replica());
+      }
+    }
     boolean isStopped = isStopped(ConfigKey.MIN_COMPACTION_LAG_MS);
     if (!atRisk.isEmpty() && !isStopped) {
       steps.add(
           new Step(
-              "Stop the clock first. No cleaner begins with the topic then, and what is left"
-                  + " stays.",
+              "Pause compaction first, so that what is left stays.",
               KafkaCommands.stopTheClock(topic)));
     }
     uncertain.forEach(replica -> steps.add(doNotStart(replica)));
@@ -74,9 +85,15 @@ final class RiskRemedy {
               null));
     }
     if (!atRisk.isEmpty() || !kept.isEmpty() && isStopped) {
-      steps.add(new Step("When all is healed, let the cleaners at it again.", startTheClock()));
+      steps.add(new Step("When all is healed, resume compaction.", resumeCompaction()));
     }
     return steps;
+  }
+
+  /** Whether a replica has records that its broker drops when it starts, and that no leader has. */
+  static boolean isOfOnlyCopy(Finding finding) {
+    return finding.kind() == FindingKind.ONLY_COPY
+        || (finding.kind() == FindingKind.CONFLICTING_RECORD && finding.replica() != null);
   }
 
   private void sort(RecordAtRisk record) {
@@ -95,46 +112,28 @@ final class RiskRemedy {
     return new Step(
         "Do not start "
             + replica
-            + " with its directory as it is: it can no longer be sure to catch up cleanly. Move its"
-            + " directory "
+            + " with its "
             + partition
-            + " away first, so that it is rebuilt from the leader.",
+            + " as it is: it may not get all that it needs. Run the comparison (logdiff DIR DIR [DIR...]) for how to heal it."
+            + IF_IN_SYNC,
         null);
   }
 
   private Step bringBack(String replica, long untilMs) {
     String by =
         untilMs == RemovalTimes.NEVER
-            ? " back while the clock stands still"
+            ? " back while compaction is paused"
             : " back before " + Instant.ofEpochMilli(untilMs);
-    return new Step(
-        "Bring "
-            + replica
-            + by
-            + ", or move its directory "
-            + partition
-            + " away, so that it is rebuilt.",
-        null);
+    return new Step("Bring " + replica + by + ", and let it catch up." + IF_IN_SYNC, null);
   }
 
-  /** Back to what the topic had; if the clock stands still already, that is not known. */
-  private String startTheClock() {
-    Map<String, String> restored = new LinkedHashMap<>();
-    List<String> deleted = new ArrayList<>();
-    boolean isStopped = isStopped(ConfigKey.MIN_COMPACTION_LAG_MS);
+  private String resumeCompaction() {
+    Map<String, String> before = new LinkedHashMap<>();
     for (ConfigKey key :
         List.of(ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MAX_COMPACTION_LAG_MS)) {
-      ConfigValue value = config.value(key);
-      boolean isOfTopic = value.origin() == ConfigOrigin.TOPIC;
-      if (isOfTopic && !isStopped(key)) {
-        restored.put(key.kafkaName(), value.text());
-      } else if (isOfTopic || !isStopped) {
-        deleted.add(key.kafkaName());
-      }
+      history.valueToRestore(key).ifPresent(value -> before.put(key.kafkaName(), value));
     }
-    return restored.isEmpty() && deleted.isEmpty()
-        ? KafkaCommands.startTheClock(topic)
-        : KafkaCommands.startTheClock(topic, restored, deleted);
+    return KafkaCommands.resumeCompaction(topic, before);
   }
 
   private boolean isStopped(ConfigKey key) {

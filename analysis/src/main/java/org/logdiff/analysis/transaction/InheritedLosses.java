@@ -232,7 +232,7 @@ public final class InheritedLosses {
     boolean mayBeCopiedAnew = false;
     boolean mayGoOn = false;
     for (int s = 0; s < ranges.size(); s++) {
-      if (s != r && ranges.get(s).end() > first && catchUp.canLead(s)) {
+      if (s != r && !range.wasReadEarlier() && ranges.get(s).end() > first && catchUp.canLead(s)) {
         boolean isAbove = ranges.get(s).start() > range.end();
         mayBeCopiedAnew |= isAbove;
         mayGoOn |= !isAbove;

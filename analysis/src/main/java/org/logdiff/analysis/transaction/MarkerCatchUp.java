@@ -31,6 +31,7 @@ public final class MarkerCatchUp {
    */
   public boolean isSource(int source, int behind, TransactionPart part, long offset) {
     return source != behind
+        && !ranges.get(behind).wasReadEarlier()
         && ranges.get(source).end() > offset
         && catchUp.canLead(source)
         && !heals(source, behind, part, offset);

@@ -114,7 +114,7 @@ public final class MarkerJudge {
           : judgeBeyondEnd(q, transaction, part, end, witness, candidates, isExact);
     }
     MarkerCase row =
-        range.mayHideAtOrAbove(end.offset())
+        range.mayHide(ends.get(0).first(), end.offset())
             ? MarkerCase.Q
             : end.kind().isPresent() ? MarkerCase.I : MarkerCase.J;
     return new MarkerLoss(row, q, witness, transaction, part, candidates, isExact);
@@ -231,7 +231,7 @@ public final class MarkerJudge {
       before = witness >= 0 && witness != q ? ranges.get(witness).end() : highestEnd();
     }
     MarkerCase row = isBumped ? MarkerCase.K_EPOCH_BUMP : MarkerCase.K_REMOVED;
-    if (ranges.get(q).mayHideAtOrAbove(after)) {
+    if (mayHideEnd(q, after, before)) {
       return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, Candidates.NONE, false);
     }
     Candidates candidates = ledger.gapsBetween(after, before, LISTED);
@@ -240,6 +240,11 @@ public final class MarkerJudge {
     }
     if (removers == 0 && !ledger.hasGapBetween(after, before)) {
       return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, candidates, false);
+    }
+    if (ranges.get(q).wasReadEarlier() && !candidates.from(ranges.get(q).end()).isEmpty()) {
+      return candidates.ranges().get(0).first() >= ranges.get(q).end()
+          ? null
+          : new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, Candidates.NONE, false);
     }
     long firstCandidate = candidates.ranges().get(0).first();
     if (firstCandidate >= ranges.get(q).end()) {
@@ -262,6 +267,19 @@ public final class MarkerJudge {
         .mapToLong(DataRange::lastOffset)
         .max()
         .orElse(part.lastOffset());
+  }
+
+  /** Where another replica has another batch, damage hides no end. */
+  private boolean mayHideEnd(int q, long after, long before) {
+    return ranges.get(q).unknown().stream()
+        .anyMatch(
+            hidden ->
+                !ledger
+                    .gapsBetween(
+                        Math.max(after, hidden.first() - 1),
+                        Math.min(before - 1, hidden.last()) + 1,
+                        1)
+                    .isEmpty());
   }
 
   private long highestEnd() {

@@ -13,6 +13,7 @@ import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.transaction.listing.Outcome;
 
 /**
  * The transactions of a partition by the word of all replicas together, and what is proven of their
@@ -408,7 +409,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
             (range.mask() & 1 << r) == 0
                 && ranges.get(r).covers(range.firstOffset())
                 && ranges.get(r).covers(range.lastOffset())
-                && !ranges.get(r).mayHideAtOrAbove(range.firstOffset());
+                && !ranges.get(r).mayHide(range.firstOffset(), range.lastOffset());
         mask |= hasRemoved ? 1 << r : 0;
       }
     }

@@ -30,6 +30,7 @@ public final class ClusterMetadataLog {
   private final List<BrokerEvent> brokerEvents;
   private final Map<Integer, Integer> metadataVersions;
   private final List<NotExamined> notes;
+  private final boolean isReadToTheEnd;
 
   private ClusterMetadataLog(Optional<MetadataReplay> replay, List<NotExamined> notes) {
     this.topics = replay.map(r -> r.state().topics()).orElse(List.of());
@@ -40,6 +41,7 @@ public final class ClusterMetadataLog {
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
     this.notes = List.copyOf(notes);
+    this.isReadToTheEnd = replay.filter(r -> r.silence().isEmpty()).isPresent();
   }
 
   /** Reads what log dirs say of some topics, by name; streams through one copy of the log. */
@@ -114,6 +116,11 @@ public final class ClusterMetadataLog {
   /** From where on the witness is silent, and why; and what could not be read. */
   public List<NotExamined> notes() {
     return notes;
+  }
+
+  /** Whether the copy that goes furthest was replayed whole; else later changes may be unknown. */
+  public boolean isReadToTheEnd() {
+    return isReadToTheEnd;
   }
 
   /** Whether nothing is known: no log dir has the log. */

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.analysis.report.Exhibit;
+
 /**
  * A record of {@code __cluster_metadata}: when it was written and where it is.
  *
@@ -7,4 +9,15 @@ package org.logdiff.analysis.witness;
  * @param timestampMs by the controller's clock; of a snapshot, that of the last record it contains
  * @param isSnapshot whether the record is part of a snapshot: what it says came about before
  */
-public record RecordPoint(long offset, long timestampMs, boolean isSnapshot, Sighting sighting) {}
+public record RecordPoint(long offset, long timestampMs, boolean isSnapshot, Sighting sighting) {
+  /** The record as an exhibit of a finding. */
+  public Exhibit exhibit(String shows) {
+    return new Exhibit(
+        sighting.logDir().getFileName().toString(),
+        sighting.file(),
+        sighting.position(),
+        sighting.length(),
+        offset,
+        shows);
+  }
+}

@@ -12,7 +12,7 @@ import org.logdiff.analysis.report.PartitionReport;
 
 /** Where something is left that a cleaner could still remove, that is stopped before all else. */
 class RemediesTest {
-  private static final String CLOCK = "Stop the clock first";
+  private static final String CLOCK = "Pause compaction first";
 
   @ParameterizedTest
   @CsvSource(

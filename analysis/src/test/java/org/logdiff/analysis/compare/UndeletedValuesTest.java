@@ -93,7 +93,7 @@ class UndeletedValuesTest {
     History inSync = History.history("k=v");
     Aftermath copiedEarlier = History.history("k=v | cut 2 | k=- | j=v | clean 1 3").replay();
     assertEquals(
-        List.of("tombstone-gone-before-catch-up on kafka2 at 1"),
+        List.of(),
         ComparedHistory.findings(
             ComparedHistory.report(copiedEarlier, NotedHistory.noted(inSync))));
   }

@@ -19,20 +19,20 @@ class OverallRemedyTest {
   @ParameterizedTest
   @CsvSource({
     // what was found, who tells the truth, titles of what to do
-    "LOST_TOMBSTONE k2, k1 k3, 'Stop, Rebuild k2 from k1 or k3, Or write, Start'",
-    "LOST_ABORT_MARKER k2, k1 k3, 'Stop, Rebuild k2 from k1 or k3, Start'",
-    "LOST_END_MARKER k1, k2 k3, 'Stop, Rebuild k1 from k2 or k3, Start'",
-    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, 'Stop, Rebuild k2 from k1, Rebuild k3 from k1, Or write, Start'",
-    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, 'Stop, Rebuild k3 from k1 or k2, Start'",
-    "TOMBSTONE_AT_RISK k3, k1 k2, 'Stop, Start'",
-    "MARKER_AT_RISK k3; LOST_ABORT_MARKER k2, k1, 'Stop, Rebuild k2 from k1, Start'",
+    "LOST_TOMBSTONE k2, k1 k3, 'Pause, Rebuild k2 from k1 or k3, Or write, Resume'",
+    "LOST_ABORT_MARKER k2, k1 k3, 'Pause, Rebuild k2 from k1 or k3, Resume'",
+    "LOST_END_MARKER k1, k2 k3, 'Pause, Rebuild k1 from k2 or k3, Resume'",
+    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, 'Pause, Rebuild k2 from k1, Rebuild k3 from k1, Or write, Resume'",
+    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, 'Pause, Rebuild k3 from k1 or k2, Resume'",
+    "TOMBSTONE_AT_RISK k3, k1 k2, 'Pause, Resume'",
+    "MARKER_AT_RISK k3; LOST_ABORT_MARKER k2, k1, 'Pause, Rebuild k2 from k1, Resume'",
     "DAMAGED_BATCH k2, k1 k3, Rebuild k2 from k1 or k3",
     "UNEXPLAINED_LOSS k2, k1 k3, Rebuild k2 from k1 or k3",
-    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', 'Stop, Rebuild k1 from a replica that has what it lacks, Rebuild k2 from a replica that has what it lacks, Rebuild k3 from a replica that has what it lacks, Or write, Start'",
-    "CONFLICTING_RECORD k2, '', Keep all copies",
-    "DISPUTED_VALUE -, '', Keep all copies",
-    "CONFLICTING_RECORD k2; LOST_TOMBSTONE k2, '', 'Stop, Keep all copies, Start'",
-    "LOST_END_MARKER -, '', 'Stop, Keep all copies, Start'"
+    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', 'Pause, Keep copies, Or write, Resume'",
+    "CONFLICTING_RECORD k2, '', 'Copy the directory of k2, Keep copies'",
+    "DISPUTED_VALUE -, '', Keep copies",
+    "CONFLICTING_RECORD k2; LOST_TOMBSTONE k2, '', 'Copy, Pause, Keep copies, Resume'",
+    "LOST_END_MARKER -, '', 'Pause, Keep copies, Resume'"
   })
   void byWhatWasFound(String found, String truthful, String titles) {
     OverallRemedy remedy = OverallRemedy.of(partition(found));
@@ -65,9 +65,9 @@ class OverallRemedyTest {
     assertEquals(List.of(), remedy.truthful());
     assertEquals(
         List.of(
-            "Stop the clock first",
-            "Keep all copies until it is known who is right",
-            "Start the clock again, last"),
+            "Pause compaction first",
+            "Keep copies until it is known who is right",
+            "Resume compaction last"),
         remedy.actions().stream().map(OverallRemedy.Action::title).toList());
     assertEquals(List.of(), OverallRemedy.lostDeletions(partition));
   }
@@ -104,11 +104,11 @@ class OverallRemedyTest {
   @ParameterizedTest
   @CsvSource({
     // log ends, what is missing on k2, who tells the truth, what is said of that
-    "20 20 20, 9, k1 k3, 'k1 and k3 tell the truth: '",
-    "20 20 15, 9, k1, 'k1 tells the truth: | k3 ends before that, at 15.'",
-    "15 20 15, 9, k1 k3, 'k1 and k3 tell the truth, up to 15, where their logs end: '",
-    "15 20 14, 9, k1, 'k1 tells the truth, up to 15, where its log ends: '",
-    "9 20 0, 9, '', 'No replica tells the whole truth: |or its log ends before that'",
+    "20 20 20, 9, k1 k3, 'k1 and k3 are correct; '",
+    "20 20 15, 9, k1, 'k1 is correct; | k3 ends earlier, at 15.'",
+    "15 20 15, 9, k1 k3, 'k1 and k3 are correct up to 15, where their logs end; '",
+    "15 20 14, 9, k1, 'k1 is correct up to 15, where its log ends; '",
+    "9 20 0, 9, '', 'No replica is known to be right: |ends too early'",
   })
   void whoEndsEarlierIsNoSource(String ends, long offset, String truthful, String said) {
     List<ReplicaSummary> replicas = new ArrayList<>();
@@ -190,7 +190,7 @@ class OverallRemedyTest {
   void nobodyWritesDeletionsToATopicOfKafka() {
     OverallRemedy remedy = OverallRemedy.of(partition("__consumer_offsets-3", "LOST_TOMBSTONE k2"));
     assertEquals(
-        List.of("Stop the clock first", "Rebuild k2 from k1 or k3", "Start the clock again, last"),
+        List.of("Pause compaction first", "Rebuild k2 from k1 or k3", "Resume compaction last"),
         remedy.actions().stream().map(OverallRemedy.Action::title).toList());
   }
 

@@ -226,7 +226,7 @@ class RequestResolverTest {
     assertTrue(
         failure.matches(
             "the directories belong to different clusters: "
-                + "kafka1 to cluster \\S+; kafka2 to cluster \\S+"),
+                + "kafka1 to cluster \\S+; kafka2 to cluster \\S+; .*--ignore-ids"),
         failure);
   }
 

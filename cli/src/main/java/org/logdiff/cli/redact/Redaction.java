@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
@@ -99,7 +100,12 @@ public final class Redaction {
         partition.notExamined().stream().map(this::of).toList(),
         partition.evidence().stream().map(this::of).toList(),
         of(partition.transactions()),
-        partition.outline() == null ? null : of(partition.outline()));
+        partition.outline() == null ? null : of(partition.outline()),
+        of(partition.background()));
+  }
+
+  private PartitionBackground of(PartitionBackground background) {
+    return new PartitionBackground(background.knownFindings().stream().map(this::of).toList());
   }
 
   private ReplicaSummary of(ReplicaSummary replica) {
@@ -162,7 +168,7 @@ public final class Redaction {
 
   private NotExamined of(NotExamined gap) {
     return new NotExamined(
-        of(gap.replica()), of(gap.what()), of(gap.why()), gap.leavesVerdictOpen());
+        of(gap.replica()), of(gap.what()), of(gap.why()), gap.leavesVerdictOpen(), gap.isRemark());
   }
 
   private ReplicaEvidence of(ReplicaEvidence evidence) {

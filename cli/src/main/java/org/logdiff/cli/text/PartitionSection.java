@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
+import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
@@ -23,8 +24,9 @@ final class PartitionSection {
     page.blank();
     page.heading(0, Phrases.style(partition.verdict()), title(partition));
     Optional<OverallRemedy> remedy = Optional.ofNullable(OverallRemedy.of(partition));
-    if (remedy.isPresent()) {
-      new InShort(page).render(partition, remedy.get());
+    Optional<Brief> brief = Brief.of(partition);
+    if (brief.isPresent()) {
+      render(brief.get());
     }
     page.paragraph(2, extent(partition) + ", " + Phrases.count(bytes(partition), "byte", "bytes"));
     if (partition.topicId() != null) {
@@ -51,6 +53,15 @@ final class PartitionSection {
       new PlanSection(page).render(partition.partition(), remedy.get());
     }
     new NotExaminedSection(page).render(partition.notExamined());
+    page.blank();
+  }
+
+  private void render(Brief brief) throws IOException {
+    page.item(2, "Wrong: ", brief.who());
+    if (brief.since() != null) {
+      page.item(2, "Since: ", brief.since().statement());
+    }
+    page.item(2, "Now:   ", brief.now());
     page.blank();
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
@@ -70,10 +71,8 @@ final class StandstillSection {
         "Compare the replicas: logdiff DIR DIR... --partition "
             + partition
             + " tells which marker is missing, where, and which replica is right.",
-        "Rebuild this replica from one that has the marker, or no data of the transaction: stop the"
-            + " broker, move the directory "
-            + partition
-            + " away, start it again, and wait until it is back in the ISR.");
+        "Rebuild this replica from one that has the marker, or no data of the transaction: "
+            + Rebuild.steps(partition.toString()));
   }
 
   private static String holder(ListedTransaction transaction) {

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TopicSummary;
+import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -126,9 +126,7 @@ public final class TextRenderer {
 
   /** As in {@code foo-0 (kafka2)}: those that its errors are laid to. */
   private static String withReplicas(PartitionReport partition) {
-    List<String> wrong =
-        InShort.replicas(
-            partition.findings().stream().filter(f -> f.severity() == Severity.ERROR).toList());
+    List<String> wrong = Trust.of(partition).wrong();
     return partition.partition() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
   }
 }

@@ -81,11 +81,11 @@ class JsonRendererTest {
     assertEquals(2, finding.get("assumptions").size());
     assertEquals(
         "[{\"id\":\"lost-tombstone\",\"replica\":null,\"assumptions\":[\"no retention ran\"]},"
-            + "{\"id\":\"unexplained-loss\",\"replica\":\"kafka1\",\"assumptions\":[\"somebody edited the files\"]}]",
+            + "{\"id\":\"lost-commit-marker\",\"replica\":\"kafka2\",\"assumptions\":[\"the tombstone went as aborted\"]}]",
         finding.get("readings").toString());
     assertEquals(
         "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\"},"
-            + "{\"replica\":\"kafka1\",\"isolationLevel\":\"read_committed\","
+            + "{\"replica\":\"kafka2\",\"isolationLevel\":\"read_committed\","
             + "\"statement\":\"the key is deleted\"}]",
         finding.get("effects").toString());
     assertEquals(

@@ -193,7 +193,7 @@ class RemedyScriptTest {
                     Verdict.INCONSISTENT,
                     Reports.finding(FindingKind.LOST_ABORT_MARKER, Bytes.ofUtf8("K")))),
             script);
-    assertTrue(script.toString().contains("kafka1 and kafka3 tell the truth"));
+    assertTrue(script.toString().contains("kafka1 and kafka3 are correct"));
     assertTrue(script.toString().contains("There are no deletions to be written again."));
     assertEquals(0, run(script.toString(), 1).status());
     assertFalse(Files.exists(directory.resolve("stdin")));
@@ -204,7 +204,7 @@ class RemedyScriptTest {
     String script = script(0, bytes(List.of("k")));
     for (String part :
         List.of(
-            "# kafka1 and kafka3 tell the truth",
+            "# kafka1 and kafka3 are correct",
             "#     kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics"
                 + " --entity-name foo --add-config min.compaction.lag.ms=99999999999999",
             "# Rebuild kafka2 from kafka1 or kafka3:",

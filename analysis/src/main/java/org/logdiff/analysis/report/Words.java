@@ -1,0 +1,24 @@
+package org.logdiff.analysis.report;
+
+import java.util.Collection;
+import java.util.List;
+
+/** Names as they stand in sentences. */
+final class Words {
+  private Words() {}
+
+  static String and(Collection<String> names) {
+    return joined(List.copyOf(names), " and ");
+  }
+
+  static String or(Collection<String> names) {
+    return joined(List.copyOf(names), " or ");
+  }
+
+  private static String joined(List<String> names, String beforeLast) {
+    int last = names.size() - 1;
+    return last < 1
+        ? String.join("", names)
+        : String.join(", ", names.subList(0, last)) + beforeLast + names.get(last);
+  }
+}

@@ -1,0 +1,174 @@
+package org.logdiff.samples.capture;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * Runs logdiff again and again on the directories of a healthy cluster that is under load, cleans,
+ * deletes by retention, and has a broker killed every few minutes. No outage is long enough to lose
+ * anything, so every error is a false alarm.
+ *
+ * <pre>BesideLoad EMPTY_DIRECTORY MINUTES</pre>
+ *
+ * <p>Keeps what a run has printed if it did not end with 0 or has a finding.
+ */
+public final class BesideLoad {
+  private static final List<String> TOPICS = List.of("plain", "transactional", "deleted");
+  private static final int ROUNDS_BETWEEN_KILLS = 4;
+  private static final long PAUSE_MS = 25_000;
+  private static final Pattern FINDING = Pattern.compile("(?m)^(error|warning|info): ");
+
+  private final Path work;
+  private final Cluster cluster;
+  private final Map<String, Object> client;
+  private int runs;
+  private int alarms;
+
+  private BesideLoad(Path work, Cluster cluster) {
+    this.work = work;
+    this.cluster = cluster;
+    client = Map.of("bootstrap.servers", cluster.bootstrapServers());
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath();
+    BesideLoad run;
+    try (Cluster cluster =
+        new Cluster(
+            work,
+            ClusterSettings.standard()
+                .with("broker.session.timeout.ms", "9000")
+                .with("log.retention.check.interval.ms", "2000"))) {
+      cluster.formatAndStart();
+      run = new BesideLoad(work, cluster);
+      run.until(Instant.now().plus(Duration.ofMinutes(Long.parseLong(arguments[1]))));
+    }
+    System.out.println(run.runs + " runs, " + run.alarms + " alarms");
+    System.exit(run.alarms == 0 ? 0 : 1);
+  }
+
+  private void until(Instant end) throws Exception {
+    try (Admin admin = Admin.create(client)) {
+      while (admin.describeCluster().nodes().get().size() < 3) {
+        Thread.sleep(500);
+      }
+      admin.createTopics(TOPICS.stream().map(BesideLoad::topic).toList()).all().get();
+      TOPICS.forEach(topic -> new Thread(() -> write(topic, end)).start());
+      for (int round = 1; Instant.now().isBefore(end); round++) {
+        Thread.sleep(PAUSE_MS);
+        Node broker = cluster.brokers().get(round % 3);
+        // While a broker is away, something is truly at risk.
+        if (isInSync(admin)) {
+          run("risk", "kafka1", "kafka2", "kafka3");
+        }
+        if (round % ROUNDS_BETWEEN_KILLS == 0) {
+          broker.kill();
+        }
+        run("check", broker.name());
+        run("txns", broker.name(), "--partition", "transactional-0");
+        run("clean", broker.name(), "--partition", "plain-0");
+        run("inspect", broker.name() + "/plain-1", "--batches");
+        if (!broker.isRunning()) {
+          broker.start();
+        }
+        run("kafka1", "kafka2", "kafka3");
+      }
+    }
+  }
+
+  private static NewTopic topic(String name) {
+    return new NewTopic(name, 2, (short) 3)
+        .configs(
+            Map.of(
+                "cleanup.policy",
+                name.equals("deleted") ? "delete" : "compact",
+                "segment.ms",
+                "3000",
+                "retention.ms",
+                "60000",
+                "delete.retention.ms",
+                "180000",
+                "min.cleanable.dirty.ratio",
+                "0.01",
+                "file.delete.delay.ms",
+                "2000"));
+  }
+
+  private static boolean isInSync(Admin admin) throws Exception {
+    return admin.describeTopics(TOPICS).allTopicNames().get().values().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .allMatch(partition -> partition.isr().size() == 3);
+  }
+
+  private void write(String topic, Instant end) {
+    boolean isTransactional = topic.equals("transactional");
+    Map<String, Object> settings = new HashMap<>(client);
+    if (isTransactional) {
+      settings.put("transactional.id", topic);
+    }
+    Random random = new Random(topic.hashCode());
+    while (Instant.now().isBefore(end)) {
+      try (KafkaProducer<String, String> producer =
+          new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+        if (isTransactional) {
+          producer.initTransactions();
+        }
+        while (Instant.now().isBefore(end)) {
+          if (isTransactional) {
+            producer.beginTransaction();
+          }
+          for (int i = 0; i < 20; i++) {
+            producer.send(
+                new ProducerRecord<>(
+                    topic, "key-" + random.nextInt(2000), random.nextInt(4) == 0 ? null : "value"));
+          }
+          producer.flush();
+          Thread.sleep(200);
+          if (isTransactional && random.nextInt(3) == 0) {
+            producer.abortTransaction();
+          } else if (isTransactional) {
+            producer.commitTransaction();
+          }
+        }
+      } catch (KafkaException e) {
+        System.out.println("a new producer for " + topic + " after: " + e);
+      } catch (InterruptedException e) {
+        return;
+      }
+    }
+  }
+
+  private void run(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(System.getProperty("logdiff.launcher")));
+    command.addAll(List.of(arguments));
+    Path printed = work.resolve("run-" + ++runs + ".txt");
+    int status =
+        new ProcessBuilder(command)
+            .directory(work.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(printed.toFile())
+            .start()
+            .waitFor();
+    if (status == 0 && !FINDING.matcher(Files.readString(printed)).find()) {
+      Files.delete(printed);
+    } else {
+      alarms += status == 0 ? 0 : 1;
+      System.out.println(String.join(" ", arguments) + ": status " + status + ", see " + printed);
+    }
+  }
+}
