@@ -1,10 +1,8 @@
 package org.logdiff.analysis;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
@@ -70,7 +68,7 @@ public final class Comparison {
             request.config());
     List<PartitionReport> reports = new ArrayList<>();
     List<NotExamined> notes = new ArrayList<>(resolver.notes());
-    for (PartitionJob job : done(partitions, witnesses, resolver.logDirs())) {
+    for (PartitionJob job : done(partitions, witnesses, resolver)) {
       failures.addAll(job.failures());
       job.report().ifPresentOrElse(reports::add, () -> notes.addAll(job.notes()));
     }
@@ -86,7 +84,7 @@ public final class Comparison {
   private List<PartitionJob> done(
       SortedMap<TopicPartition, List<ReplicaSource>> partitions,
       Witnesses witnesses,
-      Map<Path, String> logDirs) {
+      RequestResolver resolver) {
     int atOnce =
         sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
     PartitionJob.Work work =
@@ -96,7 +94,8 @@ public final class Comparison {
             chunkBytes,
             new Capacity(request.threads(), new PagePool(request.memoryBytes()), atOnce),
             witnesses,
-            logDirs,
+            resolver.logDirs(),
+            resolver.nodeIds(),
             sequel);
     List<PartitionJob> jobs = new ArrayList<>();
     partitions.forEach(

@@ -1,15 +1,11 @@
 package org.logdiff.analysis;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaOpener;
-import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.TopicPartition;
 
 /** How far each broker's own copy of the metadata log goes: what it knew when it was copied. */
@@ -33,19 +29,11 @@ final class MetadataEnds {
         name ->
             logDirs.keySet().stream()
                 .filter(logDir -> logDirs.get(logDir).equals(name))
-                .flatMapToLong(logDir -> in(logDir, name).stream())
+                .mapToLong(
+                    logDir ->
+                        PartitionCopy.of(logDir.resolve(METADATA.toString()), METADATA)
+                            .logEndOffset())
+                .filter(end -> end >= 0)
                 .max());
-  }
-
-  private static OptionalLong in(Path logDir, String name) {
-    ReplicaSource source =
-        new ReplicaSource(
-            name, LogDir.unknown(logDir), logDir.resolve(METADATA.toString()), METADATA);
-    try (Replica copy =
-        ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElse(null)) {
-      return copy == null ? OptionalLong.empty() : OptionalLong.of(copy.logEndOffset());
-    } catch (IOException e) {
-      return OptionalLong.empty(); // less is proven then, and nothing false
-    }
   }
 }

@@ -167,7 +167,7 @@ final class MetadataWord implements ClusterWord {
   /** Whether the node had no replica before: it was added, or the partition was made without it. */
   private boolean isNew(org.logdiff.analysis.witness.Absence absence) {
     List<PartitionEvent> events = partition.orElseThrow().events();
-    int left = events.indexOf(absence.left());
+    int left = partition.orElseThrow().indexOf(absence.left());
     return left == 0
         ? !absence.isLeftBefore()
         : !events.get(left - 1).replicas().contains(absence.nodeId());

@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
 import org.logdiff.analysis.config.ConfigOrigin;
@@ -57,6 +59,7 @@ final class PartitionJob {
       Capacity capacity,
       Witnesses witnesses,
       Map<Path, String> logDirs,
+      Set<Integer> givenNodes,
       Comparison.Sequel sequel) {}
 
   /**
@@ -140,6 +143,8 @@ final class PartitionJob {
     ComparisonRequest request = work.request();
     Witnesses witnesses = work.witnesses();
     List<ExaminedFiles> files = files(replicas);
+    ClusterWord cluster = witnesses.clusterOf(partition, topicId);
+    ReplicasNotGiven.note(cluster, replicas, work.givenNodes()).ifPresent(notes::add);
     try (PartitionComparison comparison =
         new PartitionComparison(
             partition.toString(),
@@ -147,7 +152,7 @@ final class PartitionJob {
             topicId,
             replicas,
             () -> witnesses.coordinatorOf(partition),
-            witnesses.clusterOf(partition, topicId),
+            cluster,
             new PartitionComparison.Options(
                 share.threads(), share.memory(), request.listedFindings(), work.chunkBytes()),
             work.progress()::advanced,

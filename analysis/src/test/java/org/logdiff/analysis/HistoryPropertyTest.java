@@ -25,9 +25,12 @@ class HistoryPropertyTest {
   private static final int ENOUGH_TO_PLANT = 50;
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
-  /** Those that are left out do not hold yet: {@link HistoryCampaign} runs them. */
+  /**
+   * Those that are left out fail where only the metadata could tell of an unclean election or a
+   * misled cleaner: {@link HistoryCampaign} counts how often.
+   */
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "DOES_NO_HARM_.*")
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "DOES_NO_HARM_.*(?<!_METADATA)")
   void holds(HistoryProperty property) {
     int count = property.isPlanted() ? COUNT / 5 : COUNT;
     SortedMap<String, Integer> counts = property.check(SEED, count);

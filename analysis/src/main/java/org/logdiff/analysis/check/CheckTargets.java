@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.DirectoryNames;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -79,8 +80,11 @@ final class CheckTargets {
     Intake intake = Intake.of(request.paths());
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
+    List<List<Path>> logDirs =
+        intake.brokers().stream().map(Argument::logDirsOf).distinct().toList();
+    List<String> names = DirectoryNames.ofBrokers(logDirs);
     for (List<Path> paths : intake.brokers()) {
-      Argument argument = new Argument(paths);
+      Argument argument = new Argument(names.get(logDirs.indexOf(Argument.logDirsOf(paths))));
       for (Path path : paths) {
         try {
           argument.read(path);
@@ -130,9 +134,15 @@ final class CheckTargets {
     private final List<CheckTarget> targets = new ArrayList<>();
     private Optional<Integer> nodeId = Optional.empty();
 
-    Argument(List<Path> paths) {
-      Path logDir = logDirOf(paths.get(0).toAbsolutePath().normalize());
-      name = logDir.getFileName() == null ? logDir.toString() : logDir.getFileName().toString();
+    Argument(String name) {
+      this.name = name;
+    }
+
+    static List<Path> logDirsOf(List<Path> paths) {
+      return paths.stream()
+          .map(path -> logDirOf(path.toAbsolutePath().normalize()))
+          .distinct()
+          .toList();
     }
 
     /** Where a path lies that may be a log dir, a partition directory or a file in either. */
@@ -268,16 +278,15 @@ final class CheckTargets {
       targets.add(
           new CheckTarget(
               new ReplicaSource(name, files, directory, partition),
-              stored(files, partition, logDir),
+              stored(files, partition),
               file));
     }
 
-    private static StoredOffsets stored(
-        LogDir files, TopicPartition partition, LogDirectory logDir) {
+    private static StoredOffsets stored(LogDir files, TopicPartition partition) {
       return new StoredOffsets(
           files.path(),
           files.logStartOffsets().map(c -> c.offset(partition)).orElse(OptionalLong.empty()),
-          logDir != null && logDir.isInUse(System.currentTimeMillis()));
+          files.isInUse());
     }
   }
 }

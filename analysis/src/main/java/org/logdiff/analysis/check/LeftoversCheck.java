@@ -12,7 +12,7 @@ import org.logdiff.format.layout.SegmentFiles;
 /**
  * Files that a cleaning, a split or a deletion has left. A running broker always has some: it keeps
  * what it has replaced for a minute ({@code log.segment.delete.delay.ms}), so of that nothing is
- * said. A swap is another matter: at the next start it replaces segments.
+ * said. Where none runs, a swap matters: at the next start it replaces segments.
  *
  * <p>Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0.
  */
@@ -39,7 +39,7 @@ final class LeftoversCheck implements ReplicaCheck {
             .toList();
     List<LogFile> swaps = files.stream().filter(f -> has(f, LeftoverSuffix.SWAP)).toList();
     List<LogFile> others = files.stream().filter(f -> !has(f, LeftoverSuffix.SWAP)).toList();
-    if (!swaps.isEmpty()) {
+    if (!swaps.isEmpty() && !isInUse) {
       findings.add(
           draft(FindingKind.UNFINISHED_SWAP, "a swap of segments was not finished", swaps)
               .derived(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -115,7 +116,8 @@ final class LogDirCheckup {
       String what =
           switch (name.state()) {
             case CURRENT -> null;
-            case FUTURE -> "a copy in the making, to move the replica to another log dir";
+            case FUTURE ->
+                isInUse ? null : "a copy in the making, to move the replica to another log dir";
             case DELETE -> isInUse ? null : "a replica that is about to be deleted";
             case STRAY -> "a replica that the cluster does not place on this broker";
           };
@@ -207,11 +209,15 @@ final class LogDirCheckup {
                     .about(partition.toString().hashCode())
                     .effect("the broker does not start with both")
                     .remedy(
-                        "Find out which one was in use last, by the newest segment and the"
-                            + " checkpoints, and move the other away.");
-            for (Path path : paths) {
-              draft.observed(path.toString()).exhibit(path, 0, 0, null, "one of them");
-            }
+                        "While the broker is stopped, move the one that was not in use last out of its log dir, and keep it.");
+            List<PartitionCopy> copies =
+                paths.stream().map(path -> PartitionCopy.of(path, partition)).toList();
+            copies.forEach(
+                copy ->
+                    draft
+                        .observed(copy.toString())
+                        .exhibit(copy.directory(), 0, 0, null, "one of them"));
+            draft.derived(PartitionCopy.whichCounts(copies), "1");
             drafts.add(draft);
           }
         });

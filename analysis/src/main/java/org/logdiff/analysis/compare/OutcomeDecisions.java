@@ -29,7 +29,13 @@ final class OutcomeDecisions {
   /** What no cleaner does weighs more than one thing lost. */
   private static final int UNEXPLAINED = 2;
 
-  /** What a replica has received while it was in sync it has not lost; nothing outweighs that. */
+  /**
+   * One that was in sync at the time lacks an end only if another lost it, and it was made anew
+   * from that.
+   */
+  private static final int INHERITED = 2;
+
+  /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
   private static final int IMPOSSIBLE = 1000;
 
   /** More open questions about the same keys than this are not tried in all combinations. */
@@ -213,27 +219,39 @@ final class OutcomeDecisions {
     if (isCertainlyLost(part)) {
       return contradicting;
     }
-    return isRuledOut(part, isCommit) ? IMPOSSIBLE : Math.max(0, contradicting - 1);
+    return Math.max(againstIsr(part, isCommit), contradicting - 1);
   }
 
-  /** A replica ends the part in the other way, and was in sync from its data to that marker. */
-  private boolean isRuledOut(TransactionPart part, boolean isCommit) {
+  /** What it weighs that replicas which were in the ISR end the part in the other way. */
+  private int againstIsr(TransactionPart part, boolean isCommit) {
+    int weight = 0;
     for (int r = 0; r < context.replicas().size(); r++) {
-      int replica = r;
-      if ((part.holders() & 1 << r) != 0
-          && transactions
-              .ledger()
-              .decidingOn(r, part)
-              .filter(end -> (end.kind() == ProducerEvent.Kind.COMMIT) != isCommit)
-              .filter(
-                  end ->
-                      context.missedNothing(
-                          replica, part.data().get(0).lastTimestamp(), end.lastTimestamp()))
-              .isPresent()) {
-        return true;
+      Optional<ProducerEvent> end =
+          (part.holders() & 1 << r) == 0
+              ? Optional.empty()
+              : transactions
+                  .ledger()
+                  .decidingOn(r, part)
+                  .filter(own -> (own.kind() == ProducerEvent.Kind.COMMIT) != isCommit);
+      if (end.isPresent() && context.receivedAllSince(r, part.firstOffset())) {
+        return IMPOSSIBLE;
+      }
+      if (end.isPresent()
+          && context.seemsInSyncBetween(
+              r, part.data().get(0).lastTimestamp(), end.get().lastTimestamp())
+          && !leavesLossUnexplained(part, !isCommit)) {
+        weight = INHERITED;
       }
     }
-    return false;
+    return weight;
+  }
+
+  private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
+    OutcomeReading tried = reading.with(part, isCommit);
+    return keys.stream()
+        .filter(key -> key.unprovenParts().contains(part))
+        .flatMap(key -> key.judge(tried).stream())
+        .anyMatch(this::isUnexplained);
   }
 
   /** Parts without a proven outcome that a suspect key meets, or of which an end was lost. */

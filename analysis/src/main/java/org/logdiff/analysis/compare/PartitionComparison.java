@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.align.ParallelWalk;
@@ -221,7 +220,7 @@ public final class PartitionComparison implements AutoCloseable {
     findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
     detailFindings().stream().map(new AbsencesOfLoss(context)::addedTo).forEach(findings::add);
     findings.addAll(missing.findings());
-    noteReplicasNotGiven();
+
     if (suspects.notKept() > 0) {
       notes.add(
           new NotExamined(
@@ -401,27 +400,6 @@ public final class PartitionComparison implements AutoCloseable {
   private String inRound(int round, Deque<HashRange> postponed) {
     int known = round + postponed.size() + table.postponed().size();
     return known == 1 ? "" : "round %d/%d: ".formatted(round, known);
-  }
-
-  private void noteReplicasNotGiven() {
-    List<Integer> assigned = cluster.assignedNodes();
-    List<Integer> missing = new ArrayList<>(assigned);
-    for (Replica replica : replicas) {
-      if (replica.nodeId().isEmpty()) {
-        return;
-      }
-      missing.remove(replica.nodeId().get());
-    }
-    if (!missing.isEmpty()) {
-      notes.add(
-          new NotExamined(
-              null,
-              (assigned.size() - missing.size()) + " of " + assigned.size() + " replicas given",
-              (missing.size() == 1 ? "the replica of node " : "the replicas of nodes ")
-                  + missing.stream().map(Object::toString).collect(Collectors.joining(", "))
-                  + " may still hold what is missing here, or lack what these have",
-              false));
-    }
   }
 
   /**

@@ -162,10 +162,10 @@ record PartitionContext(
   }
 
   /**
-   * Whether the metadata shows a replica in sync from a time until long enough after another: then
-   * it received what was written between as it came, before any cleaner could take of it.
+   * Whether the metadata shows a replica in sync from a time until long enough after another. It
+   * proves nothing: it rests on clocks, and the replica may have been made anew since.
    */
-  boolean missedNothing(int replica, long fromMs, long toMs) {
+  boolean seemsInSyncBetween(int replica, long fromMs, long toMs) {
     return replicas
         .get(replica)
         .nodeId()

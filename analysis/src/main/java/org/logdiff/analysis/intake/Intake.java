@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -246,7 +247,16 @@ public final class Intake {
     TopicPartition partition = identity.partition();
     if (!taken.add(partition)) {
       return GivenEntry.notUsed(
-          held.path(), "a further copy of " + partition + ", which lies beside it", false);
+          held.path(),
+          "a further copy of "
+              + partition
+              + " ("
+              + PartitionCopy.of(held.path(), partition).extent()
+              + "); the one beside it counts ("
+              + PartitionCopy.of(held.path().resolveSibling(partition.toString()), partition)
+                  .extent()
+              + ")",
+          false);
     }
     StandIns.show(held.path(), held.path().resolveSibling(partition.toString()));
     return GivenEntry.usedAs(held.path(), "read as " + partition + ": " + identity.why());

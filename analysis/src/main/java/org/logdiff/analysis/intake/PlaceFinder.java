@@ -60,6 +60,7 @@ final class PlaceFinder {
     }
     List<Place> partitions = new ArrayList<>();
     List<Place> further = new ArrayList<>();
+    List<GivenEntry> fruitless = new ArrayList<>();
     boolean isAnyEmpty = false;
     for (DirectoryEntry entry : entries) {
       Optional<List<DirectoryEntry>> inside = look(entry);
@@ -67,7 +68,15 @@ final class PlaceFinder {
         continue;
       }
       isAnyEmpty |= isWithoutRecords(entry, inside.get());
-      for (Place found : in(entry.path(), inside.get(), depth + 1)) {
+      List<Place> below = in(entry.path(), inside.get(), depth + 1);
+      if (below.isEmpty()) {
+        fruitless.add(
+            GivenEntry.notUsed(
+                entry.path(),
+                inside.get().isEmpty() ? "is empty" : "holds no log dir and no partition directory",
+                false));
+      }
+      for (Place found : below) {
         boolean isHere = found.kind() == Place.Kind.PARTITION && found.path().equals(entry.path());
         (isHere ? partitions : further).add(found);
       }
@@ -76,19 +85,41 @@ final class PlaceFinder {
       return List.of(new Place(directory, Place.Kind.LOG_DIR));
     }
     partitions.addAll(further);
+    if (!partitions.isEmpty()) {
+      unread.addAll(fruitless);
+    }
     return partitions;
   }
 
   /** What is in a directory; an archive is one. Empty for a file, and for what may not be read. */
   private Optional<List<DirectoryEntry>> look(DirectoryEntry entry) {
-    looked++;
+    looked += entry.isDirectory() ? 1 : 0;
+    if (!entry.isDirectory() && !entry.isBrokenLink() && !isNamedArchive(entry.name())) {
+      return Optional.empty();
+    }
     try {
       if (entry.isBrokenLink()
-          || !entry.isDirectory()
-              && (!isNamedArchive(entry.name())
-                  || StandIns.unpack(entry.path(), entry.path()).isEmpty())) {
+          || (!entry.isDirectory() && StandIns.unpack(entry.path(), entry.path()).isEmpty())) {
+        unread.add(
+            GivenEntry.notUsed(
+                entry.path(),
+                entry.isBrokenLink()
+                    ? "a symbolic link that leads nowhere"
+                    : "is named like an archive, and is none; copy it again",
+                true));
         return Optional.empty();
       }
+      StandIns.at(entry.path())
+          .map(StandIns.StandIn::trouble)
+          .filter(trouble -> !trouble.isEmpty())
+          .ifPresent(
+              trouble ->
+                  unread.add(
+                      new GivenEntry(
+                          entry.path(),
+                          GivenEntry.Use.USED_WITH_REMARK,
+                          String.join("; ", trouble),
+                          true)));
       return Optional.of(ReadOnlyFile.list(entry.path()));
     } catch (AccessDeniedException e) {
       unread.add(GivenEntry.notUsed(entry.path(), "may not be read", true));

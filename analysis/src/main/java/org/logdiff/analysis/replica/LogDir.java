@@ -15,6 +15,7 @@ import org.logdiff.format.layout.LogDirectory;
  * @param meta empty without a readable meta.properties
  * @param stoppedCleanly whether the clean shutdown marker is there; empty if the log dir's own
  *     files are not
+ * @param isInUse whether a broker seems to run with it
  */
 public record LogDir(
     Path path,
@@ -23,7 +24,8 @@ public record LogDir(
     Optional<OffsetCheckpoint> highWatermarks,
     Optional<OffsetCheckpoint> logStartOffsets,
     Optional<OffsetCheckpoint> recoveryPoints,
-    Optional<Boolean> stoppedCleanly) {
+    Optional<Boolean> stoppedCleanly,
+    boolean isInUse) {
 
   /**
    * Reads the small files. A damaged checkpoint says nothing, as to the broker, which refuses it as
@@ -39,7 +41,8 @@ public record LogDir(
         checkpoint(directory, OffsetCheckpoint.Kind.HIGH_WATERMARK, files),
         checkpoint(directory, OffsetCheckpoint.Kind.LOG_START, files),
         checkpoint(directory, OffsetCheckpoint.Kind.RECOVERY_POINT, files),
-        directory.stoppedCleanly());
+        directory.stoppedCleanly(),
+        directory.isInUse(System.currentTimeMillis()));
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */
@@ -51,7 +54,8 @@ public record LogDir(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   private static Optional<OffsetCheckpoint> checkpoint(

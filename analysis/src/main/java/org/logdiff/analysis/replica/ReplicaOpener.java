@@ -193,12 +193,12 @@ public final class ReplicaOpener {
       ReplicaSource source, PartitionDirectory directory, List<NotExamined> notes) {
     for (SegmentFiles files : directory.leftoverSegments()) {
       LeftoverSuffix suffix = files.leftover().orElseThrow();
-      if (suffix == LeftoverSuffix.CLEANED) {
+      if (suffix == LeftoverSuffix.CLEANED && !source.logDir().isInUse()) {
         notes.add(
             new NotExamined(
                 source.name(),
                 files.log().path().getFileName().toString(),
-                "left by an interrupted cleaning; the broker drops it at its next start",
+                "of a cleaning that was in progress when this was copied or the broker stopped; no part of the log",
                 false));
       }
     }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.replica;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 
 /** What people are told about a file that cannot be read. */
 public final class Unreadable {
@@ -11,6 +12,10 @@ public final class Unreadable {
   public static String why(IOException e) {
     if (e instanceof AccessDeniedException denied) {
       return denied.getFile() + ": may not be read; run as a user who can read the broker's files";
+    }
+    if (e instanceof NoSuchFileException gone) {
+      return gone.getFile()
+          + ": vanished while it was read; a running broker replaces files when it cleans, and deletes them by retention";
     }
     return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
   }

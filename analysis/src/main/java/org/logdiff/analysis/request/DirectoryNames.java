@@ -4,14 +4,58 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Names for directories: the shortest tails by which they differ. */
-final class DirectoryNames {
+public final class DirectoryNames {
   private DirectoryNames() {}
+
+  /**
+   * One name per broker. One with several log dirs is called by the folder that holds them and no
+   * other broker's, else by its node id.
+   */
+  public static List<String> ofBrokers(List<List<Path>> brokers) {
+    List<Optional<Path>> folders = brokers.stream().map(own -> ownFolder(own, brokers)).toList();
+    List<String> names =
+        new ArrayList<>(
+            of(
+                IntStream.range(0, brokers.size())
+                    .mapToObj(i -> folders.get(i).orElse(brokers.get(i).get(0)))
+                    .toList()));
+    for (int i = 0; i < names.size(); i++) {
+      if (folders.get(i).isEmpty()) {
+        names.set(i, NodeNames.of(brokers.get(i).get(0)).orElse(names.get(i)));
+      }
+    }
+    return names;
+  }
+
+  private static Optional<Path> ownFolder(List<Path> own, List<List<Path>> brokers) {
+    if (own.size() == 1) {
+      return Optional.of(own.get(0));
+    }
+    return Stream.iterate(absolute(own.get(0)), Objects::nonNull, Path::getParent)
+        .filter(folder -> own.stream().allMatch(path -> absolute(path).startsWith(folder)))
+        .findFirst()
+        .filter(
+            folder ->
+                brokers.size() > 1
+                    && brokers.stream()
+                        .flatMap(List::stream)
+                        .allMatch(
+                            path -> own.contains(path) || !absolute(path).startsWith(folder)));
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
 
   /** One name per directory, all of as many path elements. */
   static List<String> of(List<Path> directories) {
-    List<Path> absolute = directories.stream().map(d -> d.toAbsolutePath().normalize()).toList();
+    List<Path> absolute = directories.stream().map(DirectoryNames::absolute).toList();
     int deepest = absolute.stream().mapToInt(Path::getNameCount).max().orElse(1);
     List<String> names = List.of();
     for (int elements = 1; elements <= Math.max(1, deepest); elements++) {

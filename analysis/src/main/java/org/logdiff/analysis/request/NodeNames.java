@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -15,11 +16,14 @@ final class NodeNames {
   static List<String> of(List<Path> directories) {
     List<String> names = new ArrayList<>();
     for (Path directory : directories) {
-      OptionalInt nodeId = nodeId(directory);
-      names.add(
-          nodeId.isPresent() ? "node-" + nodeId.getAsInt() : "directory-" + (names.size() + 1));
+      names.add(of(directory).orElse("directory-" + (names.size() + 1)));
     }
     return names;
+  }
+
+  /** Empty if it does not say whose it is. */
+  static Optional<String> of(Path directory) {
+    return nodeId(directory).stream().mapToObj(id -> "node-" + id).findFirst();
   }
 
   private static OptionalInt nodeId(Path directory) {

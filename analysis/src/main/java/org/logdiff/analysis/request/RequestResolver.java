@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
@@ -41,6 +43,8 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, List<ReplicaSource>> sources = new TreeMap<>();
   private final SortedMap<TopicPartition, List<String>> impostors = new TreeMap<>();
   private final Map<Path, String> logDirs = new LinkedHashMap<>();
+
+  private final Set<Integer> nodeIds = new HashSet<>();
 
   public RequestResolver(ComparisonRequest request) {
     this.request = request;
@@ -66,6 +70,11 @@ public final class RequestResolver {
    */
   public Map<Path, String> logDirs() {
     return Collections.unmodifiableMap(logDirs);
+  }
+
+  /** Of the brokers of which a whole log dir was given. */
+  public Set<Integer> nodeIds() {
+    return Set.copyOf(nodeIds);
   }
 
   /** The partitions to compare, each with at least two replicas; empty if nothing can be done. */
@@ -135,7 +144,8 @@ public final class RequestResolver {
 
   private List<Broker> readBrokers() {
     List<Path> first = directories.stream().map(list -> list.get(0)).toList();
-    List<String> names = request.namesNodes() ? NodeNames.of(first) : DirectoryNames.of(first);
+    List<String> names =
+        request.namesNodes() ? NodeNames.of(first) : DirectoryNames.ofBrokers(directories);
     BrokerReader reader = new BrokerReader(notes, failures);
     List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
@@ -202,6 +212,7 @@ public final class RequestResolver {
     Map<TopicPartition, List<ReplicaSource>> own = new TreeMap<>();
     for (Broker.OwnLogDir dir : broker.logDirs()) {
       logDirs.putIfAbsent(dir.files().path(), broker.name());
+      broker.nodeId().ifPresent(nodeIds::add);
       for (PartitionDirectoryName name : dir.listing().partitions()) {
         add(own, broker, dir.files(), dir.files().path().resolve(name.name()), name);
       }
@@ -218,21 +229,33 @@ public final class RequestResolver {
       add(own, broker, partition.parent(), partition.directory(), name);
     }
     own.forEach(
-        (partition, found) -> {
-          if (found.size() > 1) {
-            failures.add(
-                broker.name()
-                    + ": holds "
-                    + partition
-                    + " more than once: "
-                    + found.stream()
-                        .map(s -> s.directory().toString())
-                        .collect(Collectors.joining(", "))
-                    + "; give only the one that the broker uses");
-          } else {
-            sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(found.get(0));
-          }
-        });
+        (partition, found) ->
+            inUse(found)
+                .ifPresent(
+                    source ->
+                        sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(source)));
+  }
+
+  /** Of a broker's directories of one partition. */
+  private Optional<ReplicaSource> inUse(List<ReplicaSource> found) {
+    ReplicaSource first = found.get(0);
+    if (found.size() == 1) {
+      return Optional.of(first);
+    }
+    List<PartitionCopy> copies =
+        found.stream()
+            .map(source -> PartitionCopy.of(source.directory(), source.partition()))
+            .toList();
+    failures.add(
+        first.name()
+            + ": holds "
+            + first.partition()
+            + " more than once: "
+            + copies.stream().map(Object::toString).collect(Collectors.joining(", "))
+            + "; "
+            + PartitionCopy.whichCounts(copies)
+            + "; give only the one that the broker uses");
+    return PartitionCopy.usedLast(copies).map(copy -> found.get(copies.indexOf(copy)));
   }
 
   private void add(
@@ -247,11 +270,16 @@ public final class RequestResolver {
               broker.name(),
               directory.getFileName().toString(),
               switch (name.state()) {
-                case FUTURE -> "a copy in the making, to move the replica to another log dir";
-                case DELETE -> "a replica that is about to be deleted";
-                case STRAY -> "a replica that the cluster does not place on this broker";
-                case CURRENT -> "";
-              },
+                    case FUTURE -> "a copy in the making, to move the replica to another log dir";
+                    case DELETE -> "a replica that is about to be deleted";
+                    case STRAY -> "a replica that the cluster does not place on this broker";
+                    case CURRENT -> "";
+                  }
+                  + " ("
+                  + PartitionCopy.of(directory, name.partition()).extent()
+                  + "); only a directory named "
+                  + name.partition()
+                  + " counts",
               false));
       return;
     }

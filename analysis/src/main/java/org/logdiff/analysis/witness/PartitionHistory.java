@@ -1,6 +1,8 @@
 package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +19,15 @@ public record PartitionHistory(int partition, List<PartitionEvent> events) {
   /** The last state known. */
   public PartitionEvent last() {
     return events.get(events.size() - 1);
+  }
+
+  /** The place of one of its events. */
+  public int indexOf(PartitionEvent event) {
+    return Collections.binarySearch(
+        events,
+        event,
+        Comparator.comparingLong((PartitionEvent each) -> each.at().offset())
+            .thenComparing(each -> !each.at().isSnapshot()));
   }
 
   /** When a replica was out of the ISR, in order. */

@@ -167,14 +167,13 @@ class RequestResolverTest {
     copy(one.resolve("foo-0"), second.resolve("foo-0"));
     RequestResolver resolver = resolver(one, second, two, three);
     SortedMap<TopicPartition, List<ReplicaSource>> resolved = resolver.resolve();
-    assertEquals(
-        List.of(
-            "kafka1: holds foo-0 more than once: "
-                + one.resolve("foo-0")
-                + ", "
-                + second.resolve("foo-0")
-                + "; give only the one that the broker uses"),
-        resolver.failures());
+    assertTrue(
+        resolver
+            .failures()
+            .get(0)
+            .matches(
+                "kafka1: holds foo-0 more than once: .*kafka1/foo-0 .offsets 0 to 18, .*second/foo-0 .offsets 0 to 18, .* do not tell .*"),
+        resolver.failures()::toString);
     assertEquals(2, resolved.get(TopicPartition.parse("foo-0").orElseThrow()).size());
   }
 

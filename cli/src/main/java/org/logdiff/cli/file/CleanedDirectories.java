@@ -59,7 +59,7 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
   @Override
   public CleanedOutput of(int pass, boolean isLast) throws IOException {
     if (!isLast) {
-      temporary.add(Files.createTempDirectory(PREFIX));
+      temporary.add(TemporaryFiles.made(() -> Files.createTempDirectory(PREFIX)));
       return new CleanedFiles(directory(pass));
     }
     if (wanted.isEmpty()) {
@@ -97,14 +97,7 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
 
   @Override
   public void close() throws IOException {
-    for (Path directory : temporary) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-        for (Path file : files) {
-          Files.delete(file);
-        }
-      }
-      Files.delete(directory);
-    }
+    temporary.forEach(TemporaryFiles::remove);
   }
 
   /** The place itself, all links resolved; it need not exist yet, its parent must. */

@@ -67,14 +67,14 @@ public final class OutputFile {
       fill(Files.newOutputStream(target, StandardOpenOption.WRITE), content);
       return;
     }
-    Path temporary = temporaryBeside(target);
-    OutputStream created = Files.newOutputStream(temporary, StandardOpenOption.CREATE_NEW);
+    Path temporary = TemporaryFiles.made(() -> Files.createFile(temporaryBeside(target)));
     try {
-      fill(created, content);
+      fill(
+          Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+          content);
       Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException | RuntimeException | Error e) {
-      Files.deleteIfExists(temporary);
-      throw e;
+    } finally {
+      TemporaryFiles.remove(temporary);
     }
   }
 

@@ -125,9 +125,11 @@ final class FindingSection {
     for (Reading reading : finding.readings()) {
       page.paragraph(
           4,
-          (reading.kind() == finding.kind() && reading.replica() == null
-                  ? "Likeliest reading: "
-                  : "Other reading: ")
+          (finding.replica() == null
+                  ? "Reading: "
+                  : finding.readings().indexOf(reading) == 0
+                      ? "Likeliest reading: "
+                      : "Other reading: ")
               + reading.kind().id()
               + (reading.replica() == null ? "" : " on " + reading.replica())
               + (reading.assumptions().isEmpty() ? "" : ", if"));

@@ -2,6 +2,7 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -13,6 +14,9 @@ import org.logdiff.cli.console.Printable;
 final class Page {
   static final int WIDTH = 80;
   private static final String CONTINUED = " \\";
+
+  /** A line may not be broken within quotes. */
+  private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\\\\.|[^ ])++");
 
   /** A part of a line in one style. */
   record Piece(Style style, String text) {
@@ -91,7 +95,12 @@ final class Page {
    * each line but the last.
    */
   void command(int indent, String text) throws IOException {
-    String[] words = printable.text(text).split(" ");
+    String[] words =
+        SHELL_WORD
+            .matcher(printable.text(text))
+            .results()
+            .map(java.util.regex.MatchResult::group)
+            .toArray(String[]::new);
     StringBuilder line = new StringBuilder(words[0]);
     for (int i = 1; i < words.length; i++) {
       int room = WIDTH - indent - (i + 1 < words.length ? CONTINUED.length() : 0);

@@ -1,6 +1,7 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.report.Brief;
@@ -34,6 +35,14 @@ final class PartitionSection {
     }
     page.blank();
     new ReplicaTable(page, partition.replicas()).render();
+    for (ReplicaSummary replica : partition.replicas()) {
+      Path logDir = replica.directory().getParent();
+      if (logDir != null
+          && !logDir.endsWith(replica.name())
+          && !replica.directory().endsWith(replica.name())) {
+        page.item(2, replica.name() + ": ", replica.directory().toString());
+      }
+    }
     new BeyondStableLines(page).render(partition.replicas());
     for (Finding finding : partition.findings()) {
       findings.render(finding);

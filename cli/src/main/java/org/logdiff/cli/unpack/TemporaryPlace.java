@@ -3,14 +3,12 @@ package org.logdiff.cli.unpack;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.TemporaryFiles;
 
 /**
  * Where archives are unpacked to: a new directory in the folder for temporary files, for its owner
@@ -156,30 +154,8 @@ final class TemporaryPlace {
   /** Removes all. Nothing can be unpacked after that. */
   synchronized void remove() {
     isClosed = true;
-    if (root == null) {
-      return;
-    }
-    try {
-      Files.walkFileTree(
-          root,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                throws IOException {
-              Files.delete(file);
-              return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, IOException problem)
-                throws IOException {
-              Files.delete(directory);
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException e) {
-      // The program ends; what is left is in the folder for temporary files.
-      root = null;
+    if (root != null) {
+      TemporaryFiles.remove(root);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
@@ -17,6 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -38,7 +41,14 @@ public final class ReadOnlyFile implements Closeable {
   private static final int PIECE_BYTES = 2 << 20;
 
   private final Path path;
+
+  /** Null if too many are open: then the file is opened for each read. */
   private final FileChannel channel;
+
+  /** What tells the file from a later one of its name; null if it is kept open. */
+  private final Object fileKey;
+
+  private final AtomicBoolean isClosed = new AtomicBoolean();
   private final long sizeBytes;
 
   /** Null if it is read as fast as can be. */
@@ -53,10 +63,16 @@ public final class ReadOnlyFile implements Closeable {
   private ReadOnlyFile(Path path, FileChannel channel, ReadingPace pace, int blockBytes)
       throws IOException {
     this.path = path;
-    this.channel = channel;
+
     this.pace = pace;
     this.blockBytes = blockBytes;
     sizeBytes = channel.size();
+    boolean isKept = OpenFiles.keep();
+    this.channel = isKept ? channel : null;
+    fileKey = isKept ? null : attributes(StandIns.real(path)).fileKey();
+    if (!isKept) {
+      channel.close();
+    }
   }
 
   /**
@@ -97,12 +113,13 @@ public final class ReadOnlyFile implements Closeable {
       if (Long.bitCount(blockBytes) == 1 && blockBytes <= AlignedReader.LARGEST_BLOCK_BYTES) {
         FileChannel channel =
             FileChannel.open(real, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
+        ReadOnlyFile file = null;
         try {
-          ReadOnlyFile file = new ReadOnlyFile(path, channel, pace, (int) blockBytes);
+          file = new ReadOnlyFile(path, channel, pace, (int) blockBytes);
           file.readSome(ByteBuffer.allocate(1), 0);
           return file;
         } catch (IOException e) {
-          channel.close();
+          (file == null ? channel : file).close();
         }
       }
     } catch (IOException | UnsupportedOperationException e) {
@@ -260,7 +277,7 @@ public final class ReadOnlyFile implements Closeable {
    * The size in bytes now; another value than {@link #sizeBytes()} means that a broker is at work.
    */
   public long currentSizeBytes() throws IOException {
-    return channel.size();
+    return channel == null ? attributes(StandIns.real(path)).size() : channel.size();
   }
 
   /**
@@ -299,11 +316,40 @@ public final class ReadOnlyFile implements Closeable {
   }
 
   private int readAtPace(ByteBuffer buffer, long position) throws IOException {
-    int n = channel.read(buffer, position);
+    int n = channel == null ? readOpenedAgain(buffer, position) : channel.read(buffer, position);
     if (pace != null && n > 0) {
       pace.spent(n);
     }
     return n;
+  }
+
+  private int readOpenedAgain(ByteBuffer buffer, long position) throws IOException {
+    if (isClosed.get()) {
+      throw new java.nio.channels.ClosedChannelException();
+    }
+    Path real = StandIns.real(path);
+    try (FileChannel again =
+        blockBytes == 0
+            ? openChannel(real)
+            : FileChannel.open(real, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+      if (!Objects.equals(fileKey, attributes(real).fileKey())) {
+        throw new NoSuchFileException(path.toString());
+      }
+      return again.read(buffer, position);
+    } catch (NoSuchFileException e) {
+      throw new IOException(
+          "a running broker has replaced it, and there were too many files to keep it open; raise ulimit -n, or read a copy",
+          e);
+    }
+  }
+
+  /** As Linux tells them. */
+  static String limitsOfProcess() throws IOException {
+    try (FileChannel limits = openChannel(Path.of("/proc/self/limits"))) {
+      ByteBuffer text = ByteBuffer.allocate(4096);
+      limits.read(text);
+      return new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII);
+    }
   }
 
   /** Bytes that have been read through this class, by all, since the program started. */
@@ -332,6 +378,9 @@ public final class ReadOnlyFile implements Closeable {
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    if (!isClosed.getAndSet(true) && channel != null) {
+      OpenFiles.release();
+      channel.close();
+    }
   }
 }

@@ -50,8 +50,8 @@ public record TransactionIndex(
   /** The version that this layout belongs to. */
   public static final short VERSION = 0;
 
-  /** Largest file that is read: about two million aborted transactions in one segment. */
-  public static final int LIMIT_BYTES = 64 << 20;
+  /** Largest file that is read: about 31 million aborted transactions in one segment. */
+  public static final int LIMIT_BYTES = 1 << 30;
 
   public TransactionIndex {
     entries = List.copyOf(entries);

@@ -70,8 +70,8 @@ public record ProducerSnapshot(short version, long crc, List<ProducerEntry> prod
   /** The version that this layout belongs to. */
   public static final short VERSION = 1;
 
-  /** Largest file that is read: about 1.4 million producers of one partition. */
-  public static final int LIMIT_BYTES = 64 << 20;
+  /** Largest file that is read: about 23 million producers of one partition. */
+  public static final int LIMIT_BYTES = 1 << 30;
 
   public ProducerSnapshot {
     producerEntries = List.copyOf(producerEntries);

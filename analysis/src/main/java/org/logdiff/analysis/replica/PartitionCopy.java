@@ -1,0 +1,70 @@
+package org.logdiff.analysis.replica;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/**
+ * One of several directories that a broker has of one partition, with what tells them apart.
+ *
+ * @param leaderEpoch the latest that it knows; -1 for none
+ * @param logEndOffset -1 if it cannot be read
+ * @param extent its offsets and times, in words
+ */
+public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, String extent) {
+  private static final Comparator<PartitionCopy> BY_LAST_USE =
+      Comparator.comparingInt(PartitionCopy::leaderEpoch)
+          .thenComparingLong(PartitionCopy::logEndOffset);
+
+  public static PartitionCopy of(Path directory, TopicPartition partition) {
+    ReplicaSource source = new ReplicaSource("", LogDir.unknown(directory), directory, partition);
+    try (Replica replica =
+        ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElse(null)) {
+      if (replica == null) {
+        return new PartitionCopy(directory, -1, -1, "no segments");
+      }
+      DirectoryEntry last =
+          ReadOnlyFile.describe(replica.segments().get(replica.segments().size() - 1).log().path());
+      return new PartitionCopy(
+          directory,
+          replica.leaderEpochs().latest().orElse(-1),
+          replica.logEndOffset(),
+          (replica.sizeBytes() == 0
+                  ? "empty"
+                  : "offsets " + replica.logStartOffset() + " to " + (replica.logEndOffset() - 1))
+              + (last == null ? "" : ", modified " + Instant.ofEpochMilli(last.lastModifiedMs())));
+    } catch (IOException e) {
+      return new PartitionCopy(directory, -1, -1, Unreadable.why(e));
+    }
+  }
+
+  /**
+   * The one of at least two that was in use last, by leader epoch and log end; empty if they do not
+   * tell.
+   */
+  public static Optional<PartitionCopy> usedLast(List<PartitionCopy> copies) {
+    List<PartitionCopy> sorted = copies.stream().sorted(BY_LAST_USE.reversed()).toList();
+    return BY_LAST_USE.compare(sorted.get(0), sorted.get(1)) > 0
+        ? Optional.of(sorted.get(0))
+        : Optional.empty();
+  }
+
+  /** Which of several counts, in words. */
+  public static String whichCounts(List<PartitionCopy> copies) {
+    return usedLast(copies)
+        .map(copy -> copy.directory() + " counts: by leader epoch and log end it was in use last")
+        .orElse("their leader epochs and log ends do not tell which was in use last");
+  }
+
+  @Override
+  public String toString() {
+    return directory + " (" + extent + ")";
+  }
+}
