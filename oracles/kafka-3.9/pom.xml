@@ -9,7 +9,7 @@
   </parent>
   <artifactId>logdiff-oracle-kafka-3.9</artifactId>
   <name>logdiff oracle kafka 3.9</name>
-  <description>Kafka 3.9's own log cleaner, for tests; loaded by a class loader of its own</description>
+  <description>Kafka 3.9's own log cleaner and log manager, for tests; loaded by a class loader of its own</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>logdiff-oracle-kafka-4.0</artifactId>
   <name>logdiff oracle kafka 4.0</name>
-  <description>Kafka 4.0's own log cleaner, for tests; loaded by a class loader of its own</description>
+  <description>Kafka 4.0's own log cleaner and log manager, for tests; loaded by a class loader of its own</description>
 
   <dependencies>
     <dependency>

@@ -9,12 +9,12 @@
   </parent>
   <artifactId>logdiff-oracle-kafka-4.2</artifactId>
   <name>logdiff oracle kafka 4.2</name>
-  <description>Kafka 4.2's own log cleaner, for tests; loaded by a class loader of its own</description>
+  <description>Kafka 4.2's own log cleaner and log manager, for tests; loaded by a class loader of its own</description>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-storage</artifactId>
+      <artifactId>kafka_2.13</artifactId>
       <version>4.2.1</version>
       <scope>provided</scope>
     </dependency>

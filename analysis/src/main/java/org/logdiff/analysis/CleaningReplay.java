@@ -43,6 +43,8 @@ public final class CleaningReplay {
     Path directory(int pass);
   }
 
+  private static final int MOST_ATTEMPTS = 5;
+
   private final CleaningRequest request;
   private final Outputs outputs;
   private final Progress progress;
@@ -75,13 +77,7 @@ public final class CleaningReplay {
   private void replay(ReplicaChoice choice) {
     partition = Optional.of(choice.source().partition().toString());
     try {
-      Optional<Replica> opened = ReplicaOpener.open(choice.source(), notes, failures);
-      if (opened.isEmpty()) {
-        return;
-      }
-      try (Replica replica = opened.get()) {
-        replay(choice, replica);
-      }
+      replayBesideBroker(choice);
     } catch (UnwritableOutputException e) {
       failures.add(e.getMessage());
     } catch (IOException e) {
@@ -174,5 +170,25 @@ public final class CleaningReplay {
         passes.explanation(),
         failures,
         notes);
+  }
+
+  /** A running broker can delete a segment between the listing and the reading of its indexes. */
+  private void replayBesideBroker(ReplicaChoice choice) throws IOException {
+    int noted = notes.size();
+    for (int attempt = 1; ; attempt++) {
+      Optional<Replica> opened = ReplicaOpener.open(choice.source(), notes, failures);
+      if (opened.isEmpty()) {
+        return;
+      }
+      try (Replica replica = opened.get()) {
+        replay(choice, replica);
+        return;
+      } catch (IOException e) {
+        if (found.isPresent() || attempt == MOST_ATTEMPTS || !choice.source().logDir().isInUse()) {
+          throw e;
+        }
+        notes.subList(noted, notes.size()).clear();
+      }
+    }
   }
 }

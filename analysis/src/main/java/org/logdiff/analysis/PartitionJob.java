@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
+import org.logdiff.analysis.compare.Remedies;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ExaminedFiles;
@@ -28,8 +29,11 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.risk.UncleanedDifferences;
+import org.logdiff.analysis.start.PartitionStart;
+import org.logdiff.analysis.start.StartFindings;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -157,7 +161,7 @@ final class PartitionJob {
                 share.threads(), share.memory(), request.listedFindings(), work.chunkBytes()),
             work.progress()::advanced,
             notes)) {
-      PartitionReport compared = comparison.run();
+      PartitionReport compared = Remedies.withoutHarm(withStarts(comparison.run()));
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
       ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
@@ -166,6 +170,38 @@ final class PartitionJob {
           exhibits.read(compared.findings()),
           isOutlined ? outline(comparison.examined()) : null);
     }
+  }
+
+  /** Adds what goes wrong when the replicas' brokers start. */
+  private PartitionReport withStarts(PartitionReport compared) {
+    List<Finding> findings = compared.findings();
+    for (ReplicaSummary replica : compared.replicas()) {
+      ReplicaSource source =
+          sources.stream()
+              .filter(each -> each.directory().equals(replica.directory()))
+              .findFirst()
+              .orElseThrow();
+      try {
+        findings =
+            new StartFindings(
+                    replica.name(), Optional.ofNullable(replica.nodeId()), partition.toString())
+                .addedTo(
+                    findings,
+                    StartFindings.ofKnownFormats(
+                        PartitionStart.hazardsOf(
+                            source,
+                            work.witnesses().metadata(),
+                            work.request().config(),
+                            replica.damagedBytes() == 0),
+                        compared.notExamined()));
+      } catch (IOException e) {
+        String failure = replica.name() + ": " + Unreadable.why(e);
+        if (!failures.contains(failure)) {
+          failures.add(failure);
+        }
+      }
+    }
+    return compared.judgedBy(findings);
   }
 
   private PartitionOutline outline(ExaminedPartition examined) throws IOException {

@@ -84,7 +84,7 @@ final class Witnesses {
         : KafkaUuid.parse(topicId).flatMap(metadata()::topic);
   }
 
-  private synchronized ClusterMetadataLog metadata() {
+  synchronized ClusterMetadataLog metadata() {
     if (metadata == null) {
       metadata = ClusterMetadataLog.read(logDirs, Set.copyOf(topics));
     }

@@ -30,6 +30,7 @@ final class CommandTree {
 
   static {
     COMMANDS.put("check", CheckCommand::new);
+    COMMANDS.put("start", StartCommand::new);
     COMMANDS.put("inspect", InspectCommand::new);
     COMMANDS.put("txns", TxnsCommand::new);
     COMMANDS.put("clean", CleanCommand::new);

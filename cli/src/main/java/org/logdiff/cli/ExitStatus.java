@@ -9,6 +9,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 
 /** What the shell is told. Constants are in order of precedence: of several, the first counts. */
@@ -95,6 +96,17 @@ public enum ExitStatus {
           case AT_RISK -> ERROR_FOUND;
           case UNDETERMINED -> UNDETERMINED;
           case NOT_AT_RISK -> CLEAN;
+        };
+    return report.failures().isEmpty() ? status : status.and(NOT_DONE);
+  }
+
+  /** The status of a replayed start by itself, before anything was written. */
+  public static ExitStatus of(StartReport report) {
+    ExitStatus status =
+        switch (report.answer()) {
+          case NOT_SAFE -> ERROR_FOUND;
+          case UNDETERMINED -> UNDETERMINED;
+          case SAFE -> CLEAN;
         };
     return report.failures().isEmpty() ? status : status.and(NOT_DONE);
   }

@@ -10,7 +10,11 @@ import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.start.Hazard;
+import org.logdiff.analysis.start.LogDirStart;
+import org.logdiff.analysis.start.StartFindings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.layout.LogDirectory;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
@@ -83,20 +87,42 @@ public final class Checkup {
       LogDirCheckup checkup =
           i == 0 ? duplicates : new LogDirCheckup(broker.name(), broker.nodeId(), metadata);
       Path path = broker.whole().get(i).path();
+      List<Hazard> hazards = List.of();
       try {
         checkup.check(broker.whole().get(i));
+        hazards =
+            StartFindings.ofKnownFormats(
+                hazardsOf(broker.whole().get(i), metadata), checkup.notes());
       } catch (IOException e) {
         failures.add(path + ": " + Unreadable.why(e));
       }
       notes.addAll(checkup.notes());
       List<Finding> findings =
-          checkup.drafts().stream()
-              .map(FindingDraft::toFinding)
-              .filter(broker::isAsked)
-              .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::kind))
-              .toList();
+          new StartFindings(broker.name(), broker.nodeId(), StartFindings.LOG_DIR)
+                  .addedTo(checkup.drafts().stream().map(FindingDraft::toFinding).toList(), hazards)
+                  .stream()
+                  .filter(broker::isAsked)
+                  .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::kind))
+                  .toList();
       checked.add(new CheckedLogDir(broker.name(), path, findings));
     }
     return checked;
+  }
+
+  /**
+   * A folder without a broker's own files is no log dir that anybody starts; a damaged
+   * meta.properties has its own error.
+   */
+  private static List<Hazard> hazardsOf(LogDirectory logDir, ClusterMetadataLog metadata)
+      throws IOException {
+    return logDir.brokerFiles().isEmpty()
+        ? List.of()
+        : new LogDirStart(logDir, metadata)
+            .hazards().stream()
+                .filter(
+                    hazard ->
+                        hazard.cause() != Hazard.Cause.META_PROPERTIES
+                            || !logDir.hasMetaProperties())
+                .toList();
   }
 }

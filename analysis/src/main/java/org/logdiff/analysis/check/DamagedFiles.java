@@ -125,13 +125,13 @@ final class DamagedFiles {
               .remedy("Nothing, if the log before it is intact.");
       case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
           draft
-              .effect("a broker that starts takes its whole log dir offline")
+              .effect("the broker cannot rely on it; logdiff start tells what it does then")
               .remedy(
                   "Do not start the broker with it. If another replica is sound, rebuild this one: "
                       + Rebuild.steps(context.partition()));
       default ->
           draft
-              .effect("a broker that starts takes its whole log dir offline")
+              .effect("the broker cannot rely on it; logdiff start tells what it does then")
               .remedy(
                   "Copy the file from another replica of the same topic: all have the same content.");
     };

@@ -79,8 +79,8 @@ final class LogDirCheckup {
           logDir.path().resolve(kind.fileName()),
           logDir.offsetCheckpoint(kind).damages(),
           FindingKind.DAMAGED_CHECKPOINT,
-          "a broker that starts takes it for empty, or does without it",
-          "If the broker runs: nothing, it writes the file anew. If this is a copy, copy again.");
+          "the broker goes by wrong offsets, or by none",
+          "If this is a copy, copy again. Else see what logdiff start says before the broker starts.");
     }
     leftovers(logDir);
     topicIds(logDir);

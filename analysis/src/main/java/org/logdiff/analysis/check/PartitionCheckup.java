@@ -20,6 +20,8 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.start.PartitionStart;
+import org.logdiff.analysis.start.StartFindings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -102,10 +104,30 @@ final class PartitionCheckup {
           source.partition().toString(),
           topicId,
           summary(replica, walk.producers(), bytes.total),
-          findings.listed().stream().filter(target::isAsked).sorted(ORDER).toList(),
+          withStart(findings, bytes.total == 0, notes).stream()
+              .filter(target::isAsked)
+              .sorted(ORDER)
+              .toList(),
           findings.notListed(),
           notes);
     }
+  }
+
+  private List<Finding> withStart(
+      ReplicaFindings findings, boolean isIntact, List<NotExamined> notes) throws IOException {
+    CheckContext context = findings.context();
+    return !target.isWhole()
+        ? findings.listed()
+        : new StartFindings(context.name(), context.nodeId(), context.partition())
+            .addedTo(
+                findings.listed(),
+                StartFindings.ofKnownFormats(
+                    PartitionStart.hazardsOf(
+                        target.source(),
+                        metadata,
+                        configuration.given(),
+                        isIntact && findings.listed().isEmpty()),
+                    notes));
   }
 
   private void addMissingSegments(ReplicaFindings findings) throws IOException {

@@ -235,7 +235,7 @@ public final class PartitionComparison implements AutoCloseable {
         }
       }
     }
-    return Remedies.withoutHarm(report(findings));
+    return report(findings);
   }
 
   private void judgeTransactions() throws IOException {

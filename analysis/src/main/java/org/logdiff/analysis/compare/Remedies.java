@@ -13,7 +13,7 @@ import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.message.InternalTopic;
 
 /** What to do about a finding, in order. The tool itself never changes anything. */
-final class Remedies {
+public final class Remedies {
   private static final String KEEP_COPIES =
       "Keep copies of all replicas as they are before you change anything.";
 
@@ -23,7 +23,7 @@ final class Remedies {
    * Each finding is made by itself, and so is its advice. Takes that back where the findings
    * together leave no replica to rebuild from, or where a copy may not be whole.
    */
-  static PartitionReport withoutHarm(PartitionReport report) {
+  public static PartitionReport withoutHarm(PartitionReport report) {
     boolean hasSource = !Trust.of(report).right().isEmpty();
     List<Finding> findings = new ArrayList<>();
     for (Finding finding : report.findings()) {

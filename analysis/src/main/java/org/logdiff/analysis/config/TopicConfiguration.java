@@ -67,6 +67,11 @@ public final class TopicConfiguration {
         topic.map(TopicHistory::created).map(TopicConfiguration::fromMs).orElse(FROM_EVER));
   }
 
+  /** What was given by hand. */
+  public GivenConfig given() {
+    return given;
+  }
+
   /** Whether anything of the cluster's metadata was there to be read. */
   public boolean isMetadataRead() {
     return isMetadataRead;

@@ -64,7 +64,9 @@ public record LogDir(
         directory.path().resolve(kind.fileName()), () -> directory.offsetCheckpoint(kind));
   }
 
-  static OptionalLong entry(Optional<OffsetCheckpoint> checkpoint, TopicPartition partition) {
+  /** What a checkpoint says of a partition. */
+  public static OptionalLong entry(
+      Optional<OffsetCheckpoint> checkpoint, TopicPartition partition) {
     return checkpoint.map(c -> c.offset(partition)).orElse(OptionalLong.empty());
   }
 }

@@ -13,6 +13,8 @@ import org.logdiff.format.layout.SmallFile;
  * costs no more than that file.
  */
 public final class SmallFiles {
+  private static final String LATER_VERSION = "a later format than Kafka 4.4 writes, or damaged: ";
+
   private final String name;
   private final List<NotExamined> notes;
   private final List<String> failures;
@@ -60,11 +62,7 @@ public final class SmallFiles {
 
   /** What is said of a file in a format of which only earlier versions are known. */
   public static NotExamined laterVersion(String name, Path file, Damage version) {
-    return new NotExamined(
-        name,
-        file.getFileName().toString(),
-        "a later format than Kafka 4.4 writes, or damaged: " + version,
-        true);
+    return new NotExamined(name, file.getFileName().toString(), LATER_VERSION + version, true);
   }
 
   private void noteDamage(Path file, List<Damage> damages) {
@@ -76,5 +74,11 @@ public final class SmallFiles {
           new NotExamined(
               name, file.getFileName().toString(), "damaged: " + damages.get(0), false));
     }
+  }
+
+  /** Whether a note is one of {@link #laterVersion} about a file of that name. */
+  public static boolean isLaterVersion(NotExamined note, Path file) {
+    return note.why().startsWith(LATER_VERSION)
+        && file.getFileName().toString().equals(note.what());
   }
 }

@@ -47,6 +47,9 @@ public record Brief(
   }
 
   private static String who(Trust trust) {
+    if (trust.lacking().isEmpty() && trust.incomplete().isEmpty() && !trust.right().isEmpty()) {
+      return "none yet. The next start of " + Words.and(trust.unsafeToStart()) + " goes wrong.";
+    }
     if (trust.lacking().isEmpty()) {
       return !trust.withOnlyCopy().isEmpty()
           ? "none by itself. " + trust.inWords()
@@ -75,6 +78,9 @@ public record Brief(
     if (!trust.incomplete().isEmpty()) {
       steps.add(
           "if this is a copy, compare the files' names and sizes with the original, and copy again");
+    }
+    if (!trust.unsafeToStart().isEmpty()) {
+      steps.add("do not start or restart " + Words.or(trust.unsafeToStart()) + " with these files");
     }
     Map<Boolean, List<String>> byIsAway =
         trust.wrong().stream()

@@ -79,6 +79,11 @@ public record Finding(
     return toBuilder().remedy(steps).build();
   }
 
+  /** The same finding with other effects. */
+  public Finding withEffects(List<Effect> others) {
+    return toBuilder().effects(others).build();
+  }
+
   /** Whether by its first reading nothing is wrong with a broker: files were not copied whole. */
   public boolean mayBeOfIncompleteCopy() {
     return !readings.isEmpty() && readings.get(0).kind() == FindingKind.MISSING_SEGMENT;
@@ -89,8 +94,17 @@ public record Finding(
     return toBuilder().confidence(Confidence.INFERRED).assumptions(otherAssumptions).build();
   }
 
+  /** The same finding in other words. */
+  public Finding withSummary(String other) {
+    return toBuilder(other).build();
+  }
+
   private FindingBuilder toBuilder() {
-    return new FindingBuilder(kind, fingerprint, replica, summary)
+    return toBuilder(summary);
+  }
+
+  private FindingBuilder toBuilder(String otherSummary) {
+    return new FindingBuilder(kind, fingerprint, replica, otherSummary)
         .confidence(confidence)
         .among(offset, candidateOffsets)
         .key(key)

@@ -60,7 +60,12 @@ public enum FindingKind {
   DISPUTED_VALUE("disputed-value", Severity.WARNING),
   MISSING_SEGMENT("missing-segment", Severity.WARNING),
   ONLY_COPY("only-copy", Severity.ERROR),
-  UNCLEAN_ELECTION("unclean-election", Severity.WARNING);
+  UNCLEAN_ELECTION("unclean-election", Severity.WARNING),
+  START_LOSES_RECORDS("start-loses-records", Severity.ERROR),
+  BROKER_DOES_NOT_START("broker-does-not-start", Severity.ERROR),
+  LOG_DIR_GOES_OFFLINE("log-dir-goes-offline", Severity.ERROR),
+  STRAY_HOLDS_RECORDS("stray-holds-records", Severity.ERROR),
+  FUTURE_TIMESTAMP("future-timestamp", Severity.WARNING);
 
   private final String id;
   private final Severity severity;
@@ -77,5 +82,12 @@ public enum FindingKind {
 
   public Severity severity() {
     return severity;
+  }
+
+  /** Whether it says that a broker must not be started with its files as they are. */
+  public boolean isOfStart() {
+    return this == START_LOSES_RECORDS
+        || this == BROKER_DOES_NOT_START
+        || this == LOG_DIR_GOES_OFFLINE;
   }
 }

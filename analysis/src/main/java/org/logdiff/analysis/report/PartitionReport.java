@@ -153,6 +153,24 @@ public record PartitionReport(
         background);
   }
 
+  /** The same with other findings, and the verdict that they give. */
+  public PartitionReport judgedBy(List<Finding> others) {
+    return new PartitionReport(
+        partition,
+        topicId,
+        VerdictRule.of(others, notExamined),
+        replicas,
+        others.stream().sorted(ORDER).toList(),
+        findingsNotListed,
+        findingsKnown,
+        compared,
+        notExamined,
+        evidence,
+        transactions,
+        outline,
+        background);
+  }
+
   /** The same with further findings, none of which is an error. */
   public PartitionReport withNotes(List<Finding> further) {
     List<Finding> all = new ArrayList<>(findings);

@@ -34,6 +34,7 @@ public final class Trust {
   private final Set<String> waiting = new TreeSet<>();
   private final Set<String> incomplete = new TreeSet<>();
   private final Set<String> withTail = new TreeSet<>();
+  private final Set<String> unsafeToStart = new TreeSet<>();
   private final Set<String> withOnlyCopy = new TreeSet<>();
 
   /** Those that are at fault by a reading of a finding about another. */
@@ -64,6 +65,7 @@ public final class Trust {
     logEndOffset = farthest(ofLineage);
     Set<String> unfit = new HashSet<>(lacking);
     unfit.addAll(waiting);
+    unfit.addAll(unsafeToStart);
     unfit.addAll(incomplete);
     partition.notExamined().stream()
         .filter(NotExamined::leavesVerdictOpen)
@@ -127,6 +129,8 @@ public final class Trust {
       waiting.add(replica);
     } else if (CONTRADICTORY.contains(finding.kind())) {
       withOnlyCopy.add(replica);
+    } else if (finding.kind().isOfStart()) {
+      unsafeToStart.add(replica);
     } else if (finding.kind() == FindingKind.DIVERGED_TAIL) {
       withTail.add(replica);
     }
@@ -155,6 +159,11 @@ public final class Trust {
   /** Those that have records which their brokers drop when they start. */
   List<String> withOnlyCopy() {
     return List.copyOf(withOnlyCopy);
+  }
+
+  /** Those with which their brokers lose records or fail when they start. */
+  List<String> unsafeToStart() {
+    return List.copyOf(unsafeToStart);
   }
 
   /** Who is right and why, in words. */

@@ -19,12 +19,18 @@ public final class VerdictRule {
   public static Verdict of(List<Finding> findings, List<NotExamined> notes) {
     boolean isInconsistent =
         findings.stream()
-            .anyMatch(f -> f.severity() == Severity.ERROR && f.kind() != FindingKind.DAMAGED_BATCH);
+            .anyMatch(
+                f ->
+                    f.severity() == Severity.ERROR
+                        && f.kind() != FindingKind.DAMAGED_BATCH
+                        && !f.kind().isOfStart());
     if (isInconsistent) {
       return Verdict.INCONSISTENT;
     }
     boolean isOpen =
-        findings.stream().map(Finding::kind).anyMatch(LEAVES_OPEN::contains)
+        findings.stream()
+                .map(Finding::kind)
+                .anyMatch(kind -> LEAVES_OPEN.contains(kind) || kind.isOfStart())
             || notes.stream().anyMatch(NotExamined::leavesVerdictOpen);
     return isOpen ? Verdict.UNDETERMINED : Verdict.CONSISTENT;
   }

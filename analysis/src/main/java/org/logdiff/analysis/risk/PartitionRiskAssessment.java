@@ -200,7 +200,7 @@ public final class PartitionRiskAssessment {
                 f ->
                     f.severity() == Severity.ERROR
                         && !GONE.contains(f.kind())
-                        && !RiskRemedy.isOfOnlyCopy(f))
+                        && !RiskRemedy.isLostAtStart(f))
             .count();
     return new PartitionRisk(
         report.partition(),
@@ -235,7 +235,7 @@ public final class PartitionRiskAssessment {
                           && finding.candidateOffsets().stream()
                               .anyMatch(range -> range.contains(record.offset())));
       if (GONE.contains(finding.kind())
-          || RiskRemedy.isOfOnlyCopy(finding)
+          || RiskRemedy.isLostAtStart(finding)
           || AT_RISK.contains(finding.kind()) && !isListed) {
         findings.add(finding);
       }

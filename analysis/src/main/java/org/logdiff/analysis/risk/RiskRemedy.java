@@ -61,7 +61,7 @@ final class RiskRemedy {
     behind.keySet().removeAll(uncertain);
     List<Step> steps = new ArrayList<>();
     for (Finding finding : ofReplicas) {
-      if (isOfOnlyCopy(finding)) {
+      if (isLostAtStart(finding)) {
         finding.remedy().forEach(step -> steps.add(new Step(step, null)));
         uncertain.remove(finding.replica());
       }
@@ -90,9 +90,10 @@ final class RiskRemedy {
     return steps;
   }
 
-  /** Whether a replica has records that its broker drops when it starts, and that no leader has. */
-  static boolean isOfOnlyCopy(Finding finding) {
+  /** Whether a replica has records that its broker drops when it starts. */
+  static boolean isLostAtStart(Finding finding) {
     return finding.kind() == FindingKind.ONLY_COPY
+        || finding.kind() == FindingKind.START_LOSES_RECORDS
         || (finding.kind() == FindingKind.CONFLICTING_RECORD && finding.replica() != null);
   }
 

@@ -251,6 +251,14 @@ public final class MarkerJudge {
       if (ranges.get(q).partsAtEnd() || !catchUp.hasSource(q, part, firstCandidate)) {
         return null;
       }
+      if (ranges.stream()
+          .anyMatch(
+              range ->
+                  candidates.ranges().stream()
+                      .anyMatch(gap -> range.mayHide(gap.first(), gap.last())))) {
+        // It may be there still, in what is damaged or was not copied.
+        return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, candidates, false);
+      }
       row = catchUp.mayBeHealed(q, part, firstCandidate) ? MarkerCase.L_AT_RISK : MarkerCase.L_GONE;
     }
     boolean isExact = candidates.only().isPresent();

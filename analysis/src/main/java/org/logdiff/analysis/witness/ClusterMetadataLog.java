@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ public final class ClusterMetadataLog {
   private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
   private final List<TopicHistory> topics;
+  private final Map<String, TopicHistory> byName = new HashMap<>();
+  private final Map<KafkaUuid, TopicHistory> byId = new HashMap<>();
   private final Map<String, ConfigSetting> clusterConfig;
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
@@ -41,6 +44,10 @@ public final class ClusterMetadataLog {
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
     this.notes = List.copyOf(notes);
+    for (TopicHistory topic : topics) {
+      byName.put(topic.name(), topic);
+      byId.putIfAbsent(topic.topicId(), topic);
+    }
     this.isReadToTheEnd = replay.filter(r -> r.silence().isEmpty()).isPresent();
   }
 
@@ -135,14 +142,12 @@ public final class ClusterMetadataLog {
 
   /** The topic of an id. */
   public Optional<TopicHistory> topic(KafkaUuid topicId) {
-    return topics.stream().filter(topic -> topic.topicId().equals(topicId)).findFirst();
+    return Optional.ofNullable(byId.get(topicId));
   }
 
   /** The latest topic of a name. */
   public Optional<TopicHistory> topic(String name) {
-    return topics.stream()
-        .filter(topic -> topic.name().equals(name))
-        .reduce((earlier, later) -> later);
+    return Optional.ofNullable(byName.get(name));
   }
 
   /** The leaders and in-sync replicas of a partition of the latest topic of that name. */

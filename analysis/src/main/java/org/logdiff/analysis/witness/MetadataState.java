@@ -101,7 +101,8 @@ final class MetadataState {
                   partition.leaderEpoch(),
                   partition.replicas(),
                   partition.isr(),
-                  partition.leaderRecoveryState() == 1));
+                  partition.leaderRecoveryState() == 1,
+                  partition.eligibleLeaderReplicas().orElse(List.of())));
     }
   }
 
@@ -127,7 +128,8 @@ final class MetadataState {
             change.isr().orElse(before.isr()),
             change.leaderRecoveryState() < 0
                 ? before.isUnclean()
-                : change.leaderRecoveryState() == 1));
+                : change.leaderRecoveryState() == 1,
+            change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas())));
   }
 
   private void configure(MetadataBody.Config config, RecordPoint at) {

@@ -9,6 +9,7 @@ import java.util.List;
  * @param replicas node ids, the preferred leader first
  * @param isr node ids of the in-sync replicas
  * @param isUnclean whether the leader was elected from outside the ISR and has not recovered yet
+ * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
  */
 public record PartitionEvent(
     Kind kind,
@@ -17,10 +18,24 @@ public record PartitionEvent(
     int leaderEpoch,
     List<Integer> replicas,
     List<Integer> isr,
-    boolean isUnclean) {
+    boolean isUnclean,
+    List<Integer> eligibleLeaderReplicas) {
   public PartitionEvent {
     replicas = List.copyOf(replicas);
     isr = List.copyOf(isr);
+    eligibleLeaderReplicas = List.copyOf(eligibleLeaderReplicas);
+  }
+
+  /** Without eligible leader replicas. */
+  public PartitionEvent(
+      Kind kind,
+      RecordPoint at,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      boolean isUnclean) {
+    this(kind, at, leader, leaderEpoch, replicas, isr, isUnclean, List.of());
   }
 
   /** What the record is. */

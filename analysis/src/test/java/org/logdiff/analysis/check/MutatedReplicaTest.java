@@ -59,7 +59,7 @@ class MutatedReplicaTest {
         row(new SetInt(CLOSED + ".log", 12, 7), "foo-0 leader-epoch-out-of-order 148"),
         row(new SetInt(ACTIVE + ".log", 12, 7), "foo-0 leader-epoch-out-of-order 686"),
         row(new AppendZeros(CLOSED + ".log", 100), "foo-0 damaged-batch"),
-        row(new AppendZeros(ACTIVE + ".log", 100)),
+        row(new AppendZeros(ACTIVE + ".log", 100), "foo-0 broker-does-not-start"),
         row(
             new SwapFiles(CLOSED + ".log", NEXT + ".log"),
             "foo-0 offset-out-of-order",
@@ -144,7 +144,8 @@ class MutatedReplicaTest {
             "foo-0 leader-epoch-checkpoint-mismatch 0"),
         row(
             new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 0\n"),
-            "foo-0 damaged-leader-epoch-checkpoint"),
+            "foo-0 damaged-leader-epoch-checkpoint",
+            "foo-0 log-dir-goes-offline"),
         // as after DeleteRecords and a crash, which brings an older log start back
         row(new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 300\n2 690\n")),
         row(new SetText("foo-0/leader-epoch-checkpoint", "0\n1\n2 690\n")),
@@ -156,8 +157,9 @@ class MutatedReplicaTest {
             "foo-0 leader-epoch-checkpoint-mismatch 0"),
         row(
             new SetText("foo-0/partition.metadata", "version: 0\n"),
-            "foo-0 damaged-partition-metadata"),
-        row(new DropFile("foo-0/partition.metadata")),
+            "foo-0 damaged-partition-metadata",
+            "foo-0 broker-does-not-start"),
+        row(new DropFile("foo-0/partition.metadata"), "foo-0 start-loses-records 0"),
         row(
             new SetText(
                 "foo-0/partition.metadata", "version: 0\ntopic_id: c0qhth5BTCiYb1kfZt6KVw\n"),
@@ -165,7 +167,10 @@ class MutatedReplicaTest {
         row(
             new SetText("replication-offset-checkpoint", "0\n1\nfoo 0 900\n"),
             "foo-0 high-watermark-beyond-log-end 900"),
-        row(new SetText("replication-offset-checkpoint", "0\n2\nfoo 0 9"), "damaged-checkpoint"),
+        row(
+            new SetText("replication-offset-checkpoint", "0\n2\nfoo 0 9"),
+            "log-dir-goes-offline",
+            "damaged-checkpoint"),
         row(
             new SetText("recovery-point-offset-checkpoint", "0\n1\nfoo 0 900\n"),
             "foo-0 recovery-point-beyond-log-end 900"),

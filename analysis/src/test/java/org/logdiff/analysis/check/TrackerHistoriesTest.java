@@ -66,13 +66,13 @@ class TrackerHistoriesTest {
   void kafka19407_offsetsGoBackOnTheLeader() throws IOException {
     int size = (int) Files.size(logDir.resolve(ACTIVE + "log"));
     done(new AppendCopy(ACTIVE + "log", 0, 79), new SetLong(ACTIVE + "log", size, 688));
-    shows("foo-0 offset-out-of-order");
+    shows("foo-0 offset-out-of-order", "foo-0 start-loses-records 689");
   }
 
   @Test
   void aBatchIsAppendedTwice() throws IOException {
     done(new AppendCopy(ACTIVE + "log", 0, 79));
-    shows("foo-0 offset-out-of-order");
+    shows("foo-0 offset-out-of-order", "foo-0 start-loses-records 687");
   }
 
   @Test
@@ -118,7 +118,7 @@ class TrackerHistoriesTest {
   @Test
   void theLeaderEpochCheckpointIsCutShort() throws IOException {
     done(new CutAt("foo-0/leader-epoch-checkpoint", 8));
-    shows("foo-0 damaged-leader-epoch-checkpoint");
+    shows("foo-0 damaged-leader-epoch-checkpoint", "foo-0 log-dir-goes-offline");
   }
 
   @Test
@@ -204,7 +204,7 @@ class TrackerHistoriesTest {
                     GivenConfig.NONE,
                     1),
                 Progress.NONE));
-    assertEquals(List.of("kafka3 duplicate-partition-directory"), findings);
+    assertEquals(List.of("node-3 duplicate-partition-directory"), findings);
   }
 
   @Test

@@ -2,7 +2,6 @@ package org.logdiff.analysis.cleaner;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,7 +17,7 @@ import java.util.function.LongUnaryOperator;
  * A version of Kafka whose own cleaner runs in these tests, with that version's jars in a class
  * loader that sees nothing of ours. The modules below {@code oracles} fetch the jars.
  */
-enum BrokerVersion {
+public enum BrokerVersion {
   KAFKA_3_9("3.9", CleanerProfile.V3_9),
   KAFKA_4_0("4.0", CleanerProfile.V4_0),
   KAFKA_4_2("4.2", CleanerProfile.V4_0),
@@ -32,7 +31,7 @@ enum BrokerVersion {
 
   final CleanerProfile profile;
   private final String directory;
-  private Constructor<?> constructor;
+  private ClassLoader loader;
 
   BrokerVersion(String version, CleanerProfile profile) {
     this.directory = "kafka-" + version;
@@ -94,7 +93,8 @@ enum BrokerVersion {
             "segment.ms", Long.toString(Long.MAX_VALUE));
     try {
       return new Cleaner(
-          constructor()
+          oracle("KafkaCleaner")
+              .getConstructors()[0]
               .newInstance(
                   logDir.toString(),
                   topic,
@@ -113,20 +113,16 @@ enum BrokerVersion {
     }
   }
 
-  /** The loader lives as long as the tests do. */
-  @SuppressWarnings("resource")
-  private synchronized Constructor<?> constructor() {
-    if (constructor == null) {
-      try {
-        URLClassLoader loader = new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader());
-        constructor = loader.loadClass("org.logdiff.oracle.KafkaCleaner").getConstructors()[0];
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      } catch (ClassNotFoundException e) {
-        throw new IllegalStateException(e);
+  /** A class of this version's oracle. The loader lives as long as the tests do. */
+  public synchronized Class<?> oracle(String name) throws ClassNotFoundException {
+    try {
+      if (loader == null) {
+        loader = new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader());
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return constructor;
+    return loader.loadClass("org.logdiff.oracle." + name);
   }
 
   private URL[] urls() throws IOException {

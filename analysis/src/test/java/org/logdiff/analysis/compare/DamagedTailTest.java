@@ -18,6 +18,7 @@ import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.OpenedByKafka;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 
@@ -122,11 +123,19 @@ class DamagedTailTest {
               }
             });
     String id = isTorn ? "torn-tail" : "damaged-batch";
-    assertTrue(
+    // What was flushed and is damaged also costs records, or the start.
+    List<Finding> found =
         report.findings().stream()
-            .allMatch(f -> f.kind().id().equals(id) && f.replica().equals("kafka3")),
+            .filter(
+                f ->
+                    isTorn
+                        || (f.kind() != FindingKind.START_LOSES_RECORDS
+                            && f.kind() != FindingKind.BROKER_DOES_NOT_START))
+            .toList();
+    assertTrue(
+        found.stream().allMatch(f -> f.kind().id().equals(id) && f.replica().equals("kafka3")),
         () -> ComparedHistory.findings(report).toString());
-    assertTrue(report.findings().size() >= 1 && report.findings().size() <= 2);
+    assertTrue(found.size() >= 1 && found.size() <= 2);
     assertEquals(isTorn ? Verdict.CONSISTENT : Verdict.UNDETERMINED, report.verdict());
   }
 

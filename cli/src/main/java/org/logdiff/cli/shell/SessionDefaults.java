@@ -116,7 +116,7 @@ final class SessionDefaults {
       case "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
       case "verify-evidence" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
-      case "txns", "clean" ->
+      case "txns", "clean", "start" ->
           given == 0 ? List.of(session.holdings().argument(session.replica().broker())) : List.of();
       default -> List.of();
     };

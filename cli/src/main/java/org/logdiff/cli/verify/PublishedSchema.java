@@ -22,7 +22,9 @@ public enum PublishedSchema {
   /** What {@code clean} writes. */
   CLEAN("logdiff-clean-1.schema.json"),
   /** What {@code risk} writes. */
-  RISK("logdiff-risk-1.schema.json");
+  RISK("logdiff-risk-1.schema.json"),
+  /** What {@code start} writes. */
+  START("logdiff-start-1.schema.json");
 
   private final String fileName;
 

@@ -196,4 +196,12 @@ class PublishedSchemaTest {
     Files.write(partition.resolve("00000000000000000000.txnindex"), index);
     Files.write(partition.resolve("notes.txt"), "mine".getBytes(StandardCharsets.UTF_8));
   }
+
+  @Test
+  void aStartFollowsItsSchema() throws IOException {
+    TestConsole test = new TestConsole();
+    assertEquals(
+        1, Program.run(test.console, "start", "samples/captured/unclean-election", "--json", "-"));
+    assertEquals(List.of(), closed(PublishedSchema.START).validate(MAPPER.readTree(test.out())));
+  }
 }

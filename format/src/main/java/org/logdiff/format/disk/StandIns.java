@@ -125,7 +125,7 @@ public final class StandIns {
   }
 
   /** What to open for a path. */
-  static Path real(Path path) {
+  public static Path real(Path path) {
     if (!areAny) {
       return path;
     }

@@ -1,0 +1,127 @@
+package org.logdiff.analysis.start;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Step;
+
+/**
+ * Makes findings of hazards, the same for all commands.
+ *
+ * @param broker its name, to be shown
+ * @param partition as in {@code foo-0}; {@link #LOG_DIR} for what belongs to none
+ */
+public record StartFindings(String broker, Optional<Integer> nodeId, String partition) {
+  public static final String LOG_DIR = "log dir";
+
+  /**
+   * Those of which {@code check} and the comparison have an error of their own that says the same.
+   */
+  private static final Set<Hazard.Cause> TOLD_ANYWAY =
+      EnumSet.of(
+          Hazard.Cause.APPENDS_BEHIND_DAMAGE,
+          Hazard.Cause.OTHER_TOPIC_ID,
+          Hazard.Cause.LOG_START_BEYOND_END);
+
+  /** Empty for what is not replayed. */
+  public Optional<Finding> of(Hazard hazard) {
+    FindingKind kind =
+        switch (hazard.cause().result()) {
+          case RECORDS_LOST -> FindingKind.START_LOSES_RECORDS;
+          case PROCESS_ENDS -> FindingKind.BROKER_DOES_NOT_START;
+          case LOG_DIR_OFFLINE -> FindingKind.LOG_DIR_GOES_OFFLINE;
+          case RECORDS_SET_ASIDE -> FindingKind.STRAY_HOLDS_RECORDS;
+          case KEPT_FOR_EVER -> FindingKind.FUTURE_TIMESTAMP;
+          case NOT_REPLAYED -> null;
+        };
+    if (kind == null) {
+      return Optional.empty();
+    }
+    StartAdvice advice = StartAdvice.of(hazard, partition);
+    String file =
+        (partition.equals(LOG_DIR) || hazard.path().endsWith(partition) ? "" : partition + "/")
+            + hazard.path().getFileName();
+    OffsetRange offsets = hazard.offsets();
+    return Optional.of(
+        new FindingBuilder(
+                kind,
+                Fingerprint.of(
+                    kind,
+                    file + " " + hazard.cause(),
+                    null,
+                    Fingerprint.node(nodeId, broker),
+                    null,
+                    0),
+                broker,
+                file + ": " + advice.happens())
+            .confidence(Confidence.DERIVED)
+            .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
+            .reasoning(
+                List.of(
+                    new Step(
+                        Confidence.DERIVED, hazard.path() + ": " + hazard.seen(), "docs/start.md")))
+            .assumptions(
+                List.of("the broker's own files are as these, and it runs Kafka 3.9 to 4.4"))
+            .remedy(advice.steps())
+            .build());
+  }
+
+  /**
+   * Adds them to the findings of another command. What those say of the same file gives way, since
+   * they know nothing of the start: a tail that costs records is no torn tail.
+   */
+  public List<Finding> addedTo(List<Finding> others, List<Hazard> hazards) {
+    List<Finding> all = new ArrayList<>(others);
+    for (Hazard hazard : hazards) {
+      of(hazard)
+          .filter(finding -> !TOLD_ANYWAY.contains(hazard.cause()))
+          .ifPresent(
+              finding -> {
+                all.removeIf(
+                    other -> other.kind() == FindingKind.TORN_TAIL && isAbout(other, hazard));
+                all.replaceAll(
+                    other ->
+                        isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
+                            ? other
+                                .withEffects(List.of(new Effect(broker, null, finding.summary())))
+                                .withRemedy(finding.remedy())
+                            : other);
+                all.add(finding);
+              });
+    }
+    return all;
+  }
+
+  private static boolean isAbout(Finding finding, Hazard hazard) {
+    return hazard.cause() != Hazard.Cause.FUTURE_TIMESTAMP
+        && finding.key() == null
+        && finding.producerId() == null
+        && !finding.exhibits().isEmpty()
+        && finding.exhibits().get(0).file().equals(hazard.path())
+        && finding.kind() != FindingKind.CONFLICTING_RECORD;
+  }
+
+  /**
+   * Without those of files in the format of a later Kafka, which has written them and can read
+   * them.
+   */
+  public static List<Hazard> ofKnownFormats(List<Hazard> hazards, List<NotExamined> notes) {
+    return hazards.stream()
+        .filter(
+            hazard ->
+                notes.stream().noneMatch(note -> SmallFiles.isLaterVersion(note, hazard.path())))
+        .toList();
+  }
+}

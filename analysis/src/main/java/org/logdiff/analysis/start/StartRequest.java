@@ -1,0 +1,20 @@
+package org.logdiff.analysis.start;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.logdiff.analysis.config.GivenConfig;
+
+/**
+ * Whose start to replay.
+ *
+ * @param brokers one element per argument: a broker's log dirs
+ * @param beside likewise, of brokers that are only asked what they have; may be empty
+ * @param atMs when it starts; milliseconds since 1970
+ */
+public record StartRequest(
+    List<List<Path>> brokers, List<List<Path>> beside, GivenConfig config, long atMs) {
+  public StartRequest {
+    brokers = brokers.stream().map(List::copyOf).toList();
+    beside = beside.stream().map(List::copyOf).toList();
+  }
+}

@@ -1,0 +1,144 @@
+package org.logdiff.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.start.StartReport;
+import org.logdiff.analysis.start.StartRequest;
+import org.logdiff.analysis.start.Starts;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.json.JsonDocument;
+import org.logdiff.cli.json.StartJson;
+import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.MemoryBudget;
+import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.text.StartRenderer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** Replays a broker's start. */
+@Command(
+    name = "start",
+    sortOptions = false,
+    description = {
+      "Tells what a broker would do with its log dirs if it were started.",
+      "Whether it starts, and what it truncates, deletes or sets aside. Nothing is started, and nothing is written."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff start DIR... [--beside DIR...] [--at TIME] [--config K=V]...",
+      "                     [--json FILE] [--color WHEN] [--io-nice RATE]"
+    },
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:It is safe to start; warnings may have been given.",
+      "1:Records would be lost, or the broker or a log dir would fail.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but something could not be replayed."
+    })
+final class StartCommand implements Callable<Integer> {
+  private static final int LISTED_FINDINGS = 100;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "The log dir of a broker, or all of its log dirs joined by a comma.")
+  private List<String> directories = new ArrayList<>();
+
+  @Option(
+      names = "--beside",
+      arity = "1..*",
+      paramLabel = "DIR",
+      description =
+          "The other brokers' log dirs. The replicas are compared too, to tell what the broker loses as a follower or as a leader.")
+  private List<String> beside = new ArrayList<>();
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description = "When it starts, for retention. Default: now.")
+  private long atMs = System.currentTimeMillis();
+
+  @Mixin private ConfigOption config;
+  @Mixin private FormOptions form;
+  @Mixin private ReadingOptions reading;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  private boolean help;
+
+  @Spec private CommandSpec spec;
+  private final Console console;
+
+  StartCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    StartRequest request =
+        new StartRequest(paths(directories), paths(beside), config.given(spec.commandLine()), atMs);
+    List<List<Path>> all =
+        Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
+    String objection = form.objection(all);
+    if (objection != null) {
+      console.complain(objection);
+      return ExitStatus.NOT_DONE.code();
+    }
+    StartReport report = new Starts(request).replay(() -> compare(all, request.config()));
+    report.failures().forEach(console::complain);
+    ToolJson tool = Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
+    boolean isWritten =
+        form.write(
+            console,
+            json -> JsonDocument.write(StartJson.of(report, tool), json),
+            text ->
+                new StartRenderer(form.paint(console), console.printable()).render(report, text));
+    return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private ComparisonReport compare(List<List<Path>> brokers, GivenConfig given) {
+    try (ProgressLine progress = console.progress()) {
+      return Comparison.run(
+          new ComparisonRequest(
+                  brokers,
+                  List.of(),
+                  List.of(),
+                  Runtime.getRuntime().availableProcessors(),
+                  new MemoryBudget().convert(MemoryBudget.AUTO),
+                  LISTED_FINDINGS)
+              .with(given, false),
+          progress);
+    }
+  }
+
+  private List<List<Path>> paths(List<String> arguments) {
+    try {
+      return arguments.stream().map(BrokerArgument::paths).toList();
+    } catch (TypeConversionException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage());
+    }
+  }
+}

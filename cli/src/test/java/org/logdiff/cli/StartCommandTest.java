@@ -1,0 +1,168 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/**
+ * What is told of a start, by {@code start} and by the other commands; and that the steps heal it.
+ */
+class StartCommandTest {
+  private static final String ACTIVE = "foo-0/00000000000000000686";
+
+  @TempDir Path folder;
+
+  private interface Change {
+    void apply(Path logDir) throws IOException;
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.logdiff.samples.Samples#all")
+  void capturedBrokersAreSafeToStartByThemselves(Sample sample) throws IOException {
+    for (Path broker : sample.brokers()) {
+      assertEquals("safe", json("start", broker).path("answer").asText(), broker::toString);
+    }
+  }
+
+  static Stream<Arguments> hazards() {
+    return Stream.of(
+        hazard(
+            "broker-does-not-start",
+            true,
+            logDir -> Files.createDirectory(logDir.resolve("lost+found"))),
+        hazard(
+            "broker-does-not-start", false, logDir -> pad(logDir.resolve(ACTIVE + ".log"), 4096)),
+        hazard(
+            "broker-does-not-start",
+            false,
+            logDir -> Files.delete(logDir.resolve("meta.properties"))),
+        hazard(
+            "log-dir-goes-offline",
+            true,
+            logDir -> Files.write(logDir.resolve("replication-offset-checkpoint"), new byte[40])),
+        hazard(
+            "start-loses-records",
+            true,
+            logDir ->
+                Files.write(
+                    logDir.resolve(ACTIVE + ".index"),
+                    ByteBuffer.allocate(8).putInt(1 << 20).array())),
+        hazard(
+            "start-loses-records",
+            true,
+            logDir -> pad(logDir.resolve("foo-0/00000000000000000000.timeindex"), 12)),
+        hazard(
+            "start-loses-records",
+            false,
+            logDir -> Files.delete(logDir.resolve("foo-0/partition.metadata"))),
+        hazard(
+            "start-loses-records",
+            false,
+            logDir -> flip(logDir.resolve("__cluster_metadata-0/00000000000000000000.log"))),
+        hazard(
+            "start-loses-records",
+            false,
+            logDir -> {
+              Files.delete(logDir.resolve(".kafka_cleanshutdown"));
+              flip(logDir.resolve(ACTIVE + ".log"));
+            }),
+        hazard(
+            "future-timestamp",
+            false,
+            logDir ->
+                Files.write(
+                    logDir.resolve(ACTIVE + ".timeindex"),
+                    ByteBuffer.allocate(12).putLong(1L << 50).array())),
+        hazard(
+            "stray-holds-records",
+            false,
+            logDir -> {
+              Files.delete(logDir.resolve("foo-0/partition.metadata"));
+              Files.move(
+                  logDir.resolve("foo-0"), logDir.resolve("foo-0." + "0".repeat(32) + "-stray"));
+              Files.createFile(
+                  Files.createDirectory(logDir.resolve("foo-0"))
+                      .resolve("00000000000000000000.log"));
+            }));
+  }
+
+  @ParameterizedTest(name = "{index}: {0}")
+  @MethodSource("hazards")
+  void startAndCheckTellTheSame(String id, boolean isHealedByMoving, Change change)
+      throws IOException {
+    Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
+    change.apply(logDir);
+    String policy = "--config=cleanup.policy=delete";
+    JsonNode finding = json("start", logDir, policy).at("/brokers/0/findings/0");
+    assertEquals(id, finding.path("id").asText());
+    assertTrue(json("check", logDir, policy).findParents("fingerprint").contains(finding));
+    if (isHealedByMoving) {
+      Files.delete(
+          Path.of(finding.at("/remedy/0").asText().replaceAll(".*mv (.*) BACKUP_DIR/", "$1")));
+      assertEquals("safe", json("start", logDir, policy).path("answer").asText());
+    }
+  }
+
+  @Test
+  void theComparisonAndRiskTellItToo() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    Files.delete(sample.broker("kafka2").resolve("foo-0/partition.metadata"));
+    assertEquals(List.of("start-loses-records"), json(sample.directory()).findValuesAsText("id"));
+    assertEquals(
+        List.of("start-loses-records"), json("risk", sample.directory()).findValuesAsText("id"));
+  }
+
+  /** The broker that was stopped last is the only eligible leader. */
+  @Test
+  void aRebuiltReplicaMustNotBeEligible() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    for (Path broker : sample.brokers()) {
+      Files.move(broker.resolve("foo-0"), broker.resolveSibling("kept-" + broker.getFileName()));
+    }
+    JsonNode started =
+        json("start", sample.broker("kafka1"), sample.broker("kafka2"), sample.broker("kafka3"));
+    assertEquals(List.of("start-loses-records"), started.findValuesAsText("id"));
+    assertFalse(started.toString().contains("kafka_cleanshutdown"));
+  }
+
+  private static Arguments hazard(String id, boolean isHealedByMoving, Change change) {
+    return Arguments.of(id, isHealedByMoving, change);
+  }
+
+  private static void pad(Path file, int zeros) throws IOException {
+    Files.write(file, new byte[zeros], StandardOpenOption.APPEND);
+  }
+
+  private static void flip(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[RecordBatchHeader.SIZE_BYTES] ^= 1;
+    Files.write(file, bytes);
+  }
+
+  private static JsonNode json(Object... words) throws IOException {
+    TestConsole test = new TestConsole();
+    Program.run(
+        test.console,
+        Stream.concat(Stream.of(words).map(Object::toString), Stream.of("--json", "-"))
+            .toArray(String[]::new));
+    return new ObjectMapper().readTree(test.out());
+  }
+}
