@@ -7,12 +7,15 @@ import java.util.SortedMap;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.reader.Readers;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.TopicPartition;
 
 /** The main job: compares the replicas of partitions. */
@@ -76,8 +79,16 @@ public final class Comparison {
       failures.add("the directories share no partition");
     }
     notes.addAll(witnesses.notes());
+    List<PartitionReport> withReaders =
+        sequel != Sequel.NONE
+            ? reports
+            : Readers.addedTo(
+                reports,
+                new GroupLogs(resolver.logDirs(), notes),
+                witnesses::eventsOf,
+                new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
     return new ComparisonReport(
-        ComparisonReport.verdict(reports, failures, notes), reports, failures, notes);
+        ComparisonReport.verdict(reports, failures, notes), withReaders, failures, notes);
   }
 
   /** All partitions, in their order; several are compared at once, unless there is a sequel. */

@@ -29,12 +29,12 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
-import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.risk.UncleanedDifferences;
-import org.logdiff.analysis.start.PartitionStart;
-import org.logdiff.analysis.start.StartFindings;
+import org.logdiff.analysis.sibling.SplitTransactions;
+import org.logdiff.analysis.start.ReplicaStarts;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -156,52 +156,43 @@ final class PartitionJob {
             topicId,
             replicas,
             () -> witnesses.coordinatorOf(partition),
+            witnesses.siblings().wordFor(partition),
             cluster,
             new PartitionComparison.Options(
                 share.threads(), share.memory(), request.listedFindings(), work.chunkBytes()),
             work.progress()::advanced,
             notes)) {
-      PartitionReport compared = Remedies.withoutHarm(withStarts(comparison.run()));
+      PartitionReport compared =
+          Remedies.withoutHarm(
+              new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
+                  .addedTo(comparison.run()));
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
+      compared =
+          compared.withNotes(
+              new SplitTransactions(partition, comparison.examined().ledger(), witnesses.siblings())
+                  .of(compared));
       ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
+      compared =
+          compared.withBackground(
+              compared
+                  .background()
+                  .withClusterId(
+                      sources.stream()
+                          .flatMap(
+                              source ->
+                                  source
+                                      .logDir()
+                                      .meta()
+                                      .flatMap(MetaProperties::clusterId)
+                                      .stream())
+                          .findFirst()
+                          .orElse(null)));
       return compared.with(
           evidence(compared.topicId(), replicas, files),
           exhibits.read(compared.findings()),
           isOutlined ? outline(comparison.examined()) : null);
     }
-  }
-
-  /** Adds what goes wrong when the replicas' brokers start. */
-  private PartitionReport withStarts(PartitionReport compared) {
-    List<Finding> findings = compared.findings();
-    for (ReplicaSummary replica : compared.replicas()) {
-      ReplicaSource source =
-          sources.stream()
-              .filter(each -> each.directory().equals(replica.directory()))
-              .findFirst()
-              .orElseThrow();
-      try {
-        findings =
-            new StartFindings(
-                    replica.name(), Optional.ofNullable(replica.nodeId()), partition.toString())
-                .addedTo(
-                    findings,
-                    StartFindings.ofKnownFormats(
-                        PartitionStart.hazardsOf(
-                            source,
-                            work.witnesses().metadata(),
-                            work.request().config(),
-                            replica.damagedBytes() == 0),
-                        compared.notExamined()));
-      } catch (IOException e) {
-        String failure = replica.name() + ": " + Unreadable.why(e);
-        if (!failures.contains(failure)) {
-          failures.add(failure);
-        }
-      }
-    }
-    return compared.judgedBy(findings);
   }
 
   private PartitionOutline outline(ExaminedPartition examined) throws IOException {

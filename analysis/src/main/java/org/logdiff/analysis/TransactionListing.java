@@ -9,19 +9,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.ReplicaChoice;
+import org.logdiff.analysis.sibling.Siblings;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.analysis.transaction.listing.Remark;
 import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
+import org.logdiff.analysis.transaction.listing.SiblingStatement;
+import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.witness.MarkerTime;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
@@ -35,6 +43,7 @@ public final class TransactionListing {
   private Optional<String> partition = Optional.empty();
   private Optional<ReplicaTransactions> found = Optional.empty();
   private List<CoordinatorStatement> coordinator = List.of();
+  private Optional<SiblingStatement> sibling = Optional.empty();
 
   private TransactionListing(TransactionsRequest request, Progress progress) {
     this.request = request;
@@ -61,7 +70,16 @@ public final class TransactionListing {
             Optional.of(
                 ReplicaTransactions.of(
                     replica, request.filter(), request.listed(), progressOf(replica), notes));
-        coordinator = coordinator(choice.source().partition(), choice.logDirs());
+        coordinator = new ArrayList<>();
+        for (CoordinatorStatement statement :
+            coordinator(choice.source().partition(), choice.logDirs())) {
+          coordinator.add(withLateData(statement, replica));
+        }
+        sibling =
+            found
+                .orElseThrow()
+                .standstill()
+                .flatMap(standstill -> sibling(choice, replica, standstill.transaction()));
       }
     } catch (IOException e) {
       failures.add(choice.source().directory() + ": " + Unreadable.why(e));
@@ -121,6 +139,71 @@ public final class TransactionListing {
         found.flatMap(ReplicaTransactions::standstill),
         coordinator,
         failures,
-        notes);
+        notes,
+        sibling);
+  }
+
+  /**
+   * The producer's marker before the open data is that of the same transaction if it was written
+   * while the coordinator ended it.
+   */
+  private CoordinatorStatement withLateData(CoordinatorStatement statement, Replica replica)
+      throws IOException {
+    Optional<MarkerTime> ended = statement.outcome().flatMap(CoordinatorOutcome::markerTime);
+    Optional<Remark> marker =
+        found
+            .orElseThrow()
+            .standstill()
+            .map(Standstill::transaction)
+            .filter(open -> open.producerId() == statement.producerId())
+            .stream()
+            .flatMap(open -> open.remarks().stream())
+            .filter(remark -> remark.kind() == Remark.Kind.SAME_EPOCH_AS_MARKER)
+            .findFirst();
+    if (ended.isEmpty() || marker.isEmpty()) {
+      return statement;
+    }
+    return new CoordinatorStatement(
+        statement.producerId(),
+        statement.lastEntry(),
+        statement.outcome(),
+        new BatchLocator()
+            .holding(replica, marker.get().offset())
+            .map(BatchLocator.Located::header)
+            .filter(
+                header ->
+                    header.maxTimestamp() >= ended.get().decidedMs()
+                        && header.maxTimestamp()
+                            <= ended.get().completedMs().orElse(Long.MAX_VALUE))
+            .map(RecordBatchHeader::baseOffset));
+  }
+
+  /**
+   * Beside a running broker nearly every transaction has ended by the time its siblings are read.
+   */
+  private Optional<SiblingStatement> sibling(
+      ReplicaChoice choice, Replica replica, ListedTransaction open) {
+    ListedTransaction.Data data = open.data().orElseThrow();
+    boolean mayBeRunning =
+        choice.source().logDir().isInUse()
+            && replica.segmentOf(data.lastOffset()) + 2 >= replica.segments().size();
+    if (mayBeRunning
+        || coordinator.stream()
+            .anyMatch(
+                statement ->
+                    statement.producerId() == open.producerId()
+                        && statement.outcome().isPresent())) {
+      return Optional.empty();
+    }
+    return Siblings.in(choice.logDirs())
+        .ask(
+            choice.source().partition(),
+            open.producerId(),
+            data.lastEpoch(),
+            data.lastTimestampMs())
+        .map(Siblings.Answer::decision)
+        .map(
+            decision ->
+                new SiblingStatement(decision.isCommit(), decision.text(), decision.assumptions()));
   }
 }

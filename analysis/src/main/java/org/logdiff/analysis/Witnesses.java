@@ -13,10 +13,13 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.diagnosis.Leadership;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.sibling.Siblings;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.MarkerTime;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -32,6 +35,7 @@ final class Witnesses {
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
   private final GivenConfig given;
+  private final Siblings siblings;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
 
@@ -42,6 +46,7 @@ final class Witnesses {
    */
   Witnesses(Map<Path, String> logDirs, List<String> topics, GivenConfig given) {
     this.given = given;
+    this.siblings = new Siblings(logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
     this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
@@ -104,7 +109,7 @@ final class Witnesses {
 
   /** What of the internal topics could not be read. */
   synchronized List<NotExamined> notes() {
-    List<NotExamined> notes = new ArrayList<>();
+    List<NotExamined> notes = new ArrayList<>(siblings.notes());
     if (coordinator != null) {
       notes.addAll(coordinator.notes());
     }
@@ -129,5 +134,18 @@ final class Witnesses {
         outcome.exhibits(),
         outcome.markerTime().map(t -> OptionalLong.of(t.decidedMs())).orElse(OptionalLong.empty()),
         outcome.markerTime().map(MarkerTime::completedMs).orElse(OptionalLong.empty()));
+  }
+
+  Siblings siblings() {
+    return siblings;
+  }
+
+  /** Who led a partition when; nothing if damage may hide later changes. */
+  List<PartitionEvent> eventsOf(PartitionReport report) {
+    return topicOf(new TopicPartition(report.topic(), report.number()), report.topicId())
+        .filter(topic -> metadata().isReadToTheEnd())
+        .map(topic -> topic.partitions().get(report.number()))
+        .map(PartitionHistory::events)
+        .orElse(List.of());
   }
 }

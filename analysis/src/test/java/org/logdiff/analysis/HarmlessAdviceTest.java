@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -119,5 +121,27 @@ class HarmlessAdviceTest {
   private static PartitionReport report(String text) {
     History history = History.history(text);
     return ComparedHistory.report(history.replay(), NotedHistory.noted(history));
+  }
+
+  @Test
+  void aBatchSentAgainToTheNextLeaderIsNoDamage() {
+    PartitionReport report =
+        ComparedHistory.report(
+            History.history("k=1 | roll | j=1").replay(),
+            logDirs -> {
+              Files.writeString(
+                  logDirs.get(0).resolve("replication-offset-checkpoint"), "0\n1\nfoo 0 1\n");
+              for (Path logDir : logDirs.subList(1, 3)) {
+                Path log = logDir.resolve("foo-0/00000000000000000001.log");
+                Files.write(
+                    log,
+                    ByteBuffer.wrap(Files.readAllBytes(log))
+                        .putInt(Long.BYTES + Integer.BYTES, 1)
+                        .array());
+                Files.writeString(
+                    log.resolveSibling("leader-epoch-checkpoint"), "0\n2\n0 0\n1 1\n");
+              }
+            });
+    assertEquals(List.of("diverged-tail on kafka1 at 1"), ComparedHistory.findings(report));
   }
 }

@@ -7,17 +7,21 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.WholeTransactions;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.json.TransactionsJson;
+import org.logdiff.cli.json.WholeTransactionsJson;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.PartitionName;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.TransactionsRenderer;
+import org.logdiff.cli.text.WholeTransactionsRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,11 +35,15 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "txns",
     sortOptions = false,
-    description = {"Shows the transactions of one replica.", "Also what holds its consumers up."},
+    description = {
+      "Shows the transactions of one replica.",
+      "Also what holds its consumers up. With several directories, or a transactional id: the transactions of one producer across all partitions."
+    },
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff txns DIR [--partition T-P] [--open] [--aborted] [--producer N]",
-      "                    [--limit N] [--json FILE] [--color WHEN] [--io-nice RATE]"
+      "                    [--limit N] [--json FILE] [--color WHEN] [--io-nice RATE]",
+      "       logdiff txns DIR DIR... (--transactional-id ID | --producer N)"
     },
     parameterListHeading = "%nDirectory:%n",
     optionListHeading = "%nOptions:%n",
@@ -58,11 +66,12 @@ final class TxnsCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "DIR",
+      arity = "1..*",
       description = {
         "The log dir of a broker, several log dirs of one broker joined by a comma, or"
             + " one partition directory."
       })
-  private String directory;
+  private List<String> directories;
 
   @Option(
       names = {"-p", "--partition"},
@@ -84,6 +93,12 @@ final class TxnsCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Only transactions of this producer id.")
   private Long producerId;
+
+  @Option(
+      names = "--transactional-id",
+      paramLabel = "ID",
+      description = "The transactions of this id across all partitions.")
+  private String transactionalId;
 
   @Option(
       names = "--limit",
@@ -114,6 +129,9 @@ final class TxnsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     TransactionsRequest request = request();
+    if (directories.size() > 1 || transactionalId != null) {
+      return acrossPartitions(request.filter()).code();
+    }
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
       console.complain(objection);
@@ -128,6 +146,32 @@ final class TxnsCommand implements Callable<Integer> {
       console.complain("not all could be read; what is listed may be wrong");
     }
     return ExitStatus.of(report).and(write(report, request)).code();
+  }
+
+  private ExitStatus acrossPartitions(TransactionFilter filter) {
+    if (transactionalId == null && producerId == null) {
+      throw problem("several directories need --transactional-id ID or --producer N");
+    }
+    if (partition != null) {
+      throw problem("--partition goes with one DIR, and without --transactional-id");
+    }
+    List<List<Path>> brokers = directories.stream().map(this::paths).toList();
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      console.complain(objection);
+      return ExitStatus.NOT_DONE;
+    }
+    WholeTransactionsReport report =
+        WholeTransactions.run(brokers, Optional.ofNullable(transactionalId), filter, limit);
+    report.failures().forEach(console::complain);
+    boolean written =
+        output.write(
+            console,
+            json -> WholeTransactionsJson.of(report, tool()).write(json),
+            text ->
+                new WholeTransactionsRenderer(output.paint(console), console.printable())
+                    .render(report, text));
+    return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
   private ExitStatus write(TransactionsReport report, TransactionsRequest request) {
@@ -158,14 +202,14 @@ final class TxnsCommand implements Callable<Integer> {
       throw problem("--limit: " + limit + " is not between 0 and " + MOST_LISTED);
     }
     return new TransactionsRequest(
-        paths(),
+        paths(directories.get(0)),
         Optional.ofNullable(partition),
         new TransactionFilter(
             open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId)),
         limit);
   }
 
-  private List<Path> paths() {
+  private List<Path> paths(String directory) {
     try {
       return BrokerArgument.paths(directory);
     } catch (TypeConversionException e) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ class StartCommandTest {
   @MethodSource("org.logdiff.samples.Samples#all")
   void capturedBrokersAreSafeToStartByThemselves(Sample sample) throws IOException {
     for (Path broker : sample.brokers()) {
-      assertEquals("safe", json("start", broker).path("answer").asText(), broker::toString);
+      assertEquals("safe", JsonRun.of("start", broker).path("answer").asText(), broker::toString);
     }
   }
 
@@ -111,13 +110,13 @@ class StartCommandTest {
     Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
     change.apply(logDir);
     String policy = "--config=cleanup.policy=delete";
-    JsonNode finding = json("start", logDir, policy).at("/brokers/0/findings/0");
+    JsonNode finding = JsonRun.of("start", logDir, policy).at("/brokers/0/findings/0");
     assertEquals(id, finding.path("id").asText());
-    assertTrue(json("check", logDir, policy).findParents("fingerprint").contains(finding));
+    assertTrue(JsonRun.of("check", logDir, policy).findParents("fingerprint").contains(finding));
     if (isHealedByMoving) {
       Files.delete(
           Path.of(finding.at("/remedy/0").asText().replaceAll(".*mv (.*) BACKUP_DIR/", "$1")));
-      assertEquals("safe", json("start", logDir, policy).path("answer").asText());
+      assertEquals("safe", JsonRun.of("start", logDir, policy).path("answer").asText());
     }
   }
 
@@ -125,9 +124,11 @@ class StartCommandTest {
   void theComparisonAndRiskTellItToo() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(folder);
     Files.delete(sample.broker("kafka2").resolve("foo-0/partition.metadata"));
-    assertEquals(List.of("start-loses-records"), json(sample.directory()).findValuesAsText("id"));
     assertEquals(
-        List.of("start-loses-records"), json("risk", sample.directory()).findValuesAsText("id"));
+        List.of("start-loses-records"), JsonRun.of(sample.directory()).findValuesAsText("id"));
+    assertEquals(
+        List.of("start-loses-records"),
+        JsonRun.of("risk", sample.directory()).findValuesAsText("id"));
   }
 
   /** The broker that was stopped last is the only eligible leader. */
@@ -138,7 +139,8 @@ class StartCommandTest {
       Files.move(broker.resolve("foo-0"), broker.resolveSibling("kept-" + broker.getFileName()));
     }
     JsonNode started =
-        json("start", sample.broker("kafka1"), sample.broker("kafka2"), sample.broker("kafka3"));
+        JsonRun.of(
+            "start", sample.broker("kafka1"), sample.broker("kafka2"), sample.broker("kafka3"));
     assertEquals(List.of("start-loses-records"), started.findValuesAsText("id"));
     assertFalse(started.toString().contains("kafka_cleanshutdown"));
   }
@@ -155,14 +157,5 @@ class StartCommandTest {
     byte[] bytes = Files.readAllBytes(file);
     bytes[RecordBatchHeader.SIZE_BYTES] ^= 1;
     Files.write(file, bytes);
-  }
-
-  private static JsonNode json(Object... words) throws IOException {
-    TestConsole test = new TestConsole();
-    Program.run(
-        test.console,
-        Stream.concat(Stream.of(words).map(Object::toString), Stream.of("--json", "-"))
-            .toArray(String[]::new));
-    return new ObjectMapper().readTree(test.out());
   }
 }

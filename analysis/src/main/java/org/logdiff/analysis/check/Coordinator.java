@@ -3,8 +3,10 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.sibling.Siblings;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
@@ -13,11 +15,19 @@ import org.logdiff.format.TopicPartition;
  * transaction is open somewhere. Several threads may ask.
  */
 final class Coordinator {
+  /**
+   * All markers of a transaction are taken to be written so soon after the first:
+   * request.timeout.ms.
+   */
+  private static final long MARKERS_APART_MS = 30_000;
+
   private final List<Path> logDirs;
+  private final Siblings siblings;
   private TransactionCoordinatorLog log;
 
   Coordinator(List<Path> logDirs) {
     this.logDirs = List.copyOf(logDirs);
+    siblings = Siblings.in(logDirs);
   }
 
   /**
@@ -25,12 +35,14 @@ final class Coordinator {
    *
    * @param completedMs by the coordinator's clock, milliseconds
    */
-  record Ended(CoordinatorOutcome outcome, long completedMs) {}
+  record Ended(
+      String statement, List<String> assumptions, List<Exhibit> exhibits, long completedMs) {}
 
   /**
    * How the transaction ended that a producer has open; empty if the coordinator leaves it open.
    */
-  synchronized Optional<Ended> endOf(ProducerReplay.State producer, TopicPartition partition) {
+  synchronized Optional<Ended> endOf(
+      ProducerReplay.State producer, TopicPartition partition, long logEndMs) {
     if (log == null) {
       log = TransactionCoordinatorLog.read(logDirs, producerId -> true);
     }
@@ -42,11 +54,38 @@ final class Coordinator {
             partition)
         .filter(outcome -> outcome.markerTime().isPresent())
         .filter(outcome -> outcome.markerTime().get().completedMs().isPresent())
-        .map(outcome -> new Ended(outcome, outcome.markerTime().get().completedMs().getAsLong()));
+        .map(
+            outcome ->
+                new Ended(
+                    outcome.statement(),
+                    outcome.assumptions(),
+                    outcome.exhibits(),
+                    outcome.markerTime().get().completedMs().getAsLong()))
+        .or(() -> bySiblings(producer, partition, logEndMs));
   }
 
   /** What of it could not be read. */
   synchronized List<NotExamined> notes() {
     return log == null ? List.of() : log.notes();
+  }
+
+  /**
+   * Asked only if the log has gone on for long enough, which a running transaction's seldom has.
+   */
+  private Optional<Ended> bySiblings(
+      ProducerReplay.State producer, TopicPartition partition, long logEndMs) {
+    return logEndMs - producer.openLastTimestamp <= MARKERS_APART_MS
+            || !log.of(producer.producerId).isEmpty()
+        ? Optional.empty()
+        : siblings
+            .ask(partition, producer.producerId, producer.openEpoch, producer.openLastTimestamp)
+            .filter(answer -> answer.decision().confidence() != Confidence.INFERRED)
+            .map(
+                answer ->
+                    new Ended(
+                        answer.decision().text(),
+                        List.of("all markers of a transaction are written within 30 seconds"),
+                        answer.decision().exhibits(),
+                        answer.markerMs() + MARKERS_APART_MS));
   }
 }

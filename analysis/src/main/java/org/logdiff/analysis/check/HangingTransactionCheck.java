@@ -2,7 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
@@ -14,17 +14,18 @@ import org.logdiff.analysis.report.FindingKind;
  */
 final class HangingTransactionCheck implements BatchCheck {
   private final ReplicaFindings findings;
-  private final Function<ProducerReplay.State, Optional<Coordinator.Ended>> coordinator;
+  private final BiFunction<ProducerReplay.State, Long, Optional<Coordinator.Ended>> coordinator;
   private final Predicate<ProducerReplay.State> isTold;
   private WalkedBatch last;
 
   /**
-   * @param coordinator how a producer's open transaction ended; empty if unknown
+   * @param coordinator how a producer's open transaction ended, given the time of the log's last
+   *     batch; empty if unknown
    * @param isTold whether the end of a producer's open transaction is known to be lost
    */
   HangingTransactionCheck(
       ReplicaFindings findings,
-      Function<ProducerReplay.State, Optional<Coordinator.Ended>> coordinator,
+      BiFunction<ProducerReplay.State, Long, Optional<Coordinator.Ended>> coordinator,
       Predicate<ProducerReplay.State> isTold) {
     this.findings = findings;
     this.coordinator = coordinator;
@@ -49,7 +50,7 @@ final class HangingTransactionCheck implements BatchCheck {
           && last.baseOffset() > producer.openLastOffset
           && !state.hides(producer.openLastOffset, last.baseOffset())) {
         coordinator
-            .apply(producer)
+            .apply(producer, last.header().maxTimestamp())
             .filter(ended -> ended.completedMs() < last.header().maxTimestamp())
             .ifPresent(ended -> hanging(producer, ended));
       }
@@ -77,7 +78,7 @@ final class HangingTransactionCheck implements BatchCheck {
                     + " at epoch "
                     + producer.openEpoch
                     + ", and no end marker after it")
-            .observed(ended.outcome().statement())
+            .observed(ended.statement())
             .inferred(
                 "all its markers were written by "
                     + Instant.ofEpochMilli(ended.completedMs())
@@ -96,8 +97,8 @@ final class HangingTransactionCheck implements BatchCheck {
                     + " --topic TOPIC --partition N --start-offset "
                     + producer.openFirstOffset
                     + ".");
-    ended.outcome().assumptions().forEach(draft::assuming);
-    for (Exhibit exhibit : ended.outcome().exhibits()) {
+    ended.assumptions().forEach(draft::assuming);
+    for (Exhibit exhibit : ended.exhibits()) {
       draft.exhibit(exhibit);
     }
     findings.add(draft);

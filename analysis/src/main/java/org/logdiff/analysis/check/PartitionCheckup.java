@@ -190,7 +190,9 @@ final class PartitionCheckup {
                 new LeftoversCheck(findings, directory, stored.isInUse())));
     checks.addAll(
         TransactionChecks.of(
-            findings, producer -> coordinator.endOf(producer, target.source().partition())));
+            findings,
+            (producer, logEndMs) ->
+                coordinator.endOf(producer, target.source().partition(), logEndMs)));
     if (target.isWhole()) {
       checks.add(new StoredOffsetsCheck(findings, stored));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));

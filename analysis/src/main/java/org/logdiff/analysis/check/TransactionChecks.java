@@ -2,7 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** The checks of what a replica's log, indexes and snapshots say of producers and transactions. */
 final class TransactionChecks {
@@ -13,7 +13,7 @@ final class TransactionChecks {
    */
   static List<ReplicaCheck> of(
       ReplicaFindings findings,
-      Function<ProducerReplay.State, Optional<Coordinator.Ended>> coordinator) {
+      BiFunction<ProducerReplay.State, Long, Optional<Coordinator.Ended>> coordinator) {
     LostEndMarkerCheck lost = new LostEndMarkerCheck(findings);
     return List.of(
         lost,

@@ -87,6 +87,9 @@ final class LogFindings {
     Replica b = context.replicas().get(conflict.other());
     boolean aAgrees = agrees(a, conflict.offset(), conflict.epoch());
     boolean bAgrees = agrees(b, conflict.offset(), conflict.otherEpoch());
+    if (aAgrees && bAgrees) {
+      return Optional.empty(); // a producer has sent the batch again, to the next leader
+    }
     Replica damaged = aAgrees == bAgrees ? null : aAgrees ? b : a;
     return Optional.of(
         headerDamage(

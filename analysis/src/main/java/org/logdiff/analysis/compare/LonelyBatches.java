@@ -30,10 +30,18 @@ final class LonelyBatches {
   private final List<Misplaced> misplaced = new ArrayList<>();
 
   private record Lonely(
-      int mask, int lackingMask, long baseOffset, long lastOffset, long crc, long size) {
+      int mask,
+      int lackingMask,
+      long baseOffset,
+      long lastOffset,
+      long crc,
+      long size,
+      int leaderEpoch) {
+    /** With another leader epoch it is one that a producer has sent again, to the next leader. */
     boolean isSameAs(Lonely other) {
       return crc == other.crc
           && size == other.size
+          && leaderEpoch == other.leaderEpoch
           && (lackingMask & other.mask) != 0
           && (other.lackingMask & mask) != 0;
     }
@@ -57,7 +65,14 @@ final class LonelyBatches {
         Integer.toUnsignedLong(
             BigEndian.getInt(batch.array(), batch.at() + RecordBatchHeader.CRC_POSITION));
     Lonely here =
-        new Lonely(mask, lackingMask, batch.baseOffset(), batch.lastOffset(), crc, batch.length());
+        new Lonely(
+            mask,
+            lackingMask,
+            batch.baseOffset(),
+            batch.lastOffset(),
+            crc,
+            batch.length(),
+            batch.partitionLeaderEpoch());
     latest.forEach(there -> match(there, here));
     if (first.size() < REACH) {
       first.add(here);

@@ -219,6 +219,13 @@ final class MarkerKinds {
                   + (also.isEmpty() ? "nothing else is missing" : mustBeMissingToo(also)),
               "section 6"));
     }
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "to learn which it was, bring __transaction_state-* and the other partitions that producer "
+                + part.producerId()
+                + " writes to, __consumer_offsets-* among them, if they were not given",
+            "section 6"));
     return steps;
   }
 

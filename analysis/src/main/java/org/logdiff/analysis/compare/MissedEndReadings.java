@@ -71,8 +71,14 @@ final class MissedEndReadings {
         all.add(deletedByMissed(commits));
       }
     }
-    missed.forEach(each -> all.add(misled(each)));
-    if (missed.isEmpty() && mayHaveBeenMisledUnseen(key, judgement, reading)) {
+    // One that has been in the ISR ever since has missed no marker, so its word on the key stands.
+    boolean hasSoundWitness =
+        key.witnesses(judgement.offset(), reading).stream()
+            .anyMatch(witness -> context.receivedAllSince(witness, judgement.offset()));
+    if (!hasSoundWitness) {
+      missed.forEach(each -> all.add(misled(each)));
+    }
+    if (!hasSoundWitness && missed.isEmpty() && mayHaveBeenMisledUnseen(key, judgement, reading)) {
       all.add(misledUnseen(context.name(judgement.witness())));
     }
     if (readings.isEmpty() && !all.isEmpty()) {

@@ -36,6 +36,7 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.DeletedBatches;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
@@ -68,6 +69,7 @@ public final class PartitionComparison implements AutoCloseable {
   private final String topicId;
   private final List<Replica> replicas;
   private final Supplier<CoordinatorWord> coordinator;
+  private final CoordinatorWord siblings;
   private final ClusterWord cluster;
   private final Options options;
   private final StepProgress progress;
@@ -81,7 +83,7 @@ public final class PartitionComparison implements AutoCloseable {
   private PartitionContext context;
   private DeletedSegments deletedSegments;
   private PartitionTransactions transactions;
-  private CoordinatorWord word;
+  private SecondOpinion word;
   private TransactionLedger ledger;
   private List<EndMissedByIndex> missedByIndex;
   private Suspects suspects;
@@ -91,6 +93,7 @@ public final class PartitionComparison implements AutoCloseable {
    * @param topicId null if unknown
    * @param replicas at least two, opened
    * @param coordinator asked only if the partition has transactions
+   * @param siblings asked only about ends that a replica seems to lack
    * @param notes what is known already of what could not be examined
    */
   public PartitionComparison(
@@ -99,6 +102,7 @@ public final class PartitionComparison implements AutoCloseable {
       String topicId,
       List<Replica> replicas,
       Supplier<CoordinatorWord> coordinator,
+      CoordinatorWord siblings,
       ClusterWord cluster,
       Options options,
       StepProgress progress,
@@ -108,6 +112,7 @@ public final class PartitionComparison implements AutoCloseable {
     this.topicId = topicId;
     this.replicas = List.copyOf(replicas);
     this.coordinator = coordinator;
+    this.siblings = siblings;
     this.cluster = cluster;
     this.options = options;
     this.progress = progress;
@@ -179,7 +184,9 @@ public final class PartitionComparison implements AutoCloseable {
     survey();
     Lineage lineage = new Lineage(survey, cluster.leadership());
     ranges = withMisplaced(lineage.ranges());
-    word = survey.hasTransactions() ? coordinator.get() : CoordinatorWord.SILENT;
+    word =
+        new SecondOpinion(
+            survey.hasTransactions() ? coordinator.get() : CoordinatorWord.SILENT, siblings);
     long[] stable = new long[replicas.size()];
     List<WorkThreads.Worker> longestFirst = new ArrayList<>();
     longestFirst.add(() -> ledger = ledger(DeletedBatches.NONE));
@@ -212,6 +219,7 @@ public final class PartitionComparison implements AutoCloseable {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(lineage.partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
+    new OpenOnAll(context, transactions, survey.events).finding().ifPresent(findings::add);
     findings.addAll(
         new InheritedOpenFindings(context, notes)
             .of(
@@ -242,7 +250,9 @@ public final class PartitionComparison implements AutoCloseable {
     transactions = transactions();
     if (transactions.hasOpenQuestions()) {
       DeletedBatches deleted = deletedSegments.batches();
-      if (!deleted.isEmpty()) {
+      boolean hasNews =
+          word.askAbout(transactions.losses().stream().map(MarkerLoss::part).toList());
+      if (hasNews || !deleted.isEmpty()) {
         ledger.close();
         ledger = ledger(deleted);
         transactions = transactions();
@@ -264,7 +274,7 @@ public final class PartitionComparison implements AutoCloseable {
 
   private TransactionLedger ledger(DeletedBatches deleted) {
     return new TransactionLedger(
-        survey.events, ranges, survey.nobody, deleted, word, options.memory());
+        survey.events, ranges, survey.nobody, deleted, word::known, options.memory());
   }
 
   private PartitionTransactions transactions() throws IOException {
@@ -567,7 +577,7 @@ public final class PartitionComparison implements AutoCloseable {
         new VanishedFindings(
             context,
             transactions,
-            VanishedTransactions.find(replicas, survey.events, word, options.memory()));
+            VanishedTransactions.find(replicas, survey.events, word::ask, options.memory()));
     CutOffTails cutOffTails = new CutOffTails(context, gaps);
     KeyFindings keyFindings =
         new KeyFindings(

@@ -65,7 +65,10 @@ public enum FindingKind {
   BROKER_DOES_NOT_START("broker-does-not-start", Severity.ERROR),
   LOG_DIR_GOES_OFFLINE("log-dir-goes-offline", Severity.ERROR),
   STRAY_HOLDS_RECORDS("stray-holds-records", Severity.ERROR),
-  FUTURE_TIMESTAMP("future-timestamp", Severity.WARNING);
+  FUTURE_TIMESTAMP("future-timestamp", Severity.WARNING),
+  SPLIT_TRANSACTION("split-transaction", Severity.WARNING),
+  OPEN_ON_ALL_REPLICAS("open-on-all-replicas", Severity.WARNING),
+  GROUP_AHEAD_OF_LOG("group-ahead-of-log", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

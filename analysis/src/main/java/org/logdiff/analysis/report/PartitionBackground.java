@@ -1,6 +1,8 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -8,15 +10,37 @@ import java.util.stream.Stream;
  *
  * @param knownFindings left out of the report because they are being dealt with; they still tell
  *     who is wrong
+ * @param readers the gravest first; null if there is nothing to ask about, or no groups' logs were
+ *     given
+ * @param clusterId null if unknown
  */
-public record PartitionBackground(List<Finding> knownFindings) {
-  public static final PartitionBackground NONE = new PartitionBackground(List.of());
+public record PartitionBackground(
+    List<Finding> knownFindings, List<GroupStanding> readers, String clusterId) {
+  public static final PartitionBackground NONE = new PartitionBackground(List.of(), null, null);
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
   }
 
+  public PartitionBackground withReaders(List<GroupStanding> others) {
+    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId);
+  }
+
+  public PartitionBackground withClusterId(String other) {
+    return new PartitionBackground(knownFindings, readers, other);
+  }
+
+  /** Readers of nothing but known findings are left out with them. */
   PartitionBackground withKnown(Stream<Finding> further) {
-    return new PartitionBackground(Stream.concat(knownFindings.stream(), further).toList());
+    List<Finding> known = Stream.concat(knownFindings.stream(), further).toList();
+    Set<String> fingerprints = known.stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    return new PartitionBackground(
+        known,
+        readers == null
+            ? null
+            : readers.stream()
+                .filter(reader -> !fingerprints.containsAll(reader.fingerprints()))
+                .toList(),
+        clusterId);
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What was found out about one partition.
@@ -154,17 +155,18 @@ public record PartitionReport(
   }
 
   /** The same with other findings, and the verdict that they give. */
-  public PartitionReport judgedBy(List<Finding> others) {
+  public PartitionReport judgedBy(List<Finding> others, List<NotExamined> further) {
+    List<NotExamined> notes = Stream.concat(notExamined.stream(), further.stream()).toList();
     return new PartitionReport(
         partition,
         topicId,
-        VerdictRule.of(others, notExamined),
+        VerdictRule.of(others, notes),
         replicas,
         others.stream().sorted(ORDER).toList(),
         findingsNotListed,
         findingsKnown,
         compared,
-        notExamined,
+        notes,
         evidence,
         transactions,
         outline,
@@ -200,5 +202,23 @@ public record PartitionReport(
             outline,
             background.withKnown(
                 findings.stream().filter(f -> knownFingerprints.contains(f.fingerprint()))));
+  }
+
+  /** The same with another background. */
+  public PartitionReport withBackground(PartitionBackground other) {
+    return new PartitionReport(
+        partition,
+        topicId,
+        verdict,
+        replicas,
+        findings,
+        findingsNotListed,
+        findingsKnown,
+        compared,
+        notExamined,
+        evidence,
+        transactions,
+        outline,
+        other);
   }
 }

@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.List;
 
 /** Names as they stand in sentences. */
-final class Words {
+public final class Words {
   private Words() {}
 
-  static String and(Collection<String> names) {
+  public static String and(Collection<String> names) {
     return joined(List.copyOf(names), " and ");
   }
 
-  static String or(Collection<String> names) {
+  public static String or(Collection<String> names) {
     return joined(List.copyOf(names), " or ");
   }
 

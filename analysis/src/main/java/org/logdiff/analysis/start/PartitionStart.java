@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -18,6 +19,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -48,6 +50,7 @@ public record PartitionStart(
       return List.of();
     }
     try {
+      Optional<PartitionDirectory> before = PartitionDirectory.list(source.directory());
       LoadedLog log =
           new PartitionStart(logDir.meta(), metadata, given, System.currentTimeMillis())
               .of(
@@ -57,15 +60,14 @@ public record PartitionStart(
                   LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
                   LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
                   isIntact);
-      List<Hazard> hazards = new ArrayList<>(log.hazards());
-      // A copy made while the broker stopped has the active time index at full size. With a
-      // cleanup.policy that is only assumed, that is too little for an error.
-      hazards.removeIf(
-          hazard ->
-              hazard.cause() == Hazard.Cause.EARLY_RETENTION
-                  && hazard.offsets().last() + 1 == log.logEndOffset()
-                  && metadata.topic(topic).isEmpty());
-      return hazards;
+      if (log.hazards().isEmpty()
+          || !PartitionDirectory.list(source.directory())
+              .flatMap(after -> before.map(after::isSameListing))
+              .orElse(false)) {
+        return List.of(); // its broker has written meanwhile
+      }
+
+      return log.hazards();
     } catch (NoSuchFileException e) {
       return List.of(); // its broker runs, and will start with other files
     }
@@ -112,6 +114,16 @@ public record PartitionStart(
         Retention retention = new Retention(log, config, atMs);
         expired = isKnownIntact ? 0 : retention.expired();
         hazards.addAll(retention.hazards());
+        // A copy made while the broker stopped has the active time index at full size. With a
+        // cleanup.policy that is only assumed, that is too little for an error.
+        boolean isPolicyAssumed =
+            metadata.topic(partition.topic()).isEmpty()
+                && config.value(ConfigKey.CLEANUP_POLICY).origin() == ConfigOrigin.DEFAULT;
+        hazards.removeIf(
+            hazard ->
+                isPolicyAssumed
+                    && hazard.cause() == Hazard.Cause.EARLY_RETENTION
+                    && hazard.offsets().last() + 1 == log.logEndOffset());
       } else if (use == LoadedLog.Use.RENAMED_TO_STRAY
           && log.logEndOffset() > log.logStartOffset()) {
         strayByMistake(

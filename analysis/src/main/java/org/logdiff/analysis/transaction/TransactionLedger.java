@@ -542,7 +542,9 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       if (bump == 0 || bump == 1) {
         return true;
       }
-      if (bump != 2 || end.kind() == ProducerEvent.Kind.COMMIT) {
+      if (bump != 2
+          || end.kind() == ProducerEvent.Kind.COMMIT
+          || isProvenCommitted(events.get(i - 1))) {
         return false;
       }
       int next = i + 1;
@@ -557,6 +559,13 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       return isData
           ? after.producerEpoch() != end.producerEpoch()
           : after.producerEpoch() != end.producerEpoch() + 1;
+    }
+
+    private boolean isProvenCommitted(ProducerEvent data) {
+      return coordinator
+          .decision(producerId, data.producerEpoch(), data.lastTimestamp(), data.lastTimestamp())
+          .filter(decision -> decision.isCommit() && decision.confidence() != Confidence.INFERRED)
+          .isPresent();
     }
 
     private TransactionEnd endAt(int start) {

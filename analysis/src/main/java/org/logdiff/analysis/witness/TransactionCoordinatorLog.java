@@ -172,4 +172,14 @@ public final class TransactionCoordinatorLog {
         : new OutcomeJudge(history, dataEpoch, firstDataTimestampMs, lastDataTimestampMs, partition)
             .judge();
   }
+
+  /** The producer ids that a transactional id has had, as far as entries are left. */
+  public List<Long> producerIdsOf(String transactionalId) {
+    return histories.keySet().stream()
+        .filter(
+            id ->
+                of(id).stream().anyMatch(entry -> entry.transactionalId().equals(transactionalId)))
+        .sorted()
+        .toList();
+  }
 }

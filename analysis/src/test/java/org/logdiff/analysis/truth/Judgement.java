@@ -26,7 +26,15 @@ final class Judgement {
                 .filter(expected -> expected.isMetBy(partition.partition(), finding))
                 .findFirst()
                 .orElse(null);
-        if (met == null) {
+        boolean isOfLostMarker =
+            finding.kind() == FindingKind.SPLIT_TRANSACTION
+                && partition.findings().stream()
+                    .anyMatch(
+                        loss ->
+                            loss.severity() == Severity.ERROR
+                                && finding.producerId().equals(loss.producerId())
+                                && finding.replica().equals(loss.replica()));
+        if (met == null && !isOfLostMarker) {
           complaints.add("not in the truth: " + text(partition, finding));
         }
         missing.remove(met);

@@ -11,6 +11,7 @@ import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.cli.text.Phrases;
+import org.logdiff.cli.text.ReadersSection;
 import org.logdiff.cli.text.Times;
 
 /** All about one partition, in the order in which a reader asks. */
@@ -55,6 +57,9 @@ final class PartitionSection {
     OverallRemedy remedy = OverallRemedy.of(partition);
     if (remedy != null) {
       remedy(remedy);
+    }
+    if (partition.background().readers() != null && !partition.findings().isEmpty()) {
+      readers(partition.background().readers());
     }
     html.element("h3", "The replicas");
     if (partition.outline() != null) {
@@ -352,5 +357,17 @@ final class PartitionSection {
 
   private void note(String text) throws IOException {
     html.element("p", text, "class", "note");
+  }
+
+  private void readers(List<GroupStanding> readers) throws IOException {
+    html.element("h3", ReadersSection.TITLE).begin("ul", "class", "found");
+    for (GroupStanding reader : readers) {
+      html.begin("li")
+          .element("strong", ReadersSection.lead(reader))
+          .element("div", reader.statement(), "class", "what")
+          .end();
+    }
+    html.endLine();
+    note(readers.isEmpty() ? ReadersSection.NOBODY : GroupStanding.CAVEAT);
   }
 }

@@ -20,6 +20,7 @@ import org.logdiff.cli.key.KeyDisclosure;
   "findings",
   "findingsNotListed",
   "findingsKnown",
+  "readers",
   "remedy",
   "notExamined"
 })
@@ -34,6 +35,7 @@ record PartitionJson(
     List<FindingJson> findings,
     long findingsNotListed,
     int findingsKnown,
+    List<ReaderJson> readers,
     OverallRemedyJson remedy,
     List<NotExaminedJson> notExamined) {
   static PartitionJson of(PartitionReport report, KeyDisclosure keys) {
@@ -50,6 +52,9 @@ record PartitionJson(
         report.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
         report.findingsNotListed(),
         report.findingsKnown(),
+        report.background().readers() == null
+            ? null
+            : report.background().readers().stream().map(ReaderJson::of).toList(),
         OverallRemedyJson.of(OverallRemedy.of(report)),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -27,6 +27,7 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
   "transactionsNotListed",
   "standstill",
   "coordinator",
+  "sibling",
   "failures",
   "notExamined"
 })
@@ -40,6 +41,7 @@ public record TransactionsJson(
     long transactionsNotListed,
     StandstillJson standstill,
     List<CoordinatorJson> coordinator,
+    SiblingJson sibling,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -56,6 +58,13 @@ public record TransactionsJson(
         report.notListed(),
         report.standstill().map(StandstillJson::of).orElse(null),
         report.coordinator().stream().map(CoordinatorJson::of).toList(),
+        report
+            .sibling()
+            .map(
+                word ->
+                    new SiblingJson(
+                        word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
+            .orElse(null),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
@@ -181,7 +190,8 @@ public record TransactionsJson(
     "lastUpdateMs",
     "outcome",
     "decidedMs",
-    "assumptions"
+    "assumptions",
+    "markerBeforeData"
   })
   record CoordinatorJson(
       long producerId,
@@ -191,7 +201,8 @@ public record TransactionsJson(
       long lastUpdateMs,
       String outcome,
       Long decidedMs,
-      List<String> assumptions) {
+      List<String> assumptions,
+      Long markerBeforeData) {
     static CoordinatorJson of(CoordinatorStatement statement) {
       return new CoordinatorJson(
           statement.producerId(),
@@ -201,7 +212,11 @@ public record TransactionsJson(
           statement.lastEntry().lastUpdateMs(),
           statement.outcome().map(o -> o.isCommit() ? "commit" : "abort").orElse(null),
           statement.outcome().flatMap(o -> o.markerTime()).map(t -> t.decidedMs()).orElse(null),
-          statement.outcome().map(o -> o.assumptions()).orElse(List.of()));
+          statement.outcome().map(o -> o.assumptions()).orElse(List.of()),
+          statement.markerBeforeData().orElse(null));
     }
   }
+
+  /** What another partition of a transaction says. */
+  record SiblingJson(String outcome, String statement, List<String> assumptions) {}
 }

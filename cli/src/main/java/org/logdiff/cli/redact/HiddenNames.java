@@ -179,4 +179,8 @@ public final class HiddenNames {
     left.add(inWord(String.valueOf(path.getFileName())));
     return Path.of(String.join("/", left));
   }
+
+  String group(String name) {
+    return "group-" + salt.digest(name).substring(0, NAME_DIGITS);
+  }
 }

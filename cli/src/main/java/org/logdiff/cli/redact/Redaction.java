@@ -9,6 +9,7 @@ import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionOutline;
@@ -105,7 +106,23 @@ public final class Redaction {
   }
 
   private PartitionBackground of(PartitionBackground background) {
-    return new PartitionBackground(background.knownFindings().stream().map(this::of).toList());
+    return new PartitionBackground(
+        background.knownFindings().stream().map(this::of).toList(),
+        background.readers() == null ? null : background.readers().stream().map(this::of).toList(),
+        null);
+  }
+
+  private GroupStanding of(GroupStanding reader) {
+    return new GroupStanding(
+        names.group(reader.group()),
+        reader.isShareGroup(),
+        reader.standing(),
+        of(reader.replica()),
+        reader.fingerprints().stream().map(this::fingerprint).toList(),
+        reader.position(),
+        of(reader.statement()),
+        reader.lag(),
+        reader.exhibits().stream().map(this::of).toList());
   }
 
   private ReplicaSummary of(ReplicaSummary replica) {
@@ -194,7 +211,7 @@ public final class Redaction {
   private Finding of(Finding finding) {
     return new Finding(
         finding.kind(),
-        salt.digest(finding.fingerprint()).substring(0, FINGERPRINT_DIGITS),
+        fingerprint(finding.fingerprint()),
         finding.confidence(),
         of(finding.replica()),
         finding.offset(),
@@ -257,5 +274,9 @@ public final class Redaction {
             .map(
                 row -> new Picture.Row(row.offsets(), row.cells(), of(row.what()), row.isSubject()))
             .toList());
+  }
+
+  private String fingerprint(String plain) {
+    return salt.digest(plain).substring(0, FINGERPRINT_DIGITS);
   }
 }

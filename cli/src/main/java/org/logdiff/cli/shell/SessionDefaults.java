@@ -45,7 +45,11 @@ final class SessionDefaults {
     whole.addAll(settings(parsed));
     whole.addAll(partition(words.get(0), parsed));
     whole.addAll(words.subList(1, words.size()));
-    whole.addAll(directories(words.get(0), parsed.matchedPositionals().size()));
+    int given = parsed.matchedPositionals().size();
+    whole.addAll(
+        given == 0 && parsed.hasMatchedOption("--transactional-id")
+            ? session.holdings().arguments()
+            : directories(words.get(0), given));
     if (words.equals(List.of("explain"))) {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
@@ -99,7 +103,9 @@ final class SessionDefaults {
         switch (command) {
           case "diff", "risk" ->
               parsed.matchedPositionals().isEmpty() && !parsed.hasMatchedOption("--topic");
-          case "txns", "clean" -> parsed.matchedPositionals().isEmpty();
+          case "txns", "clean" ->
+              parsed.matchedPositionals().isEmpty()
+                  && !parsed.hasMatchedOption("--transactional-id");
           default -> false;
         };
     return isOpen && isOpen(parsed, PARTITION)

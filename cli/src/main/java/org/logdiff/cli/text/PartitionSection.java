@@ -40,7 +40,7 @@ final class PartitionSection {
       if (logDir != null
           && !logDir.endsWith(replica.name())
           && !replica.directory().endsWith(replica.name())) {
-        page.item(2, replica.name() + ": ", replica.directory().toString());
+        page.item(2, "", replica.name() + ": " + replica.directory());
       }
     }
     new BeyondStableLines(page).render(partition.replicas());
@@ -57,6 +57,9 @@ final class PartitionSection {
     if (partition.findingsKnown() > 0) {
       page.blank();
       page.paragraph(0, known(partition) + " not shown.");
+    }
+    if (partition.background().readers() != null && !partition.findings().isEmpty()) {
+      ReadersSection.render(partition.background().readers(), page);
     }
     if (remedy.isPresent() && !remedy.get().actions().isEmpty()) {
       new PlanSection(page).render(partition.partition(), remedy.get());

@@ -9,6 +9,7 @@ import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Remark;
+import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.cli.console.Paint.Style;
@@ -41,12 +42,25 @@ final class StandstillSection {
             .filter(statement -> statement.producerId() == transaction.producerId())
             .findFirst();
     page.item(4, "- ", coordinator(transaction, word));
+    if (report.sibling().isPresent()) {
+      SiblingStatement sibling = report.sibling().get();
+      page.item(
+          4,
+          "- ",
+          sibling.text()
+              + (sibling.assumptions().isEmpty()
+                  ? ""
+                  : ", and its own if " + String.join(", and ", sibling.assumptions())));
+    }
+    boolean isLost =
+        markerBeforeData(transaction, word).isEmpty()
+            && (isLost(transaction, word)
+                || report.sibling().filter(sibling -> sibling.assumptions().isEmpty()).isPresent());
     page.blank();
     page.heading(2, Style.STRONG, "What would release it");
     TopicPartition partition = TopicPartition.parse(report.partition().orElseThrow()).orElseThrow();
     int number = 1;
-    for (String step :
-        isLost(transaction, word) ? steps(partition) : steps(partition, transaction)) {
+    for (String step : isLost ? steps(partition) : steps(partition, transaction)) {
       page.item(4, number++ + ". ", step);
     }
   }
@@ -131,10 +145,17 @@ final class StandstillSection {
               .markerTime()
               .map(time -> ", decided at " + Phrases.time(time.decidedMs()))
               .orElse("")
-          + ": this replica lacks that marker"
-          + (word.outcome().get().assumptions().isEmpty()
-              ? ""
-              : ", if " + String.join(", and ", word.outcome().get().assumptions()));
+          + markerBeforeData(transaction, statement)
+              .map(
+                  offset ->
+                      ": that marker is at "
+                          + offset
+                          + ", and the data came after it (KAFKA-12671), so nobody will end it")
+              .orElse(
+                  ": this replica lacks that marker"
+                      + (word.outcome().get().assumptions().isEmpty()
+                          ? ""
+                          : ", if " + String.join(", and ", word.outcome().get().assumptions())));
     }
     return who
         + "has "
@@ -170,5 +191,15 @@ final class StandstillSection {
             + " --start-offset "
             + transaction.data().orElseThrow().firstOffset());
     return steps;
+  }
+
+  /** Where the end of a transaction is whose data came too late. */
+  private static Optional<Long> markerBeforeData(
+      ListedTransaction transaction, Optional<CoordinatorStatement> word) {
+    return transaction.remarks().stream()
+        .filter(remark -> remark.kind() == Remark.Kind.LATE_DATA)
+        .map(Remark::offset)
+        .findFirst()
+        .or(() -> word.flatMap(CoordinatorStatement::markerBeforeData));
   }
 }

@@ -49,7 +49,7 @@ public final class Wrapping {
   static List<String> ofOneWord(String word, int width) {
     List<String> lines = new ArrayList<>();
     String rest = word;
-    while (Printable.columns(rest) > width) {
+    while (!rest.isEmpty() && Printable.columns(rest) > width) {
       int end = fitting(rest, width);
       int slash = rest.lastIndexOf('/', end - 1);
       if (slash >= end / 2) {

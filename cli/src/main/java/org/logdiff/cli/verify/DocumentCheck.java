@@ -37,6 +37,7 @@ final class DocumentCheck {
         hasError |= finding.text("severity").equals("error");
         finding(finding);
       }
+      partition.each("readers").forEach(reader -> reader.each("exhibits").forEach(this::exhibit));
     }
     Place.root(document).member("session").each("seen").forEach(this::exhibit);
     String verdict = document.path("verdict").asText();

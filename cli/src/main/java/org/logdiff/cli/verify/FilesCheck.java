@@ -69,7 +69,7 @@ final class FilesCheck {
           }
         }
       }
-      for (Place finding : partition.each("findings")) {
+      for (Place finding : partition.withExhibits()) {
         finding.each("exhibits").forEach(exhibit -> exhibit(exhibit, nodeIds));
       }
     }

@@ -3,6 +3,7 @@ package org.logdiff.cli.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A node of a document and where it is.
@@ -32,5 +33,10 @@ record Place(String pointer, JsonNode node) {
   /** Empty if it is missing or null. */
   String text(String field) {
     return node.hasNonNull(field) ? node.path(field).asText() : "";
+  }
+
+  /** Of a partition: its findings and its readers. */
+  List<Place> withExhibits() {
+    return Stream.concat(each("findings").stream(), each("readers").stream()).toList();
   }
 }

@@ -24,7 +24,9 @@ public enum PublishedSchema {
   /** What {@code risk} writes. */
   RISK("logdiff-risk-1.schema.json"),
   /** What {@code start} writes. */
-  START("logdiff-start-1.schema.json");
+  START("logdiff-start-1.schema.json"),
+  /** What {@code txns} writes across partitions. */
+  PRODUCER("logdiff-producer-1.schema.json");
 
   private final String fileName;
 

@@ -147,7 +147,7 @@ public final class Verifier {
   private int count(String array) {
     return Place.root(document).member("session").each("seen").size()
         + Place.root(document).each("partitions").stream()
-            .flatMap(partition -> partition.each("findings").stream())
+            .flatMap(partition -> partition.withExhibits().stream())
             .mapToInt(finding -> finding.each(array).size())
             .sum();
   }

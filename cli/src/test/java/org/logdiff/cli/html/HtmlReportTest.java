@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.Golden;
+import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NamedNodeMap;
@@ -200,6 +201,8 @@ class HtmlReportTest {
     Golden.check("html/lost-abort-marker-figure.html", figure.replace("><", ">\n<") + "\n");
     String remedy =
         page.substring(page.indexOf("<h3>What to do"), page.indexOf("<h3>The replicas"));
-    Golden.check("html/lost-abort-marker-remedy.html", remedy.replace("><", ">\n<"));
+    Golden.check(
+        "html/lost-abort-marker-remedy.html",
+        remedy.replace(Samples.directory() + "/", "").replace("><", ">\n<"));
   }
 }

@@ -51,7 +51,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared replicas transactions transactionsNotListed findings findingsNotListed findingsKnown remedy notExamined");
+        "partition topicId verdict compared replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy notExamined");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());
@@ -85,7 +85,7 @@ class JsonRendererTest {
         finding.get("readings").toString());
     assertEquals(
         "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\"},"
-            + "{\"replica\":\"kafka2\",\"isolationLevel\":\"read_committed\","
+            + "{\"replica\":\"kafka1\",\"isolationLevel\":\"read_committed\","
             + "\"statement\":\"the key is deleted\"}]",
         finding.get("effects").toString());
     assertEquals(

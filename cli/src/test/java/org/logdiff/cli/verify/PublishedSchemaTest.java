@@ -204,4 +204,20 @@ class PublishedSchemaTest {
         1, Program.run(test.console, "start", "samples/captured/unclean-election", "--json", "-"));
     assertEquals(List.of(), closed(PublishedSchema.START).validate(MAPPER.readTree(test.out())));
   }
+
+  @Test
+  void transactionsAcrossPartitionsFollowTheirSchema() throws IOException {
+    TestConsole test = new TestConsole();
+    assertEquals(
+        0,
+        Program.run(
+            test.console,
+            "txns",
+            "samples/captured/lost-abort-marker-read-tv2-killed",
+            "--transactional-id",
+            "payments",
+            "--json",
+            "-"));
+    assertEquals(List.of(), closed(PublishedSchema.PRODUCER).validate(MAPPER.readTree(test.out())));
+  }
 }

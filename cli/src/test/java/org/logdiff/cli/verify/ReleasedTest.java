@@ -3,6 +3,7 @@ package org.logdiff.cli.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -135,6 +136,9 @@ class ReleasedTest {
   @ParameterizedTest
   @MethodSource("org.logdiff.samples.Samples#all")
   void knownFindingsStayKnown(Sample sample) {
+    assumeFalse(
+        sample.directory().endsWith("lost-abort-marker-read-tv2-killed"),
+        "no sample of the release");
     succeeding(
         sample.broker("kafka1").toString(),
         sample.broker("kafka2").toString(),

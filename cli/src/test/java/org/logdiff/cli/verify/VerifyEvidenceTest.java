@@ -37,7 +37,7 @@ class VerifyEvidenceTest {
     assertEquals(
         """
         The evidence holds.
-          5 exhibits: 5 checked by their bytes in the document, 0 in the files.
+          6 exhibits: 6 checked by their bytes in the document, 0 in the files.
           The replicas were not compared again: that takes the directories of two
           brokers.
         """,
@@ -54,7 +54,7 @@ class VerifyEvidenceTest {
     assertEquals(0, verify(test, document, directories.toArray(String[]::new)), test.out());
     assertTrue(
         test.out()
-            .contains("5 exhibits: 5 checked by their bytes in the document, 5 in the files."),
+            .contains("6 exhibits: 6 checked by their bytes in the document, 6 in the files."),
         test.out());
     assertTrue(test.out().contains("1 of 1 finding found again"), test.out());
     assertTrue(test.out().matches("(?s).* (\\d+) of \\1 files by SHA-256.*"), test.out());

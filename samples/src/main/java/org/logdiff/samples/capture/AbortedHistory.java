@@ -1,5 +1,8 @@
 package org.logdiff.samples.capture;
 
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+
 /**
  * The history that the scenarios of a lost ABORT share: TX1 is written to all, broker 2 goes away,
  * TX1 is aborted, and other brokers clean it away.
@@ -33,14 +36,26 @@ final class AbortedHistory {
   }
 
   void writeThenAbortWhileBroker2IsAway() throws Exception {
+    writeThenAbortWhileBroker2IsAway(List.of());
+  }
+
+  /**
+   * @param siblings further partitions that TX1 writes to
+   */
+  void writeThenAbortWhileBroker2IsAway(List<TopicPartition> siblings) throws Exception {
     balance = stage.write("balance", "100");
     address = stage.write("address", "Main Street 1");
     OpenTransaction tx1 = stage.begin("TX1", "payments");
     first = tx1.write("ghost", "never committed");
     tx1.write("balance", "999");
     last = tx1.write("address", null);
+    for (TopicPartition sibling : siblings) {
+      tx1.write(sibling, List.of(KeyValue.of("order-6", "never committed")));
+    }
+    long producerId = stage.awaitBatchAt(Stage.FOO_0, last).producerId();
     variant.takeBroker2Away(stage);
-    abort = tx1.abort();
+    tx1.abort();
+    abort = stage.awaitMarker(Stage.FOO_0, producerId, last).baseOffset();
   }
 
   /** The same producer commits another transaction. */

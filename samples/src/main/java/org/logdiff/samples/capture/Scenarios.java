@@ -29,6 +29,7 @@ final class Scenarios {
     all.add(new MarkerGoneBeforeCatchUp());
     all.add(new LostGroupOffsets());
     all.add(new TwoLateReplicas());
+    all.add(new ReadWhileWrong());
     for (int transactionVersion : new int[] {2, 0}) {
       all.add(new HealthyTransactions(transactionVersion));
       all.add(new CleanedBetweenCaptures(transactionVersion));

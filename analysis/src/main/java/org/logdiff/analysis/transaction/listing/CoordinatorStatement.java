@@ -10,6 +10,17 @@ import org.logdiff.analysis.witness.CoordinatorOutcome;
  *
  * @param lastEntry the latest about this producer id
  * @param outcome how the transaction ended, as far as the entries prove it
+ * @param markerBeforeData offset of the marker of that outcome, if this replica has it and the open
+ *     data came after it (KAFKA-12671)
  */
 public record CoordinatorStatement(
-    long producerId, CoordinatorEntry lastEntry, Optional<CoordinatorOutcome> outcome) {}
+    long producerId,
+    CoordinatorEntry lastEntry,
+    Optional<CoordinatorOutcome> outcome,
+    Optional<Long> markerBeforeData) {
+  /** Of data that did not come late. */
+  public CoordinatorStatement(
+      long producerId, CoordinatorEntry lastEntry, Optional<CoordinatorOutcome> outcome) {
+    this(producerId, lastEntry, outcome, Optional.empty());
+  }
+}

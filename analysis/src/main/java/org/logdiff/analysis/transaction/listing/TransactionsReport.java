@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.NotExamined;
  * @param standstill empty if nothing holds the last stable offset
  * @param coordinator about producers with an open transaction
  * @param failures what was asked for and could not be done
+ * @param sibling about the transaction of the standstill, if the coordinator does not tell its end
  */
 public record TransactionsReport(
     Optional<String> partition,
@@ -24,7 +25,32 @@ public record TransactionsReport(
     Optional<Standstill> standstill,
     List<CoordinatorStatement> coordinator,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    Optional<SiblingStatement> sibling) {
+  /** Without a word of other partitions. */
+  public TransactionsReport(
+      Optional<String> partition,
+      Optional<ListedReplica> replica,
+      Optional<Totals> totals,
+      List<ListedTransaction> transactions,
+      long notListed,
+      Optional<Standstill> standstill,
+      List<CoordinatorStatement> coordinator,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(
+        partition,
+        replica,
+        totals,
+        transactions,
+        notListed,
+        standstill,
+        coordinator,
+        failures,
+        notExamined,
+        Optional.empty());
+  }
+
   public TransactionsReport {
     transactions = List.copyOf(transactions);
     coordinator = List.copyOf(coordinator);

@@ -1,0 +1,95 @@
+package org.logdiff.analysis;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+
+/** Lists the transactions of a producer across partitions and replicas. */
+public final class WholeTransactions {
+  private WholeTransactions() {}
+
+  /**
+   * Bad input is in the report's failures, never an exception.
+   *
+   * @param directories as of a {@link ComparisonRequest}
+   * @param transactionalId empty if the filter names the producer
+   * @param listed how many to list of those that ended alike everywhere
+   */
+  public static WholeTransactionsReport run(
+      List<List<Path>> directories,
+      Optional<String> transactionalId,
+      TransactionFilter filter,
+      int listed) {
+    RequestResolver resolver =
+        new RequestResolver(new ComparisonRequest(directories, List.of(), List.of(), 1, 0, 0));
+    resolver.held();
+    List<String> failures = new ArrayList<>(resolver.failures());
+    TransactionCoordinatorLog coordinator =
+        TransactionCoordinatorLog.read(
+            List.copyOf(resolver.logDirs().keySet()), id -> filter.producerId().orElse(id) == id);
+    List<Long> producerIds =
+        transactionalId
+            .map(coordinator::producerIdsOf)
+            .orElse(filter.producerId().stream().boxed().toList());
+    if (producerIds.isEmpty() && failures.isEmpty()) {
+      failures.add(
+          "no __transaction_state in these log dirs knows the transactional id '"
+              + transactionalId.orElse("")
+              + "'; bring __transaction_state-* of all brokers, or give --producer");
+    }
+    Siblings siblings = new Siblings(resolver.logDirs());
+    List<WholeTransaction> all = new ArrayList<>();
+    for (long producerId : producerIds) {
+      siblings
+          .transactionsOf(
+              producerId,
+              coordinator.of(producerId).stream()
+                  .flatMap(entry -> entry.partitions().stream())
+                  .collect(Collectors.toSet()))
+          .ifPresentOrElse(
+              all::addAll,
+              () ->
+                  failures.add(
+                      "producer "
+                          + producerId
+                          + " has more than 500000 parts of transactions in these log dirs; list one partition with one DIR and --partition"));
+    }
+    if (filter.open() || filter.aborted()) {
+      all.removeIf(
+          each ->
+              !(filter.open() && has(each, Outcome.OPEN))
+                  && !(filter.aborted() && has(each, Outcome.ABORTED)));
+    }
+    List<WholeTransaction> shown =
+        IntStream.range(0, all.size())
+            .filter(
+                i ->
+                    i >= all.size() - listed
+                        || all.get(i).holdsInPart()
+                        || has(all.get(i), Outcome.OPEN))
+            .mapToObj(all::get)
+            .toList();
+    return new WholeTransactionsReport(
+        shown,
+        all.size() - shown.size(),
+        failures,
+        Stream.of(resolver.notes(), coordinator.notes(), siblings.notes())
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  private static boolean has(WholeTransaction transaction, Outcome outcome) {
+    return transaction.parts().stream().anyMatch(part -> part.outcome() == outcome);
+  }
+}

@@ -1,0 +1,99 @@
+package org.logdiff.analysis.reader;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.GroupStanding.Standing;
+import org.logdiff.analysis.witness.GroupPosition;
+
+/**
+ * A group's step across wrong records, and what it shows (docs/semantics.md, "Who has read it").
+ *
+ * @param before null if no earlier position is left; the same as {@code after} for an
+ *     acknowledgement
+ */
+record Passage(Standing standing, GroupPosition before, GroupPosition after, String why) {
+  /** A consumer can hold fetched records for so long: the default of max.poll.interval.ms. */
+  private static final long FETCHED_AHEAD_MS = 300_000;
+
+  /**
+   * @param leaders node ids by the time from which they led; nothing is known before the first
+   */
+  static Passage of(
+      WrongRecords records,
+      GroupPosition before,
+      GroupPosition after,
+      NavigableMap<Long, Integer> leaders) {
+    String replica = records.finding().replica();
+    long earliestMs =
+        Math.max(records.wrongFromMs(), before == null ? 0 : before.atMs() - FETCHED_AHEAD_MS);
+    if (after.atMs() < records.wrongFromMs()) {
+      return new Passage(Standing.SPARED, before, after, "before " + replica + " went wrong");
+    }
+    Set<Integer> possible = during(leaders, earliestMs, after.atMs());
+    if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
+      return new Passage(Standing.SPARED, before, after, replica + " did not lead in that time");
+    }
+    if (before != null
+        && before.atMs() >= records.surelyWrongFromMs()
+        && during(leaders, before.atMs(), after.atMs())
+            .equals(Collections.singleton(records.nodeId()))) {
+      return new Passage(Standing.HAS_READ, before, after, replica + " led all that time");
+    }
+    if (!after.isShareGroup()
+        && after.atMs() >= records.surelyWrongFromMs()
+        && records.leadsTo(after.offset())) {
+      return new Passage(
+          Standing.HAS_READ,
+          before,
+          after,
+          "only a consumer that got the record at " + (after.offset() - 1) + " commits that");
+    }
+    return new Passage(
+        Standing.MAY_HAVE_READ,
+        before,
+        after,
+        possible.isEmpty()
+            ? "__cluster_metadata does not tell who led"
+            : before == null
+                ? "no earlier commit is left, and " + replica + " had led by then"
+                : replica + " led at about that time");
+  }
+
+  /** Empty if unknown. */
+  private static Set<Integer> during(
+      NavigableMap<Long, Integer> leaders, long fromMs, long untilMs) {
+    Long since = leaders.floorKey(fromMs);
+    return since == null || untilMs < fromMs
+        ? Set.of()
+        : new HashSet<>(leaders.subMap(since, true, untilMs, true).values());
+  }
+
+  boolean isAcknowledgement() {
+    return before != null
+        && before.exhibit().position() == after.exhibit().position()
+        && !after.acknowledged().isEmpty();
+  }
+
+  String inWords() {
+    return (isAcknowledgement()
+            ? "acknowledged at " + Instant.ofEpochMilli(after.atMs())
+            : "committed " + (before == null ? "" : at(before) + " and ") + at(after))
+        + "; "
+        + why;
+  }
+
+  List<Exhibit> exhibits() {
+    return before == null || isAcknowledgement()
+        ? List.of(after.exhibit())
+        : List.of(before.exhibit(), after.exhibit());
+  }
+
+  static String at(GroupPosition position) {
+    return position.offset() + " at " + Instant.ofEpochMilli(position.atMs());
+  }
+}

@@ -1,0 +1,91 @@
+package org.logdiff.analysis.start;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+
+/**
+ * What goes wrong when the brokers of a compared partition start.
+ *
+ * @param failures takes what cannot be read
+ */
+public record ReplicaStarts(
+    List<ReplicaSource> sources,
+    ClusterMetadataLog metadata,
+    GivenConfig given,
+    List<String> failures) {
+  /**
+   * Where all replicas have one of these, it is the way of copying that has left out, added or
+   * changed a file.
+   */
+  private static final Set<Hazard.Cause> OF_COPIES =
+      EnumSet.of(
+          Hazard.Cause.NO_TOPIC_ID,
+          Hazard.Cause.MALFORMED_PARTITION_FILE,
+          Hazard.Cause.FATAL_PARTITION_FILE,
+          Hazard.Cause.FOREIGN_NAME);
+
+  /** The report with these findings, and the verdict that they give. */
+  public PartitionReport addedTo(PartitionReport compared) {
+    List<List<Hazard>> hazards =
+        compared.replicas().stream()
+            .map(
+                replica -> StartFindings.ofKnownFormats(hazardsOf(replica), compared.notExamined()))
+            .toList();
+    Predicate<Hazard> isOfCopy =
+        hazard ->
+            OF_COPIES.contains(hazard.cause())
+                && hazards.stream()
+                    .allMatch(
+                        ofReplica ->
+                            ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
+    List<Finding> findings = compared.findings();
+    for (int r = 0; r < hazards.size(); r++) {
+      ReplicaSummary replica = compared.replicas().get(r);
+      findings =
+          new StartFindings(
+                  replica.name(), Optional.ofNullable(replica.nodeId()), compared.partition())
+              .addedTo(findings, hazards.get(r).stream().filter(isOfCopy.negate()).toList());
+    }
+    return compared.judgedBy(
+        findings,
+        hazards.get(0).stream()
+            .filter(isOfCopy)
+            .map(
+                hazard ->
+                    new NotExamined(
+                        null,
+                        hazard.path().getFileName().toString(),
+                        "missing or unfit on all replicas, so probably only in the copies; if the brokers' own files are like that, see logdiff start before they start",
+                        false))
+            .toList());
+  }
+
+  private List<Hazard> hazardsOf(ReplicaSummary replica) {
+    ReplicaSource source =
+        sources.stream()
+            .filter(each -> each.directory().equals(replica.directory()))
+            .findFirst()
+            .orElseThrow();
+    try {
+      return PartitionStart.hazardsOf(source, metadata, given, replica.damagedBytes() == 0);
+    } catch (IOException e) {
+      String failure = replica.name() + ": " + Unreadable.why(e);
+      if (!failures.contains(failure)) {
+        failures.add(failure);
+      }
+      return List.of();
+    }
+  }
+}

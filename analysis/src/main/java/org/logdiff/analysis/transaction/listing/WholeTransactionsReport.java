@@ -1,0 +1,22 @@
+package org.logdiff.analysis.transaction.listing;
+
+import java.util.List;
+import org.logdiff.analysis.report.NotExamined;
+
+/**
+ * The transactions of a producer across partitions.
+ *
+ * @param transactions all that are open or hold in part, and the latest others
+ * @param failures what was asked for and could not be done
+ */
+public record WholeTransactionsReport(
+    List<WholeTransaction> transactions,
+    long notListed,
+    List<String> failures,
+    List<NotExamined> notExamined) {
+  public WholeTransactionsReport {
+    transactions = List.copyOf(transactions);
+    failures = List.copyOf(failures);
+    notExamined = List.copyOf(notExamined);
+  }
+}

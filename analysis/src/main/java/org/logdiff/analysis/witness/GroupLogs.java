@@ -1,0 +1,142 @@
+package org.logdiff.analysis.witness;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * The partitions of {@code __consumer_offsets} and {@code __share_group_state} in some log dirs.
+ */
+public final class GroupLogs {
+  private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
+
+  private final Map<TopicPartition, List<Copy>> copies = new TreeMap<>();
+  private final List<NotExamined> notes;
+
+  private record Copy(String broker, PartitionDirectory directory) {
+    long sizeBytes() {
+      return directory.segments().stream().mapToLong(segment -> segment.log().sizeBytes()).sum();
+    }
+  }
+
+  /**
+   * Lists them.
+   *
+   * @param logDirs the brokers' names by log dir
+   * @param notes takes what cannot be read
+   */
+  public GroupLogs(Map<Path, String> logDirs, List<NotExamined> notes) {
+    this.notes = notes;
+    logDirs.forEach(
+        (path, broker) -> {
+          try {
+            Optional<LogDirectory> logDir = LogDirectory.list(path);
+            if (logDir.isPresent()) {
+              add(logDir.get(), broker);
+            }
+          } catch (IOException e) {
+            note(path.toString(), Unreadable.why(e));
+          }
+        });
+  }
+
+  public boolean isEmpty() {
+    return copies.isEmpty();
+  }
+
+  /** Of all copies. */
+  public long sizeBytes() {
+    return copies.values().stream().flatMap(List::stream).mapToLong(Copy::sizeBytes).sum();
+  }
+
+  /**
+   * Streams through one copy of each; a group's positions come in their order.
+   *
+   * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}
+   */
+  public void read(Map<String, Consumer<GroupPosition>> sinks) {
+    copies.forEach(
+        (partition, all) -> {
+          try {
+            Copy copy = latest(all);
+            GroupRecords records =
+                new GroupRecords(
+                    InternalTopic.of(partition.topic()).orElseThrow(), copy.broker, sinks);
+            new RecordWalk(records).walk(copy.directory.segments());
+            records.firstTrouble().ifPresent(why -> note(partition + " on " + copy.broker, why));
+          } catch (IOException e) {
+            note(partition.toString(), Unreadable.why(e));
+          }
+        });
+  }
+
+  private void add(LogDirectory logDir, String broker) throws IOException {
+    for (PartitionDirectoryName name : logDir.partitions()) {
+      if (name.state() == PartitionDirectoryName.State.CURRENT
+          && TOPICS.contains(name.partition().topic())) {
+        logDir
+            .partition(name)
+            .filter(directory -> !directory.segments().isEmpty())
+            .ifPresent(
+                directory ->
+                    copies
+                        .computeIfAbsent(name.partition(), partition -> new ArrayList<>())
+                        .add(new Copy(broker, directory)));
+      }
+    }
+  }
+
+  /** Of those that end alike, the one that its cleaner has left most of. */
+  private static Copy latest(List<Copy> all) throws IOException {
+    Copy latest = null;
+    long latestEnd = -1;
+    for (Copy copy :
+        all.stream()
+            .sorted(
+                Comparator.comparingLong(Copy::sizeBytes).reversed().thenComparing(Copy::broker))
+            .toList()) {
+      long end = endOffset(copy.directory.segments().get(copy.directory.segments().size() - 1));
+      if (end > latestEnd) {
+        latest = copy;
+        latestEnd = end;
+      }
+    }
+    return latest;
+  }
+
+  private static long endOffset(SegmentFiles segment) throws IOException {
+    long end = segment.baseOffset();
+    Optional<ReadOnlyFile> log = segment.log().open();
+    if (log.isPresent()) {
+      try (ReadOnlyFile file = log.get()) {
+        SegmentCursor cursor = SegmentCursor.ofHeaders();
+        cursor.open(file, end);
+        for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
+          end = kind == SpanKind.BATCH ? Math.max(end, cursor.nextOffset()) : end;
+        }
+      }
+    }
+    return end;
+  }
+
+  private void note(String what, String why) {
+    notes.add(new NotExamined(null, "positions of groups in " + what, why, false));
+  }
+}

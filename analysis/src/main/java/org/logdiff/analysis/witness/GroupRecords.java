@@ -1,0 +1,164 @@
+package org.logdiff.analysis.witness;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
+import org.logdiff.format.Decoded;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.internal.OffsetCommitRecord;
+import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.message.MessageReading;
+import org.logdiff.format.message.MessageValue;
+import org.logdiff.format.message.RecordReading;
+
+/**
+ * Makes positions of the records of one partition of {@code __consumer_offsets} or {@code
+ * __share_group_state}.
+ */
+final class GroupRecords implements RecordVisitor {
+  /** {@code RecordState.ACKNOWLEDGED}, Kafka 4.4.0. */
+  private static final long ACKNOWLEDGED = 2;
+
+  private final InternalTopic topic;
+  private final String broker;
+  private final Map<String, Consumer<GroupPosition>> sinks;
+
+  /** Offsets sent in a transaction count from its COMMIT on; by producer id. */
+  private final Map<Long, List<Runnable>> pending = new HashMap<>();
+
+  private String firstTrouble;
+
+  GroupRecords(InternalTopic topic, String broker, Map<String, Consumer<GroupPosition>> sinks) {
+    this.topic = topic;
+    this.broker = broker;
+    this.sinks = sinks;
+  }
+
+  Optional<String> firstTrouble() {
+    return Optional.ofNullable(firstTrouble);
+  }
+
+  @Override
+  public void batch(SegmentCursor batch) {
+    List<Runnable> sent = batch.isControl() ? pending.remove(batch.producerId()) : null;
+    if (sent != null && ProducerEvents.kindOf(batch) == ProducerEvent.Kind.COMMIT) {
+      sent.forEach(Runnable::run);
+    }
+  }
+
+  @Override
+  public void record(SegmentCursor batch, RecordCursor record) {
+    if (topic == InternalTopic.SHARE_GROUP_STATE) {
+      shareState(batch, record);
+      return;
+    }
+    Decoded<OffsetCommitRecord> decoded = OffsetCommitRecord.decode(record);
+    decoded
+        .damages()
+        .forEach(damage -> trouble(batch.file().path(), batch.position(), damage.toString()));
+    decoded.value().ifPresent(commit -> commit(batch, record, commit));
+  }
+
+  @Override
+  public boolean trouble(Path file, long position, String why) {
+    if (firstTrouble == null) {
+      firstTrouble = file.getFileName() + " at position " + position + ": " + why;
+    }
+    return true;
+  }
+
+  private void commit(SegmentCursor batch, RecordCursor record, OffsetCommitRecord commit) {
+    Consumer<GroupPosition> sink = sinks.get(commit.topic() + "-" + commit.partition());
+    if (sink == null) {
+      return;
+    }
+    GroupPosition position =
+        new GroupPosition(
+            commit.group(),
+            false,
+            commit.offset(),
+            commit.leaderEpoch(),
+            commit.commitTimestampMs(),
+            List.of(),
+            exhibit(batch, record));
+    if (batch.isTransactional()) {
+      pending
+          .computeIfAbsent(batch.producerId(), id -> new ArrayList<>())
+          .add(() -> sink.accept(position));
+    } else {
+      sink.accept(position);
+    }
+  }
+
+  private void shareState(SegmentCursor batch, RecordCursor record) {
+    RecordReading reading = topic.read(record.key(), record.record().value());
+    MessageValue.Struct key = fields(reading.key());
+    MessageValue.Struct value = fields(reading.value());
+    if (key == null || (value == null && record.hasValue())) {
+      trouble(batch.file().path(), batch.position(), "damaged, or of a later Kafka");
+      return;
+    }
+    Consumer<GroupPosition> sink =
+        sinks.get(
+            ((MessageValue.Id) key.field("topicId").orElseThrow()).value()
+                + ":"
+                + number(key, "partition"));
+    if (sink != null && (value == null || number(value, "startOffset") >= 0)) {
+      sink.accept(
+          new GroupPosition(
+              ((MessageValue.Text) key.field("groupId").orElseThrow()).value(),
+              true,
+              value == null ? -1 : number(value, "startOffset"),
+              -1,
+              record.timestamp(),
+              value == null ? List.of() : acknowledged(value),
+              exhibit(batch, record)));
+    }
+  }
+
+  /** A snapshot, which has a state epoch, repeats what was acknowledged at earlier times. */
+  private static List<OffsetRange> acknowledged(MessageValue.Struct value) {
+    return value.field("stateEpoch").isPresent()
+        ? List.of()
+        : ((MessageValue.Items) value.field("stateBatches").orElseThrow())
+            .values().stream()
+                .map(MessageValue.Struct.class::cast)
+                .filter(
+                    state ->
+                        number(state, "deliveryState") == ACKNOWLEDGED
+                            && number(state, "firstOffset") <= number(state, "lastOffset"))
+                .map(
+                    state ->
+                        new OffsetRange(number(state, "firstOffset"), number(state, "lastOffset")))
+                .toList();
+  }
+
+  private static MessageValue.Struct fields(Optional<MessageReading> reading) {
+    return reading.orElse(null) instanceof MessageReading.Read read && read.damage().isEmpty()
+        ? read.fields()
+        : null;
+  }
+
+  private static long number(MessageValue.Struct fields, String name) {
+    return ((MessageValue.Whole) fields.field(name).orElseThrow()).value();
+  }
+
+  private Exhibit exhibit(SegmentCursor batch, RecordCursor record) {
+    return new Exhibit(
+        broker,
+        batch.file().path(),
+        batch.position(),
+        batch.length(),
+        record.offset(),
+        "the group's position");
+  }
+}
