@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.analysis.key.PagePool;
 
 /**
@@ -8,6 +9,13 @@ import org.logdiff.analysis.key.PagePool;
  * all, since its log can be cut in pieces; of small ones each gets an equal part.
  */
 final class Capacity {
+  /** Of heap, with what it takes to work it out and to write it. */
+  private static final long BYTES_PER_FINDING = 16 << 10;
+
+  private static final int FEWEST_FINDINGS = 100;
+
+  private final AtomicLong roomForFindings =
+      new AtomicLong(Runtime.getRuntime().maxMemory() / BYTES_PER_FINDING);
   private final int threads;
   private final PagePool memory;
   private final int parts;
@@ -50,5 +58,14 @@ final class Capacity {
     int wanted = isForLarge ? parts : 1;
     free.acquireUninterruptibly(wanted);
     return new Share(wanted);
+  }
+
+  /** The findings of all partitions stay on the heap until the run ends. */
+  int findingsThatFit(int wanted) {
+    return (int) Math.min(wanted, Math.max(FEWEST_FINDINGS, roomForFindings.get()));
+  }
+
+  void keep(int findings) {
+    roomForFindings.addAndGet(-findings);
   }
 }

@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.request.RequestResolver;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /** The main job: compares the replicas of partitions. */
 public final class Comparison {
@@ -69,6 +70,13 @@ public final class Comparison {
             resolver.logDirs(),
             partitions.keySet().stream().map(TopicPartition::topic).distinct().toList(),
             request.config());
+    progress.planned(
+        ": comparing",
+        () ->
+            partitions.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Comparison::sizeBytes)
+                .sum());
     List<PartitionReport> reports = new ArrayList<>();
     List<NotExamined> notes = new ArrayList<>(resolver.notes());
     for (PartitionJob job : done(partitions, witnesses, resolver)) {
@@ -116,5 +124,16 @@ public final class Comparison {
         });
     WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
     return jobs;
+  }
+
+  private static long sizeBytes(ReplicaSource source) {
+    try {
+      return PartitionDirectory.list(source.directory()).stream()
+          .flatMap(directory -> directory.segments().stream())
+          .mapToLong(segment -> segment.log().sizeBytes())
+          .sum();
+    } catch (IOException e) {
+      return 0; // its job tells why
+    }
   }
 }

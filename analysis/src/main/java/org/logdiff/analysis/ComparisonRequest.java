@@ -104,4 +104,7 @@ public record ComparisonRequest(
         false,
         false);
   }
+
+  /** Suspicious keys of a partition that are worked out unless more are asked for. */
+  public static final int DEFAULT_LISTED_FINDINGS = 50_000;
 }

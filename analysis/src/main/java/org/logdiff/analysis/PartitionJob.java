@@ -159,13 +159,17 @@ final class PartitionJob {
             witnesses.siblings().wordFor(partition),
             cluster,
             new PartitionComparison.Options(
-                share.threads(), share.memory(), request.listedFindings(), work.chunkBytes()),
+                share.threads(),
+                share.memory(),
+                work.capacity().findingsThatFit(request.listedFindings()),
+                work.chunkBytes()),
             work.progress()::advanced,
             notes)) {
       PartitionReport compared =
           Remedies.withoutHarm(
               new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
                   .addedTo(comparison.run()));
+      work.capacity().keep(compared.findings().size());
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
       compared =
@@ -177,7 +181,7 @@ final class PartitionJob {
           compared.withBackground(
               compared
                   .background()
-                  .withClusterId(
+                  .withCluster(
                       sources.stream()
                           .flatMap(
                               source ->
@@ -187,7 +191,10 @@ final class PartitionJob {
                                       .flatMap(MetaProperties::clusterId)
                                       .stream())
                           .findFirst()
-                          .orElse(null)));
+                          .orElse(null),
+                      compared.findings().isEmpty()
+                          ? List.of()
+                          : cluster.leadership().latestReigns()));
       return compared.with(
           evidence(compared.topicId(), replicas, files),
           exhibits.read(compared.findings()),

@@ -25,7 +25,7 @@ final class EffectsCheck {
   private static final Pattern SERVES = Pattern.compile("serves (.+) where (\\w+) serves (.+)");
   private static final Pattern PINNED =
       Pattern.compile(
-          "the last stable offset is pinned at (\\d+): consumers stop there, (\\d+) offsets? .*");
+          "the last stable offset is stuck at (\\d+): consumers stop there, (\\d+) offsets? .*");
   private static final Pattern HIDES =
       Pattern.compile("hides the (value|tombstone) at (\\d+), (?:which was superseded.*|still .*)");
 

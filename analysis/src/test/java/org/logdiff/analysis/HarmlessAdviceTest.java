@@ -142,6 +142,7 @@ class HarmlessAdviceTest {
                     log.resolveSibling("leader-epoch-checkpoint"), "0\n2\n0 0\n1 1\n");
               }
             });
-    assertEquals(List.of("diverged-tail on kafka1 at 1"), ComparedHistory.findings(report));
+    // Without metadata nothing says that the old leader's batch was not committed.
+    assertEquals(List.of("conflicting-record on kafka1 at 1"), ComparedHistory.findings(report));
   }
 }

@@ -48,7 +48,8 @@ import picocli.CommandLine.TypeConversionException;
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff DIR DIR [DIR...] [--partition T-P]... [--topic GLOB]...",
-      "               [--config K=V]... [--ignore-ids]",
+      "               [--config K=V]... [--ignore-ids] [--all] [--max-keys N]",
+      "               [--metrics FILE] [--markdown FILE] [--junit FILE]",
       "               [--json FILE] [--report FILE] [--color WHEN] [--show-keys]",
       "               [--show-values] [--manifest] [--known FILE] [--reveal HASH]",
       "               [--remedy-script FILE] [--redact FILE [--redact-topics]]",
@@ -79,8 +80,6 @@ import picocli.CommandLine.TypeConversionException;
       "Nothing is ever written to the directories. JVM options go into LOGDIFF_OPTS."
     })
 final class CompareCommand implements Callable<Integer> {
-  /** Findings of one partition that are worked out in full: more than anyone reads. */
-  private static final int LISTED_FINDINGS = 100;
 
   @Parameters(
       paramLabel = "DIR",
@@ -111,6 +110,15 @@ final class CompareCommand implements Callable<Integer> {
           "Compare partitions of one name although the ids of their clusters or topics differ, as"
               + " after an upgrade or a restore that gave new ones.")
   private boolean ignoresIds;
+
+  @Option(names = "--all", description = "Tell every finding in full, and list healthy partitions.")
+  private boolean showsAll;
+
+  @Option(
+      names = "--max-keys",
+      paramLabel = "N",
+      description = "How many suspicious keys of a partition to work out at most. Default: 50000.")
+  private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   @Mixin private ConfigOption config;
 
@@ -174,7 +182,7 @@ final class CompareCommand implements Callable<Integer> {
     }
     EvidenceOptions.Settings settings;
     try {
-      settings = evidence.settings(output.showsKeys());
+      settings = evidence.settings(output.showsKeys(), console::complain);
     } catch (IOException e) {
       console.complain(e.getMessage());
       return ExitStatus.NOT_DONE.code();
@@ -202,7 +210,7 @@ final class CompareCommand implements Callable<Integer> {
             console,
             json -> new JsonRenderer(tool, run, keys).render(shown, json),
             text ->
-                new TextRenderer(output.paint(console), console.printable(), keys)
+                new TextRenderer(output.paint(console), console.printable(), keys, showsAll)
                     .render(shown, text));
     boolean allWritten =
         pages.write(
@@ -210,7 +218,9 @@ final class CompareCommand implements Callable<Integer> {
                 page -> new HtmlReport(tool, run, keys).render(shown, page),
                 script -> new RemedyScript(tool, run).render(shown, script))
             && written;
-    return allWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+    return pages.export(console, shown, ExitStatus.of(report).code()) && allWritten
+        ? ExitStatus.CLEAN
+        : ExitStatus.NOT_DONE;
   }
 
   private List<String> arguments() {
@@ -223,6 +233,9 @@ final class CompareCommand implements Callable<Integer> {
     }
     if (directories.isEmpty()) {
       throw problem("no directories given: name at least two brokers' log dirs");
+    }
+    if (maxKeys < 1) {
+      throw problem("--max-keys: " + maxKeys + " is not at least 1");
     }
     if (threads < 1) {
       throw problem("--threads: " + threads + " is not at least 1");
@@ -246,7 +259,7 @@ final class CompareCommand implements Callable<Integer> {
         topicGlobs,
         threads,
         memoryBytes,
-        LISTED_FINDINGS,
+        maxKeys,
         evidence.showsValues(),
         evidence.wantsManifest(),
         pages.wantsReport(),

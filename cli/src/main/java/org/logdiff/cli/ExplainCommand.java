@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.json.FindingPagesJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.page.FindingPage;
 import org.logdiff.cli.text.FindingPageRenderer;
 import picocli.CommandLine.Command;
@@ -59,9 +62,10 @@ final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (list != ids.isEmpty()) {
-      throw problem(list ? "--list lists all; give it no ids" : "give an id, or --list");
+    if (list && !ids.isEmpty()) {
+      throw problem("--list lists all; give it no ids");
     }
+    list = ids.isEmpty();
     String objection = form.objection(List.of());
     if (objection != null) {
       console.complain(objection);
@@ -92,6 +96,10 @@ final class ExplainCommand implements Callable<Integer> {
 
   private FindingPage page(String id) {
     return FindingPage.of(id)
+        .or(
+            () ->
+                NearMiss.of(id, Stream.of(FindingKind.values()).map(FindingKind::id).toList())
+                    .flatMap(FindingPage::of))
         .orElseThrow(
             () ->
                 problem(

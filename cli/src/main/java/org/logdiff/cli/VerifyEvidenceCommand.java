@@ -62,9 +62,6 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
   private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
   private static final long MEMORY_BYTES = 512L << 20;
 
-  /** So many at least as a document can hold of one partition. */
-  private static final int LISTED_FINDINGS = 100;
-
   @Parameters(index = "0", paramLabel = "FILE", description = "The document.")
   private String document;
 
@@ -140,11 +137,14 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
 
   private Verification verify(Verifier verifier, List<List<Path>> brokers) {
     Function<List<String>, ComparisonReport> comparison =
-        brokers.size() < 2 ? null : partitions -> compare(brokers, partitions);
+        brokers.size() < 2
+            ? null
+            : partitions -> compare(brokers, partitions, verifier.fingerprints().size());
     return verifier.verify(brokers.stream().flatMap(List::stream).toList(), comparison);
   }
 
-  private ComparisonReport compare(List<List<Path>> brokers, List<String> partitions) {
+  private ComparisonReport compare(
+      List<List<Path>> brokers, List<String> partitions, int findings) {
     try (ProgressLine progress = console.progress()) {
       return Comparison.run(
           new ComparisonRequest(
@@ -153,7 +153,7 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
               List.of(),
               Runtime.getRuntime().availableProcessors(),
               MEMORY_BYTES,
-              LISTED_FINDINGS),
+              Math.max(findings, ComparisonRequest.DEFAULT_LISTED_FINDINGS)),
           progress);
     }
   }

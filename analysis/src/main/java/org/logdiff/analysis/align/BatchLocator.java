@@ -1,6 +1,7 @@
 package org.logdiff.analysis.align;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -81,10 +82,16 @@ public final class BatchLocator {
   /** The batch that covers an offset, or else the next; empty as above. */
   public Optional<Located> firstEndingAtOrAbove(Replica replica, long offset) throws IOException {
     int number = replica.segmentOf(offset);
-    long position = hint(replica.segments().get(number), offset);
+    Map.Entry<Long, Long> landmark = replica.segments().get(number).landmarks().floorEntry(offset);
+    long position =
+        Math.max(
+            hint(replica.segments().get(number), offset),
+            landmark == null ? 0 : landmark.getValue());
     while (number < replica.segments().size()) {
       Segment segment = replica.segments().get(number);
       long start = position;
+      long marked = position;
+      long highest = -1;
       while (position < segment.sizeBytes()) {
         Optional<RecordBatchHeader> batch = headerAt(segment, position);
         if (batch.isEmpty() || position - start > LONGEST_WALK_BYTES) {
@@ -93,6 +100,11 @@ public final class BatchLocator {
         if (batch.get().lastOffset() >= offset) {
           return Optional.of(new Located(segment, position, batch.get()));
         }
+        if (position - marked > 2L * block.length && batch.get().baseOffset() > highest) {
+          segment.landmarks().put(batch.get().baseOffset(), position);
+          marked = position;
+        }
+        highest = Math.max(highest, batch.get().lastOffset());
         position += batch.get().sizeBytes();
       }
       number++;

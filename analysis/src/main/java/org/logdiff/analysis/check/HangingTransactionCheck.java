@@ -86,8 +86,8 @@ final class HangingTransactionCheck implements BatchCheck {
                     + last.baseOffset()
                     + ": its marker will not come",
                 "section 6")
-            .assuming("the clocks of the coordinator and of the writers do not differ by more")
-            .effectOnCommitted("the last stable offset stands still at " + producer.openFirstOffset)
+            .assuming("the clocks of the coordinator and of the producers agree")
+            .effectOnCommitted("the last stable offset is stuck at " + producer.openFirstOffset)
             .exhibit(last, "the log goes on after the coordinator was done")
             .remedy(
                 "Compare with the other replicas of the partition (logdiff DIR DIR ...): if one of"

@@ -6,9 +6,9 @@ import org.logdiff.analysis.report.FindingKind;
 
 /**
  * No transactional data that was appended after the end of its own transaction (KAFKA-14402, the
- * cause of hanging transactions): the producer goes on at a higher epoch, and no offset is missing
- * in which an end marker could have been. Such data joins the producer's next transaction in this
- * partition, or stays open for ever.
+ * cause of hanging transactions): the producer continues at a higher epoch, and no offset is
+ * missing in which an end marker could have been. Such data joins the producer's next transaction
+ * in this partition, or stays open for ever.
  */
 final class LateTransactionalDataCheck implements BatchCheck {
   private final ReplicaFindings findings;
@@ -51,7 +51,7 @@ final class LateTransactionalDataCheck implements BatchCheck {
                     + producer.openLastOffset
                     + " is of epoch "
                     + producer.openEpoch
-                    + "; the producer goes on at epoch "
+                    + "; the producer continues at epoch "
                     + batch.header().producerEpoch()
                     + " at "
                     + batch.baseOffset())

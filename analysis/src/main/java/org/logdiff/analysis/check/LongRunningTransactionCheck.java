@@ -87,7 +87,7 @@ final class LongRunningTransactionCheck implements BatchCheck {
                 "by default a coordinator aborts a transaction after 15 minutes at the latest"
                     + " (transaction.max.timeout.ms)",
                 "4")
-            .effectOnCommitted("the last stable offset stands still at " + producer.openFirstOffset)
+            .effectOnCommitted("the last stable offset is stuck at " + producer.openFirstOffset)
             .exhibit(lastMarker, "the latest marker in the log")
             .remedy(
                 "Look whether it is hanging: kafka-transactions.sh --bootstrap-server HOST:PORT"

@@ -95,7 +95,7 @@ final class LostEndMarkerCheck implements BatchCheck {
     FindingDraft draft =
         draft(producer, gaps)
             .observed(
-                "the producer goes on at epoch "
+                "the producer continues at epoch "
                     + batch.header().producerEpoch()
                     + ", at "
                     + batch.baseOffset())
@@ -148,7 +148,7 @@ final class LostEndMarkerCheck implements BatchCheck {
                 + " at epoch "
                 + producer.openEpoch
                 + ", and no end marker after it")
-        .assuming("the cleaners that ran on these replicas keep Kafka's rules for markers")
+        .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers")
         .effectOnCommitted(
             "the data takes the outcome of the producer's next end marker, be it right or wrong;"
                 + " until there is one, the last stable offset stays at or below "

@@ -43,7 +43,12 @@ final class AbsencesOfLoss {
     for (ClusterWord.Absence absence : likeliest(finding)) {
       timeline.add(
           new TimelineEntry(
-              Confidence.OBSERVED, absence.text(), null, absence.fromMs(), absence.untilMs()));
+              Confidence.OBSERVED,
+              absence.text(),
+              null,
+              absence.fromMs(),
+              absence.untilMs(),
+              true));
       exhibits.addAll(absence.exhibits());
     }
     timeline.addAll(finding.timeline());

@@ -32,7 +32,7 @@ final class BehindSteps {
               "the log start of "
                   + context.names(leavingOpen)
                   + " takes the data away, but ends no transaction: the last stable offset would"
-                  + " stand still there",
+                  + " are stuck there",
               "section 4"));
     }
     return steps;

@@ -132,7 +132,7 @@ final class InheritedOpenFindings {
     }
     loss.candidates().ranges().stream()
         .limit(3)
-        .forEach(place -> pictures.range(place, 0, "where its end can have been", true));
+        .forEach(place -> pictures.range(place, 0, "where its marker may have been", true));
     return pictures.next(loss.candidates().ranges().get(0).last()).toPicture();
   }
 

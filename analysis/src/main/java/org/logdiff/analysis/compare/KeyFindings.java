@@ -27,7 +27,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 final class KeyFindings {
   /** Law T and V hold for cleaners in which these bugs are fixed. */
   static final List<String> CLEANER_ASSUMPTIONS =
-      List.of("the cleaners that ran on these replicas keep Kafka's rules for tombstones");
+      List.of("the cleaners that ran on these replicas follow Kafka's rules for tombstones");
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -311,7 +311,9 @@ final class KeyFindings {
         notes,
         new Candidates(place.candidates(), place.isCut()),
         replica.name(),
-        "the tombstone of the value at " + judgement.offset());
+        gaps.isOfManyKeys()
+            ? "the tombstones"
+            : "the tombstone of the value at " + judgement.offset());
     List<FindingKind> kinds = new ArrayList<>();
     if (hasSource) {
       kinds.add(FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP);
@@ -373,7 +375,7 @@ final class KeyFindings {
         new Pictures(context).record(judgement.offset(), orphan.mask(), "value of the key", false);
     place.candidates().stream()
         .limit(4)
-        .forEach(c -> picture.range(c, 0, "where the tombstone can have been", true));
+        .forEach(c -> picture.range(c, 0, "where the tombstone may have been", true));
     List<Reading> readings =
         missedEnds.addedTo(
             otherReadings(key, judgement, kind, olderTombstone, witness),

@@ -70,7 +70,7 @@ final class MarkerEffects {
     return new Effect(
         context.name(r),
         "read_committed",
-        "the last stable offset is pinned at "
+        "the last stable offset is stuck at "
             + stable
             + ": consumers stop there, "
             + behind

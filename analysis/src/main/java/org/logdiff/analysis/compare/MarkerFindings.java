@@ -380,7 +380,7 @@ final class MarkerFindings {
       exhibits.absence(
           context.replicas().get(witness),
           part.firstOffset(),
-          "the witness has no data of it left, or goes on here");
+          "the transaction's data is gone here, or the log continues here");
     }
     return exhibits;
   }
@@ -425,7 +425,7 @@ final class MarkerFindings {
     }
     candidates.stream()
         .limit(3)
-        .forEach(c -> pictures.range(c, 0, "where its end can have been", true));
+        .forEach(c -> pictures.range(c, 0, "where its marker may have been", true));
     long after = candidates.isEmpty() ? part.lastOffset() : candidates.get(0).last();
     return pictures.next(after).toPicture();
   }

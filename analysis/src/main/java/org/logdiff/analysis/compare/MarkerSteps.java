@@ -69,7 +69,7 @@ final class MarkerSteps {
                       + (Integer.bitCount(end.get().gravestoneMask()) == 1 ? " has" : " have")
                       + " an empty control batch of that producer at "
                       + end.get().offset()
-                      + ": what is left of its end marker, and closes nothing",
+                      + ": the remains of its end marker, which end no transaction",
                   "law E, 5.2 j"),
               new Step(Confidence.DERIVED, lawM, "law M"));
       case K_REMOVED ->
@@ -85,10 +85,9 @@ final class MarkerSteps {
           List.of(
               new Step(
                   Confidence.DERIVED,
-                  "the producer goes on at "
+                  "the producer continues at "
                       + loss.transaction().nextOffset()
-                      + " with a higher epoch, which the end of the transaction gave it; no replica"
-                      + " has that end any more",
+                      + " with a higher epoch, so the transaction had ended; no replica has its marker any more",
                   "5.2 k"),
               new Step(Confidence.DERIVED, lawM, "law M"));
       case K_INDEX ->
@@ -105,7 +104,8 @@ final class MarkerSteps {
                       + witness
                       + " this data had ended before",
                   "5.2 k"),
-              new Step(Confidence.DERIVED, "no replica has that end any more; " + lawM, "law M"));
+              new Step(
+                  Confidence.DERIVED, "no replica has that marker any more; " + lawM, "law M"));
       case L_GONE, L_AT_RISK -> new BehindSteps(context, transactions).of(loss);
       case Q -> List.of();
     };

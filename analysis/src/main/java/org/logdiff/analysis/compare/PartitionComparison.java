@@ -234,7 +234,9 @@ public final class PartitionComparison implements AutoCloseable {
           new NotExamined(
               null,
               suspects.notKept() + " more keys with suspicious differences",
-              "only the " + options.listedFindings() + " with the lowest offsets were worked out",
+              "only the "
+                  + options.listedFindings()
+                  + " with the lowest offsets were worked out; more take a higher --max-keys, a larger heap or fewer partitions",
               true));
       for (int r = 0; r < replicas.size(); r++) {
         if (suspects.isBlamedByOneNotKept(r)) {
@@ -452,7 +454,7 @@ public final class PartitionComparison implements AutoCloseable {
     }
     Set<KeyHash> hashes = suspects.hashes();
     long lowest = suspects.lowestOffset();
-    RecordGaps gaps = new RecordGaps(lowest);
+    RecordGaps gaps = new RecordGaps(lowest, sorted.size());
     Map<KeyHash, KeyHistory> histories = new HashMap<>();
     MarkerKeys markerKeys = new MarkerKeys();
     walk.walk(
@@ -635,7 +637,7 @@ public final class PartitionComparison implements AutoCloseable {
             VerdictRule.of(sorted, notes),
             summaries,
             sorted,
-            0,
+            suspects.notKept(),
             compared(),
             notes.stream().distinct().toList())
         .with(new TransactionSummaries(context, transactions).summaries());

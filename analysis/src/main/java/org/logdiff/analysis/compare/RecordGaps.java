@@ -12,6 +12,11 @@ import org.logdiff.analysis.report.OffsetRange;
  */
 final class RecordGaps {
   private static final int KEPT = 1 << 20;
+  private static final int LISTED_OF_ALL_KEYS = 100_000;
+  private static final int MOST_PER_KEY = 1000;
+  private static final int FEWEST_PER_KEY = 8;
+
+  private final int listedPerKey;
 
   private final OffsetRanges gaps = OffsetRanges.coveringAll(KEPT);
   private final List<OffsetRange> certainMarkers = new ArrayList<>();
@@ -23,7 +28,9 @@ final class RecordGaps {
   /**
    * @param lowestOffset gaps below do not matter
    */
-  RecordGaps(long lowestOffset) {
+  RecordGaps(long lowestOffset, int keys) {
+    listedPerKey =
+        Math.max(FEWEST_PER_KEY, Math.min(MOST_PER_KEY, LISTED_OF_ALL_KEYS / Math.max(1, keys)));
     this.lowestOffset = lowestOffset;
   }
 
@@ -86,5 +93,17 @@ final class RecordGaps {
 
   private static List<OffsetRange> without(List<OffsetRange> ranges, List<OffsetRange> taken) {
     return OffsetRanges.of(ranges).without(OffsetRanges.of(taken)).toList();
+  }
+
+  /**
+   * How many gaps to tell apart for a tombstone: fewer with many keys, so that a report grows with
+   * the keys alone.
+   */
+  int listedPerKey() {
+    return listedPerKey;
+  }
+
+  boolean isOfManyKeys() {
+    return listedPerKey < MOST_PER_KEY;
   }
 }

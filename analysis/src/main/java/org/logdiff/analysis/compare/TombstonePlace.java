@@ -27,7 +27,6 @@ record TombstonePlace(
     List<String> assumptions,
     List<Step> steps,
     Replica.SnapshotAt cutOff) {
-  private static final int LISTED = 1000;
 
   /** Whether some candidates are not told apart. */
   boolean isCut() {
@@ -65,7 +64,7 @@ record TombstonePlace(
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     long from = above + 1;
-    Candidates all = gaps.within(from, end - 1, LISTED);
+    Candidates all = gaps.within(from, end - 1, gaps.listedPerKey());
     if (!all.isEmpty()) {
       steps.add(
           new Step(
@@ -78,7 +77,8 @@ record TombstonePlace(
     Replica.SnapshotAt cutOff =
         isCutOffUnclear ? null : cutOff(replica, orphan.offset(), replicaEnd);
     if (cutOff != null) {
-      Candidates narrowed = gaps.within(Math.max(above + 1, cutOff.offset()), end - 1, LISTED);
+      Candidates narrowed =
+          gaps.within(Math.max(above + 1, cutOff.offset()), end - 1, gaps.listedPerKey());
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
         from = Math.max(from, cutOff.offset());
@@ -100,8 +100,8 @@ record TombstonePlace(
                 + ")");
       }
     }
-    Candidates within = gaps.within(from, Math.min(replicaEnd, end) - 1, LISTED);
-    Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1, LISTED);
+    Candidates within = gaps.within(from, Math.min(replicaEnd, end) - 1, gaps.listedPerKey());
+    Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1, gaps.listedPerKey());
     OptionalLong offset = all.only();
     if (offset.isEmpty() && orphan.producerId() >= 0 && !all.isCut()) {
       offset =
@@ -114,7 +114,7 @@ record TombstonePlace(
                     + offset.getAsLong()
                     + " can have held a record of producer "
                     + orphan.producerId()
-                    + ", who wrote the value: its sequences run on across the others",
+                    + ", who wrote the value: its sequence numbers have no gap at the others",
                 "section 6"));
         assumptions.add("the producer that wrote the value also wrote the tombstone");
       }
@@ -157,7 +157,7 @@ record TombstonePlace(
    * may have written there; so its batches around them are needed.
    */
   static List<OffsetRange> askedOf(RecordGaps gaps, long above, long end) {
-    Candidates all = gaps.within(above + 1, end - 1, LISTED);
+    Candidates all = gaps.within(above + 1, end - 1, gaps.listedPerKey());
     return all.isCut() ? List.of() : all.ranges();
   }
 
@@ -175,8 +175,7 @@ record TombstonePlace(
    */
   private static Replica.SnapshotAt cutOff(Replica replica, long above, long end) {
     for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      boolean isBoundary =
-          replica.segments().stream().anyMatch(s -> s.baseOffset() == snapshot.offset());
+      boolean isBoundary = replica.isSegmentBase(snapshot.offset());
       if (!isBoundary && snapshot.offset() > above && snapshot.offset() < end) {
         return snapshot;
       }

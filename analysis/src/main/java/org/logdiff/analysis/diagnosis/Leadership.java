@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
@@ -29,6 +31,8 @@ public final class Leadership {
 
   /** {@code MetadataVersion.IBP_3_7_IV0}. */
   private static final int FIRST_LEVEL_OF_3_7 = 15;
+
+  private static final int MOST_REIGNS = 12;
 
   private final ClusterMetadataLog metadata;
   private final String topic;
@@ -181,5 +185,30 @@ public final class Leadership {
 
   private PartitionEvent last() {
     return events.get(events.size() - 1);
+  }
+
+  /** Who led from when to when, the latest first. */
+  public List<TimelineEntry> latestReigns() {
+    List<TimelineEntry> reigns = new ArrayList<>();
+    Long untilMs = null;
+    for (int i = events.size() - 1; i >= 0 && reigns.size() < MOST_REIGNS; i--) {
+      PartitionEvent event = events.get(i);
+      if (i == 0 || events.get(i - 1).leader() != event.leader()) {
+        if (event.leader() >= 0) {
+          reigns.add(
+              new TimelineEntry(
+                  Confidence.OBSERVED,
+                  "node "
+                      + event.leader()
+                      + (untilMs == null ? " has led since" : " led")
+                      + (event.isUnclean() ? ", after an unclean election" : ""),
+                  null,
+                  event.timestampMs(),
+                  untilMs));
+        }
+        untilMs = event.timestampMs();
+      }
+    }
+    return reigns;
   }
 }

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.ExhibitReader;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
@@ -138,7 +137,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                     + ", "
                     + ahead.why(group.aheadOfLog).orElseThrow(),
                 null,
-                List.of(group.aheadOfLog.exhibit())));
+                List.of(group.aheadOfLog)));
       }
       for (ReplicaSummary replica : report.replicas()) {
         addPassages(group, replica.name(), all);
@@ -171,7 +170,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                             + ": "
                             + first.inWords(),
                         null,
-                        first.exhibits()));
+                        first.commits()));
               }
             });
   }
@@ -234,7 +233,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                     replica.lastStableOffset(),
                     lag.toHighWatermark()),
             lag,
-            List.of(group.last.exhibit())));
+            List.of(group.last)));
   }
 
   private static GroupStanding standing(
@@ -244,7 +243,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
       List<Finding> findings,
       String statement,
       GroupStanding.Lag lag,
-      List<Exhibit> exhibits) {
+      List<GroupPosition> commits) {
     return new GroupStanding(
         group.last.group(),
         group.last.isShareGroup(),
@@ -252,8 +251,9 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         replica,
         findings.stream().map(Finding::fingerprint).toList(),
         group.last.offset(),
+        commits.get(commits.size() - 1).atMs(),
         statement,
         lag,
-        exhibits);
+        commits.stream().map(GroupPosition::exhibit).toList());
   }
 }

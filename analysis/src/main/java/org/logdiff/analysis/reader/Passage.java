@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.witness.GroupPosition;
 
@@ -87,10 +86,8 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
         + why;
   }
 
-  List<Exhibit> exhibits() {
-    return before == null || isAcknowledgement()
-        ? List.of(after.exhibit())
-        : List.of(before.exhibit(), after.exhibit());
+  List<GroupPosition> commits() {
+    return before == null || isAcknowledgement() ? List.of(after) : List.of(before, after);
   }
 
   static String at(GroupPosition position) {

@@ -185,7 +185,9 @@ public final class ReplicaOpener {
                   + " says that the log begins at "
                   + known
                   + "; see whether files are missing in this copy",
-              logStarts.isPresent()));
+              // A running broker trims that checkpoint a moment after retention has deleted a
+              // segment.
+              logStarts.isPresent() && !source.logDir().isInUse()));
     }
   }
 

@@ -2,7 +2,10 @@ package org.logdiff.analysis.replica;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -13,10 +16,20 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param baseOffset from the file's name
  * @param index only a hint where to start reading; empty if it is missing or unreadable
  * @param extent how far it should reach
+ * @param landmarks positions by base offset of some batches that were passed, for a segment without
+ *     an index
  */
 public record Segment(
-    long baseOffset, ReadOnlyFile log, Optional<OffsetIndexLookup> index, SegmentExtent extent)
+    long baseOffset,
+    ReadOnlyFile log,
+    Optional<OffsetIndexLookup> index,
+    SegmentExtent extent,
+    NavigableMap<Long, Long> landmarks)
     implements Closeable {
+  public Segment(
+      long baseOffset, ReadOnlyFile log, Optional<OffsetIndexLookup> index, SegmentExtent extent) {
+    this(baseOffset, log, index, extent, Collections.synchronizedNavigableMap(new TreeMap<>()));
+  }
 
   public long sizeBytes() {
     return log.sizeBytes();

@@ -9,6 +9,7 @@ import java.util.List;
  *     the log
  * @param fingerprints of those findings
  * @param position the group's last committed offset
+ * @param atMs of the commit that shows where it stands
  * @param statement the times and the leader that show it for the first of the findings; without the
  *     group's name
  * @param lag only for a group that is held up; else null
@@ -20,6 +21,7 @@ public record GroupStanding(
     String replica,
     List<String> fingerprints,
     long position,
+    long atMs,
     String statement,
     Lag lag,
     List<Exhibit> exhibits) {
@@ -52,6 +54,15 @@ public record GroupStanding(
 
   public GroupStanding with(List<Exhibit> others) {
     return new GroupStanding(
-        group, isShareGroup, standing, replica, fingerprints, position, statement, lag, others);
+        group,
+        isShareGroup,
+        standing,
+        replica,
+        fingerprints,
+        position,
+        atMs,
+        statement,
+        lag,
+        others);
   }
 }

@@ -13,21 +13,26 @@ import java.util.stream.Stream;
  * @param readers the gravest first; null if there is nothing to ask about, or no groups' logs were
  *     given
  * @param clusterId null if unknown
+ * @param leaders who led when, the latest ones; empty without findings
  */
 public record PartitionBackground(
-    List<Finding> knownFindings, List<GroupStanding> readers, String clusterId) {
-  public static final PartitionBackground NONE = new PartitionBackground(List.of(), null, null);
+    List<Finding> knownFindings,
+    List<GroupStanding> readers,
+    String clusterId,
+    List<TimelineEntry> leaders) {
+  public static final PartitionBackground NONE =
+      new PartitionBackground(List.of(), null, null, List.of());
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
-    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId);
+    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId, leaders);
   }
 
-  public PartitionBackground withClusterId(String other) {
-    return new PartitionBackground(knownFindings, readers, other);
+  public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
+    return new PartitionBackground(knownFindings, readers, id, List.copyOf(reigns));
   }
 
   /** Readers of nothing but known findings are left out with them. */
@@ -41,6 +46,7 @@ public record PartitionBackground(
             : readers.stream()
                 .filter(reader -> !fingerprints.containsAll(reader.fingerprints()))
                 .toList(),
-        clusterId);
+        clusterId,
+        leaders);
   }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogFileName;
 
@@ -45,6 +46,24 @@ public record PartitionTimeline(List<Moment> moments) {
     }
     List<Moment> moments = new ArrayList<>();
     findings.forEach((entry, of) -> moments.add(new Moment(entry, of)));
+    long firstMs =
+        moments.stream().mapToLong(moment -> moment.entry().fromMs()).min().orElseThrow();
+    partition.background().leaders().stream()
+        .filter(reign -> reign.untilMs() == null || reign.untilMs() >= firstMs)
+        .forEach(reign -> moments.add(new Moment(reign, List.of())));
+    Stream.ofNullable(partition.background().readers())
+        .flatMap(List::stream)
+        .filter(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
+        .forEach(
+            reader ->
+                moments.add(
+                    new Moment(
+                        new TimelineEntry(
+                            Confidence.INFERRED,
+                            "group " + reader.group() + " had read from " + reader.replica(),
+                            null,
+                            reader.atMs()),
+                        List.of())));
     for (ReplicaEvidence evidence : partition.evidence()) {
       partition.replicas().stream()
           .filter(replica -> replica.name().equals(evidence.replica()))
@@ -70,14 +89,10 @@ public record PartitionTimeline(List<Moment> moments) {
             file ->
                 moments.add(
                     moment(
-                        "by "
-                            + Instant.ofEpochMilli(file.lastModifiedMs())
-                            + " the cleaner of "
-                            + replica.name()
-                            + " had been through below "
+                        replica.name()
+                            + " had compacted up to "
                             + replica.cleanedTo()
-                            + ", so that what is missing there was gone, by the time of its"
-                            + " checkpoint file",
+                            + ", by its checkpoint file's time",
                         file.lastModifiedMs())));
     files.stream()
         .filter(f -> isBehind && f.lastOffset() != null && isLog(f))

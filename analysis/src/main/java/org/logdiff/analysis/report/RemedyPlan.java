@@ -105,7 +105,7 @@ final class RemedyPlan {
                     + " from all brokers, from a stopped one before it starts."),
             new Step("Rebuild no replica from another yet: the better data may be lost with it."),
             new Step(
-                "Compare again with what may decide: all replicas, and __cluster_metadata-0 and __transaction_state-* of all log dirs. If you have given these, ask those who write the keys what they have written.")),
+                "Compare again with what may decide: all replicas, and __cluster_metadata-0 and __transaction_state-* of all log dirs. If you have given these, ask the producers' owners what these keys should hold.")),
         "None.");
   }
 
@@ -188,14 +188,13 @@ final class RemedyPlan {
         "Or write the lost deletions again",
         List.of(
             new Step(
-                "Let logdiff write the keys and the command: the same command line with"
-                    + " --remedy-script FILE."),
+                "Get the keys and the command: run logdiff again with" + " --remedy-script FILE."),
             new Step(
                 "Look through the list, and run it while all replicas are in the ISR:",
                 KafkaCommands.describeTopic(topic)),
             new Step("Compare the replicas again.")),
         "A key that was written again since these copies were taken is deleted too: look at its"
-            + " latest record first. It does not heal what a lost end marker does.");
+            + " latest record first. This does not repair a lost end marker.");
   }
 
   /** Open on some replica, or ended there by nothing any more. */

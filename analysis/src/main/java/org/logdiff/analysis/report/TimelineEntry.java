@@ -8,11 +8,23 @@ package org.logdiff.analysis.report;
  * @param rule what it rests on; null for a plain observation
  * @param fromMs when, or from when on; milliseconds since the epoch
  * @param untilMs until when; null if it is one moment, or nobody knows of an end
+ * @param isAbsence whether it tells when a replica was not in the ISR
  */
 public record TimelineEntry(
-    Confidence confidence, String statement, String rule, long fromMs, Long untilMs) {
+    Confidence confidence,
+    String statement,
+    String rule,
+    long fromMs,
+    Long untilMs,
+    boolean isAbsence) {
   /** One moment, or what begins then. */
   public TimelineEntry(Confidence confidence, String statement, String rule, long fromMs) {
     this(confidence, statement, rule, fromMs, null);
+  }
+
+  /** Of anything but an absence. */
+  public TimelineEntry(
+      Confidence confidence, String statement, String rule, long fromMs, Long untilMs) {
+    this(confidence, statement, rule, fromMs, untilMs, false);
   }
 }

@@ -21,4 +21,11 @@ public final class Words {
         ? String.join("", names)
         : String.join(", ", names.subList(0, last)) + beforeLast + names.get(last);
   }
+
+  /** As in {@code a, b, c and 7 more}. */
+  public static String some(List<String> words, int most) {
+    return words.size() <= most + 1
+        ? and(words)
+        : String.join(", ", words.subList(0, most)) + " and " + (words.size() - most) + " more";
+  }
 }

@@ -72,7 +72,7 @@ final class StalledCleaner {
         r,
         base,
         replica.name()
-            + "'s cleaner stands still at "
+            + "'s cleaner is stuck at "
             + base
             + (isPinned ? ", before the transaction that is open since " + stable : ""),
         steps,

@@ -82,7 +82,7 @@ public record SplitTransactions(
                         loss.replica(),
                         "a transaction holds in part only: %s %s, %s %s on %s"
                             .formatted(
-                                named(answer.partitions()),
+                                Words.some(answer.partitions(), MOST_NAMED),
                                 outcome(isCommit),
                                 partition,
                                 here,
@@ -115,14 +115,5 @@ public record SplitTransactions(
 
   private static String outcome(boolean isCommit) {
     return isCommit ? "committed" : "aborted";
-  }
-
-  private static String named(List<String> partitions) {
-    return partitions.size() <= MOST_NAMED
-        ? Words.and(partitions)
-        : String.join(", ", partitions.subList(0, MOST_NAMED))
-            + " and "
-            + (partitions.size() - MOST_NAMED)
-            + " more";
   }
 }

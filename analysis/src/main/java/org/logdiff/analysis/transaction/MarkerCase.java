@@ -12,7 +12,7 @@ public enum MarkerCase {
   J,
   /** Nobody has an end, and a replica has removed data of the transaction: law D, it had ended. */
   K_REMOVED,
-  /** Nobody has an end, and the producer goes on at a higher epoch, behind a gap. */
+  /** Nobody has an end, and the producer continues at a higher epoch, behind a gap. */
   K_EPOCH_BUMP,
   /**
    * Q's transaction index says that an ABORT ended a transaction which began earlier than another

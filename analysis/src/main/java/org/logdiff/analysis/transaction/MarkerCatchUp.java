@@ -8,9 +8,9 @@ import org.logdiff.analysis.key.ReplicaRange;
  * What becomes of a transaction that is open where the log of a replica ends that is behind, once
  * that one follows another. A log start takes data away, but ends no transaction: only one above
  * the follower's log end does, for that follower is emptied. So below the log start it stays open,
- * and the last stable offset stands still at the log start, until a full marker of the producer
- * comes (docs/semantics.md, 4 and 5.2 l). Source: {@code UnifiedLog.maybeIncrementLogStartOffset},
- * {@code maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ * and the last stable offset is stuck at the log start, until a full marker of the producer comes
+ * (docs/semantics.md, 4 and 5.2 l). Source: {@code UnifiedLog.maybeIncrementLogStartOffset}, {@code
+ * maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
  */
 public final class MarkerCatchUp {
   private final TransactionLedger ledger;

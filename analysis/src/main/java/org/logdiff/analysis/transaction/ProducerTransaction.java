@@ -8,7 +8,7 @@ import java.util.Optional;
  * end after it that fits.
  *
  * @param end empty if nobody has one
- * @param isEpochBumpedAfter whether the producer goes on at a higher epoch without an end between
+ * @param isEpochBumpedAfter whether the producer continues at a higher epoch without an end between
  * @param nextOffset of the producer's next batch after data and end; MAX_VALUE for none
  */
 public record ProducerTransaction(

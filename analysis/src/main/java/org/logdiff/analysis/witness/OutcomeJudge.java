@@ -40,14 +40,12 @@ final class OutcomeJudge {
   /** Entries given as proof: those of a few transactions if very many ended alike. */
   private static final int LISTED_ENTRIES = 60;
 
-  private static final String SENDING_TIMES =
-      "the data's timestamps are the times of sending: the application sets none of its own";
+  private static final String SENDING_TIMES = "the application does not set its own timestamps";
   private static final String ONE_PROTOCOL =
       "the producer did not change from the older transaction protocol to protocol 2 within this"
           + " epoch";
   private static final String NO_LATE_BATCH =
-      "no batch reached the partition after the end of its own transaction, as under the older"
-          + " protocol without verification it can (KAFKA-14402)";
+      "no batch arrived after its own end marker, which the older protocol allows without verification (KAFKA-14402)";
   private static final String END_GIVEN =
       "no broker whose log dirs were not given has gone on with that partition of "
           + TransactionCoordinatorLog.TOPIC;

@@ -72,7 +72,11 @@ public final class Console {
         new OutputStreamWriter(err, StandardCharsets.UTF_8),
         outIsTerminal,
         errIsTerminal,
-        new Printable(unicode),
+        new Printable(
+            unicode,
+            outIsTerminal && environment.getOrDefault("COLUMNS", "").matches("\\d{1,4}")
+                ? Integer.parseInt(environment.get("COLUMNS"))
+                : 0),
         Map.copyOf(environment),
         in,
         inIsTerminal,

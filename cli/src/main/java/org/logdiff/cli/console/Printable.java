@@ -10,7 +10,17 @@ import org.jline.utils.WCWidth;
 public final class Printable {
   private final boolean unicode;
 
+  private final int screenColumns;
+
   public Printable(boolean unicode) {
+    this(unicode, 0);
+  }
+
+  /**
+   * @param screenColumns of the terminal; 0 if there is none
+   */
+  Printable(boolean unicode, int screenColumns) {
+    this.screenColumns = screenColumns;
     this.unicode = unicode;
   }
 
@@ -91,5 +101,10 @@ public final class Printable {
 
   private static boolean isCombining(int c) {
     return Character.getType(c) == Character.NON_SPACING_MARK;
+  }
+
+  /** Of the terminal; 0 if there is none. */
+  public int screenColumns() {
+    return screenColumns;
   }
 }

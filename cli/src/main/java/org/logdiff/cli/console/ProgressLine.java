@@ -3,9 +3,11 @@ package org.logdiff.cli.console;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarConsumer;
@@ -33,6 +35,8 @@ public final class ProgressLine implements Progress, AutoCloseable {
   private final long startNanos = System.nanoTime();
   private final Map<String, Step> steps = new ConcurrentHashMap<>();
   private ProgressBar bar;
+  private String plannedEnding = "";
+  private long plannedBytes;
   private long redrawnNanos = startNanos;
 
   ProgressLine(boolean drawn, Writer terminal, Printable printable, Interruption interruption) {
@@ -60,6 +64,17 @@ public final class ProgressLine implements Progress, AutoCloseable {
     draw(step);
   }
 
+  /**
+   * Further passes over a partition then show by their names only, so that the bar never goes back.
+   */
+  @Override
+  public synchronized void planned(String stepEnding, LongSupplier bytesTotal) {
+    if (drawn) {
+      plannedEnding = stepEnding;
+      plannedBytes = bytesTotal.getAsLong();
+    }
+  }
+
   private synchronized void draw(String step) {
     long now = System.nanoTime();
     long since = bar == null ? startNanos : redrawnNanos;
@@ -69,8 +84,13 @@ public final class ProgressLine implements Progress, AutoCloseable {
     }
     redrawnNanos = now;
     Duration elapsed = Duration.ofNanos(now - startNanos);
-    long bytesDone = steps.values().stream().mapToLong(Step::bytesDone).sum();
-    long bytesTotal = steps.values().stream().mapToLong(Step::bytesTotal).sum();
+    List<Step> counted =
+        steps.entrySet().stream()
+            .filter(each -> each.getKey().endsWith(plannedEnding))
+            .map(Map.Entry::getValue)
+            .toList();
+    long bytesDone = counted.stream().mapToLong(Step::bytesDone).sum();
+    long bytesTotal = Math.max(plannedBytes, counted.stream().mapToLong(Step::bytesTotal).sum());
     if (bar == null) {
       bar = newBar(bytesDone, bytesTotal, elapsed);
     }

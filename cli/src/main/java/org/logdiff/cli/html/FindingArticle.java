@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.cli.text.EffectLines;
 import org.logdiff.cli.text.KeyLine;
 import org.logdiff.cli.text.Phrases;
 
@@ -33,9 +33,8 @@ final class FindingArticle {
    * Writes it.
    *
    * @param number on the page
-   * @param isOpen whether the exhibits are unfolded on a screen; on paper they always are
    */
-  void write(Finding finding, int number, boolean isOpen) throws IOException {
+  void write(Finding finding, int number) throws IOException {
     String severity = Phrases.name(finding.severity());
     html.begin("article", "class", "finding " + severity, "id", id(number));
     html.begin("h4");
@@ -43,12 +42,14 @@ final class FindingArticle {
     html.element("span", severity, "class", "badge " + severity).text(" ");
     html.text(finding.kind().id() + where(finding)).endLine();
     html.element("p", finding.summary(), "class", "summary");
+    list("What consumers see", "ul", EffectLines.of(finding));
+    html.begin("details").element("summary", "Evidence and reasoning");
     facts(finding);
     picture(finding.picture());
     reasoning(finding);
-    effects(finding.effects());
     list("What to do", "ol", finding.remedy());
-    exhibits(finding, isOpen);
+    exhibits(finding);
+    html.end();
     html.endLine();
   }
 
@@ -168,8 +169,13 @@ final class FindingArticle {
     list("It rests on", "ul", finding.assumptions());
     for (Reading reading : finding.readings()) {
       list(
-          (reading.kind() == finding.kind() ? "Likeliest reading: " : "Other reading: ")
+          (finding.replica() == null
+                  ? "Reading: "
+                  : finding.readings().indexOf(reading) == 0
+                      ? "Likeliest reading: "
+                      : "Other reading: ")
               + reading.kind().id()
+              + (reading.replica() == null ? "" : " on " + reading.replica())
               + (reading.assumptions().isEmpty() ? "" : ", if"),
           "ul",
           reading.assumptions().isEmpty() ? List.of("nothing else") : reading.assumptions());
@@ -179,24 +185,11 @@ final class FindingArticle {
   /** How a statement is known, after it. */
   static void confidence(HtmlWriter html, Confidence confidence, String rule) throws IOException {
     String word = confidence.name().toLowerCase(Locale.ROOT);
-    html.element("span", word + (rule == null ? "" : ": " + rule), "class", "how " + word);
-  }
-
-  private void effects(List<Effect> effects) throws IOException {
-    if (effects.isEmpty()) {
-      return;
+    html.begin("span", "class", "how " + word).text(word);
+    if (rule != null) {
+      Rules.link(html, rule);
     }
-    html.element("h5", "What consumers see").begin("dl", "class", "effects");
-    for (Effect effect : effects) {
-      html.begin("div").element("dt", viewer(effect)).element("dd", effect.statement()).end();
-    }
-    html.endLine();
-  }
-
-  /** Who sees it: consumers of which leader, at which isolation level. */
-  static String viewer(Effect effect) {
-    String who = effect.replica() == null ? "any leader" : effect.replica() + " leading";
-    return effect.isolationLevel() == null ? who : who + ", " + effect.isolationLevel();
+    html.end();
   }
 
   private void list(String title, String element, List<String> items) throws IOException {
@@ -210,20 +203,15 @@ final class FindingArticle {
     html.endLine();
   }
 
-  private void exhibits(Finding finding, boolean isOpen) throws IOException {
+  private void exhibits(Finding finding) throws IOException {
     if (finding.exhibits().isEmpty()) {
       return;
     }
-    if (isOpen) {
-      html.begin("details", "open", "open");
-    } else {
-      html.begin("details");
-    }
-    html.element("summary", "Exhibits (" + finding.exhibits().size() + ")")
+    html.element("h5", "Exhibits (" + finding.exhibits().size() + ")")
         .begin("ul", "class", "exhibits");
     for (Exhibit exhibit : finding.exhibits()) {
       exhibits.write(exhibit);
     }
-    html.end().endLine();
+    html.endLine();
   }
 }

@@ -13,8 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Verdict;
@@ -38,9 +40,6 @@ public final class HtmlReport {
   private static final int MOST_TOPICS_LISTED = 200;
   private static final int MOST_FINDINGS = 200;
 
-  /** With more of them the exhibits are folded up, but on paper. */
-  private static final int MOST_FINDINGS_OPEN = 12;
-
   private final ToolJson tool;
   private final RunJson run;
   private final KeyDisclosure keys;
@@ -59,30 +58,34 @@ public final class HtmlReport {
     head(html, report);
     html.begin("body");
     patterns(html);
-    banner(html, report);
+    Overview overview = Overview.of(report.partitions());
+    banner(html, report, overview);
     html.begin("main");
+    if (report.partitions().size() > 1 && !overview.gravestFirst().isEmpty()) {
+      FleetSection.write(html, overview);
+    }
     List<PartitionReport> ordered =
-        report.partitions().stream()
-            .sorted(Comparator.comparing(p -> weight(p))) // stable: else in the report's order
+        Stream.concat(
+                overview.gravestFirst().stream(),
+                report.partitions().stream()
+                    .filter(
+                        partition ->
+                            partition.verdict() == Verdict.CONSISTENT
+                                && partition.findings().isEmpty()))
             .toList();
-    int sections = ordered.size() <= FEW_PARTITIONS ? ordered.size() : sections(ordered);
+    int sections =
+        ordered.size() <= FEW_PARTITIONS
+            ? ordered.size()
+            : Math.min(MOST_SECTIONS, overview.gravestFirst().size());
     overview(html, ordered, sections);
     failures(html, report.failures());
     sections(html, ordered.subList(0, sections));
     html.begin("section");
     new NotExaminedList(html).write("h2", report.notExamined());
     html.endLine();
+    Rules.write(html, ordered.subList(0, sections));
     run(html);
     html.endLine().endLine().endLine();
-  }
-
-  /** Inconsistent first, then undetermined, then what has findings at all. */
-  private static int weight(PartitionReport partition) {
-    return switch (partition.verdict()) {
-      case INCONSISTENT -> 0;
-      case UNDETERMINED -> 1;
-      case CONSISTENT -> partition.findings().isEmpty() ? 3 : 2;
-    };
   }
 
   private static int weight(TopicSummary topic) {
@@ -91,11 +94,6 @@ public final class HtmlReport {
 
   private static String some(int partitions, Verdict verdict) {
     return partitions == 0 ? "" : ", " + partitions + " " + Phrases.name(verdict);
-  }
-
-  private static int sections(List<PartitionReport> ordered) {
-    long worth = ordered.stream().filter(p -> weight(p) < 3).count();
-    return (int) Math.min(MOST_SECTIONS, worth);
   }
 
   private static void head(HtmlWriter html, ComparisonReport report) throws IOException {
@@ -152,7 +150,8 @@ public final class HtmlReport {
     html.empty("path", "class", "stroke", "d", path).end();
   }
 
-  private void banner(HtmlWriter html, ComparisonReport report) throws IOException {
+  private void banner(HtmlWriter html, ComparisonReport report, Overview overview)
+      throws IOException {
     html.begin("header", "class", Phrases.name(report.verdict()));
     html.element(
         "p",
@@ -160,6 +159,9 @@ public final class HtmlReport {
         "class",
         "kind");
     html.element("h1", headline(report.verdict()));
+    if (overview.consequence().isPresent()) {
+      html.element("p", overview.consequence().get(), "class", "consequence");
+    }
     html.element("p", counts(report.partitions()));
     html.endLine();
   }
@@ -203,7 +205,10 @@ public final class HtmlReport {
     if (ordered.size() < 2) {
       return;
     }
-    html.begin("section").element("h2", "Topics").begin("ul", "class", "topics");
+    html.begin("details")
+        .element("summary", "All topics and partitions")
+        .element("h2", "Topics")
+        .begin("ul", "class", "topics");
     List<TopicSummary> topics =
         TopicSummary.of(ordered).stream()
             .sorted(Comparator.comparing(HtmlReport::weight)) // stable: else by name
@@ -267,22 +272,21 @@ public final class HtmlReport {
   }
 
   private void sections(HtmlWriter html, List<PartitionReport> partitions) throws IOException {
-    int all = partitions.stream().mapToInt(partition -> partition.findings().size()).sum();
     KeyLine keyLine = new KeyLine(new Printable(true), keys);
     PartitionSection section =
         new PartitionSection(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
     int next = 1;
     for (int i = 0; i < partitions.size(); i++) {
-      int findings = partitions.get(i).findings().size();
+      int findings = PartitionSection.withFirstOfGroups(partitions.get(i)).findings().size();
       List<Integer> numbers = IntStream.range(next, next + findings).boxed().toList();
       int shown = Math.max(0, Math.min(findings, MOST_FINDINGS - next + 1));
-      section.write(partitions.get(i), i + 1, numbers, shown, all <= MOST_FINDINGS_OPEN);
+      section.write(partitions.get(i), i + 1, numbers, shown);
       next += findings;
     }
   }
 
   private void run(HtmlWriter html) throws IOException {
-    html.begin("section", "class", "run").element("h2", "How this was made").begin("dl");
+    html.begin("details", "class", "run").element("summary", "How this was made").begin("dl");
     fact(html, "tool", tool.name() + " " + tool.version());
     fact(html, "build", tool.build() == null ? "unknown" : tool.build());
     fact(html, "command line", "logdiff " + String.join(" ", tool.commandLine()));

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
@@ -18,8 +20,11 @@ import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.text.EffectLines;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.ReadersSection;
+import org.logdiff.cli.text.SharedPlans;
 import org.logdiff.cli.text.Times;
 
 /** All about one partition, in the order in which a reader asks. */
@@ -31,6 +36,7 @@ final class PartitionSection {
 
   private final HtmlWriter html;
   private final FindingArticle article;
+  private final SharedPlans plans = new SharedPlans();
 
   PartitionSection(HtmlWriter html, FindingArticle article) {
     this.html = html;
@@ -43,20 +49,37 @@ final class PartitionSection {
    * @param number of the partition on the page
    * @param numbers of its findings on the page
    * @param shown how many of its findings are told in full
-   * @param isOpen whether exhibits are unfolded on a screen
    */
-  void write(
-      PartitionReport partition, int number, List<Integer> numbers, int shown, boolean isOpen)
+  void write(PartitionReport whole, int number, List<Integer> numbers, int shown)
       throws IOException {
+    PartitionReport partition = withFirstOfGroups(whole);
     html.begin("section", "class", "partition", "id", id(number));
     html.begin("h2").text(partition.partition() + " ");
     VerdictBadge.write(html, partition.verdict());
     html.endLine();
+    brief(whole);
+    for (FindingGroup group : FindingGroup.of(whole.findings())) {
+      if (group.isMany()) {
+        html.element(
+            "p",
+            group.summary() + ". The first " + FindingGroup.FEW + " are shown; the JSON has all.",
+            "class",
+            "summary");
+      }
+    }
     html.element("p", extent(partition), "class", "extent");
     findingList(partition, numbers, shown);
-    OverallRemedy remedy = OverallRemedy.of(partition);
+    new TimelineSection(html).write(partition, numbers);
+    OverallRemedy remedy = OverallRemedy.of(whole);
     if (remedy != null) {
-      remedy(remedy);
+      Optional<String> same = plans.toldBefore(whole, remedy);
+      if (same.isPresent()) {
+        html.begin("details").element("summary", "What to do: as for " + same.get());
+        remedy(remedy);
+        html.end();
+      } else {
+        remedy(remedy);
+      }
     }
     if (partition.background().readers() != null && !partition.findings().isEmpty()) {
       readers(partition.background().readers());
@@ -65,18 +88,20 @@ final class PartitionSection {
     if (partition.outline() != null) {
       new OutlineFigure(html, partition).draw(numbers);
     }
-    replicas(partition.replicas());
-    new TimelineSection(html).write(partition, numbers);
+
     if (shown > 0) {
       html.element("h3", "Findings");
     }
     for (int i = 0; i < shown; i++) {
-      article.write(partition.findings().get(i), numbers.get(i), isOpen);
+      article.write(partition.findings().get(i), numbers.get(i));
     }
-    transactions(partition.transactions());
     new NotExaminedList(html).write("h3", partition.notExamined());
+    html.begin("details").element("summary", "Offsets, transactions, configuration and files");
+    replicas(partition.replicas());
+    transactions(partition.transactions());
     configuration(partition.evidence());
     files(partition.evidence());
+    html.end();
     html.endLine();
   }
 
@@ -212,8 +237,7 @@ final class PartitionSection {
             .filter(effect -> effect.replica().equals(finding.replica()))
             .findFirst();
     if (first.isPresent()) {
-      html.begin("div", "class", "harm").element("span", FindingArticle.viewer(first.get()) + ": ");
-      html.text(first.get().statement()).end();
+      html.element("div", EffectLines.of(finding, first.get()), "class", "harm");
     }
   }
 
@@ -233,7 +257,7 @@ final class PartitionSection {
       html.endLine();
     }
     note(
-        "HOST:PORT is any broker. If the cluster wants to know who you are, give each command"
+        "HOST:PORT is any broker. If the cluster needs authentication, give each command"
             + " --command-config CLIENT.PROPERTIES too. logdiff itself never changes anything.");
   }
 
@@ -369,5 +393,33 @@ final class PartitionSection {
     }
     html.endLine();
     note(readers.isEmpty() ? ReadersSection.NOBODY : GroupStanding.CAVEAT);
+  }
+
+  /** Of many findings of one cause the page shows the first few. */
+  static PartitionReport withFirstOfGroups(PartitionReport partition) {
+    return partition.with(
+        partition.evidence(),
+        FindingGroup.of(partition.findings()).stream()
+            .flatMap(group -> group.findings().stream().limit(FindingGroup.FEW))
+            .toList(),
+        partition.outline());
+  }
+
+  private void brief(PartitionReport partition) throws IOException {
+    Brief brief = Brief.of(partition).orElse(null);
+    if (brief == null) {
+      return;
+    }
+    boolean isPlain = !brief.wrong().isEmpty() && !brief.right().isEmpty();
+    html.begin("dl", "class", "brief")
+        .element("dt", "Wrong")
+        .element("dd", isPlain ? Words.and(brief.wrong()) : brief.who());
+    if (isPlain) {
+      html.element("dt", "Right").element("dd", Words.and(brief.right()));
+    }
+    if (brief.since() != null) {
+      html.element("dt", "Since").element("dd", brief.since().statement());
+    }
+    html.element("dt", "Now").element("dd", brief.now()).endLine();
   }
 }

@@ -2,10 +2,13 @@ package org.logdiff.cli.html;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionTimeline;
 import org.logdiff.analysis.report.PartitionTimeline.Moment;
+import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.Times;
 
@@ -34,12 +37,16 @@ final class TimelineSection {
     }
     List<Moment> shown = all.subList(0, Math.min(all.size(), MOST_MOMENTS));
     html.element("h3", "When it happened");
+    List<Long> times = times(shown);
     html.element(
         "p",
-        "Times are UTC, by the clock that each line names. The bars show the order, not the length.",
+        "The bars are to scale, from "
+            + Times.of(times.get(0))
+            + " to "
+            + Times.of(times.get(times.size() - 1))
+            + ". Each time is by its own clock.",
         "class",
         "note");
-    List<Long> times = times(shown);
     html.begin("ol", "class", "timeline");
     for (Moment moment : shown) {
       html.begin("li");
@@ -71,16 +78,21 @@ final class TimelineSection {
     }
   }
 
-  /** All times that begin or end something, so that each has a place of its own. */
+  /**
+   * The times on the scale. Those of files may be of a copy made long after, and the first leader
+   * may have led for years: these stand at its ends.
+   */
   private static List<Long> times(List<Moment> moments) {
     TreeSet<Long> times = new TreeSet<>();
     for (Moment moment : moments) {
-      times.add(moment.entry().fromMs());
-      if (moment.entry().untilMs() != null) {
-        times.add(moment.entry().untilMs());
+      TimelineEntry entry = moment.entry();
+      if (!moment.findings().isEmpty()
+          || (!times.isEmpty() && entry.confidence() == Confidence.OBSERVED)) {
+        times.add(entry.fromMs());
+        times.add(Objects.requireNonNullElse(entry.untilMs(), entry.fromMs()));
       }
     }
-    return List.copyOf(times);
+    return times.isEmpty() ? List.of(moments.get(0).entry().fromMs()) : List.copyOf(times);
   }
 
   private void bar(Moment moment, List<Long> times) throws IOException {
@@ -96,7 +108,7 @@ final class TimelineSection {
           "x",
           Scale.percent(from),
           "width",
-          Scale.percent(until - from),
+          Scale.percent(Math.max(0.5, until - from)),
           "y",
           2,
           "height",
@@ -108,6 +120,13 @@ final class TimelineSection {
   }
 
   private static double at(long time, List<Long> times) {
-    return 3 + 94.0 * times.indexOf(time) / Math.max(1, times.size() - 1);
+    return Math.max(
+        1,
+        Math.min(
+            99,
+            4
+                + 92.0
+                    * (time - times.get(0))
+                    / Math.max(1, times.get(times.size() - 1) - times.get(0))));
   }
 }

@@ -103,10 +103,12 @@ record FindingJson(
   }
 
   /** What consumers see. */
-  @JsonPropertyOrder({"replica", "isolationLevel", "statement"})
-  record EffectJson(String replica, String isolationLevel, String statement) {
+  @JsonPropertyOrder({"replica", "isolationLevel", "statement", "replicas"})
+  record EffectJson(
+      String replica, String isolationLevel, String statement, List<String> replicas) {
     static EffectJson of(Effect effect) {
-      return new EffectJson(effect.replica(), effect.isolationLevel(), effect.statement());
+      return new EffectJson(
+          effect.replica(), effect.isolationLevel(), effect.statement(), effect.replicas());
     }
   }
 

@@ -3,9 +3,14 @@ package org.logdiff.cli.json;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.report.Brief;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Trust;
 import org.logdiff.cli.key.KeyDisclosure;
 
 /** One partition. */
@@ -22,7 +27,16 @@ import org.logdiff.cli.key.KeyDisclosure;
   "findingsKnown",
   "readers",
   "remedy",
-  "notExamined"
+  "notExamined",
+  "clusterId",
+  "topic",
+  "partitionNumber",
+  "wrong",
+  "right",
+  "sinceMs",
+  "since",
+  "now",
+  "groups"
 })
 record PartitionJson(
     String partition,
@@ -37,8 +51,40 @@ record PartitionJson(
     int findingsKnown,
     List<ReaderJson> readers,
     OverallRemedyJson remedy,
-    List<NotExaminedJson> notExamined) {
+    List<NotExaminedJson> notExamined,
+    String clusterId,
+    String topic,
+    int partitionNumber,
+    List<String> wrong,
+    List<String> right,
+    Long sinceMs,
+    String since,
+    String now,
+    List<GroupJson> groups) {
+  /**
+   * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
+   * of that name gets the findings'.
+   */
+  record GroupJson(
+      String findingId,
+      String replica,
+      String summary,
+      String groupFingerprint,
+      List<String> fingerprints) {
+    static GroupJson of(FindingGroup group) {
+      return new GroupJson(
+          group.first().kind().id(),
+          group.first().replica(),
+          group.summary(),
+          group.fingerprint(),
+          group.findings().stream().map(Finding::fingerprint).toList());
+    }
+  }
+
   static PartitionJson of(PartitionReport report, KeyDisclosure keys) {
+    Trust trust = Trust.of(report);
+    Optional<Brief> brief = Brief.of(report);
+    Optional<TimelineEntry> since = brief.map(Brief::since);
     return new PartitionJson(
         report.partition(),
         report.topicId(),
@@ -56,7 +102,16 @@ record PartitionJson(
             ? null
             : report.background().readers().stream().map(ReaderJson::of).toList(),
         OverallRemedyJson.of(OverallRemedy.of(report)),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        report.background().clusterId(),
+        report.topic(),
+        report.number(),
+        trust.wrong(),
+        trust.right(),
+        since.map(TimelineEntry::fromMs).orElse(null),
+        since.map(TimelineEntry::statement).orElse(null),
+        brief.map(Brief::now).orElse(null),
+        FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList());
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

@@ -3,8 +3,11 @@ package org.logdiff.cli.option;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.file.OutputFile;
@@ -34,7 +37,7 @@ public final class EvidenceOptions {
       paramLabel = "FILE",
       description =
           "Leave out findings whose fingerprints are in FILE, one on each line: they are counted,"
-              + " and do not set the exit status.")
+              + " and do not set the exit status. A line may go on: until 2027-01-31 # reason")
   private String known;
 
   @Option(
@@ -85,12 +88,17 @@ public final class EvidenceOptions {
    *
    * @throws IOException if one cannot be read or is not what it should be; the message names it
    */
-  public Settings settings(boolean showsKeys) throws IOException {
+  public Settings settings(boolean showsKeys, Consumer<String> remarks) throws IOException {
     Optional<Salt> secret =
         salt == null ? Optional.empty() : Optional.of(read("--redact", salt, Salt::read));
     return new Settings(
         new KeyDisclosure(showsKeys, Optional.ofNullable(reveal), secret),
-        known == null ? Set.of() : read("--known", known, KnownFindings::read),
+        known == null
+            ? Set.of()
+            : read(
+                "--known",
+                known,
+                file -> KnownFindings.read(file, LocalDate.now(ZoneOffset.UTC), remarks)),
         secret,
         redactTopics);
   }

@@ -2,17 +2,22 @@ package org.logdiff.cli.option;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.cli.file.InputText;
 
 /**
  * A file of fingerprints of findings that are known and dealt with: one on each line, as it is or
- * as a report shows it; what follows a {@code #} is a remark. Or an earlier report itself, as text
- * or as a JSON document: then all of its findings are known.
+ * as a report shows it; what follows a {@code #} is a remark, and {@code until 2027-01-31} before
+ * it names its last day. Or an earlier report itself, as text or as a JSON document: then all of
+ * its findings are known.
  */
 public final class KnownFindings {
   private static final int LONGEST_FILE_BYTES = 64 << 20;
@@ -25,6 +30,8 @@ public final class KnownFindings {
   /** A report as text ends with its verdict. */
   private static final Pattern REPORT = Pattern.compile("(?m)^Verdict: ");
 
+  private static final Pattern UNTIL = Pattern.compile("(?i)\\s+until[\\s=:]+(\\S+).*");
+
   private KnownFindings() {}
 
   /**
@@ -33,6 +40,13 @@ public final class KnownFindings {
    * @throws IOException if it cannot be read, or a line is no fingerprint; the message says which
    */
   public static Set<String> read(Path file) throws IOException {
+    return read(file, LocalDate.now(ZoneOffset.UTC), remark -> {});
+  }
+
+  /**
+   * @param expired is told of each entry whose last day has passed
+   */
+  static Set<String> read(Path file, LocalDate today, Consumer<String> expired) throws IOException {
     String text = InputText.read(file, LONGEST_FILE_BYTES);
     if (text.stripLeading().startsWith("{")) {
       return all(IN_DOCUMENT, text);
@@ -45,8 +59,11 @@ public final class KnownFindings {
     for (String line : text.lines().toList()) {
       number++;
       String given = line.replaceFirst("#.*", "");
+      Matcher until = UNTIL.matcher(given);
+      boolean isExpired = until.find() && lastDay(until.group(1), number).isBefore(today);
       String word =
-          given
+          until
+              .replaceFirst("")
               .toLowerCase(Locale.ROOT)
               .replaceFirst("^[\\s\"'*-]*(fingerprint[\\s\"']*[:=;,\\t]?)?[\\s\"'`]*", "")
               .replaceFirst("[\\s\"'`,;.]+$", "");
@@ -58,7 +75,11 @@ public final class KnownFindings {
             "line %d: '%s' is no fingerprint of 24 hexadecimal digits"
                 .formatted(number, given.strip()));
       }
-      fingerprints.add(word);
+      if (isExpired) {
+        expired.accept("--known: line " + number + " has expired: " + line.strip());
+      } else {
+        fingerprints.add(word);
+      }
     }
     return fingerprints;
   }
@@ -70,5 +91,13 @@ public final class KnownFindings {
       fingerprints.add(found.group(1));
     }
     return fingerprints;
+  }
+
+  private static LocalDate lastDay(String text, int line) throws IOException {
+    try {
+      return LocalDate.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new IOException("line %d: '%s' is no date as in 2027-01-31".formatted(line, text), e);
+    }
   }
 }

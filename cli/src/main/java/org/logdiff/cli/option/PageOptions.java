@@ -2,10 +2,15 @@ package org.logdiff.cli.option;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.export.JUnitReport;
+import org.logdiff.cli.export.MarkdownSummary;
+import org.logdiff.cli.export.Metrics;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import picocli.CommandLine.Option;
@@ -28,6 +33,24 @@ public final class PageOptions {
               + " says in comments what else to do. It holds the keys.")
   private String remedyScript;
 
+  @Option(
+      names = "--metrics",
+      paramLabel = "FILE",
+      description = "Write metrics for Prometheus' textfile collector.")
+  private String metrics;
+
+  @Option(
+      names = "--markdown",
+      paramLabel = "FILE",
+      description = "Write a summary in Markdown, for a chat or a ticket.")
+  private String markdown;
+
+  @Option(
+      names = "--junit",
+      paramLabel = "FILE",
+      description = "Write JUnit XML for a pipeline: a test for each partition.")
+  private String junit;
+
   public boolean wantsReport() {
     return report != null;
   }
@@ -43,17 +66,23 @@ public final class PageOptions {
    * @param json where {@code --json} writes; null for nowhere
    */
   public String objection(List<List<Path>> examined, String json) {
-    if (report != null && report.equals(remedyScript)) {
-      return "will not write both --report and --remedy-script to " + report;
-    }
-    if (json != null && (json.equals(report) || json.equals(remedyScript))) {
-      return "will not write both --json and "
-          + (json.equals(report) ? "--report" : "--remedy-script")
-          + " to "
-          + json;
+    List<String> options =
+        List.of("--json", "--report", "--remedy-script", "--metrics", "--markdown", "--junit");
+    List<String> files = Arrays.asList(json, report, remedyScript, metrics, markdown, junit);
+    for (int i = 0; i < files.size(); i++) {
+      int first = files.indexOf(files.get(i));
+      if (files.get(i) != null && first < i) {
+        return "will not write both "
+            + options.get(first)
+            + " and "
+            + options.get(i)
+            + " to "
+            + files.get(i);
+      }
     }
     EvidenceGuard guard = EvidenceGuard.of(examined);
-    return Stream.of(report, remedyScript)
+    return files.stream()
+        .skip(1)
         .filter(Objects::nonNull)
         .map(file -> OutputFile.at(file).objection(guard))
         .filter(Objects::nonNull)
@@ -69,6 +98,15 @@ public final class PageOptions {
   public boolean write(Console console, FormOptions.Rendering page, FormOptions.Rendering script) {
     boolean isPageWritten = write(console, report, page);
     return write(console, remedyScript, script) && isPageWritten;
+  }
+
+  /** As {@link #write}, for other tools. */
+  public boolean export(Console console, ComparisonReport shown, int exitStatus) {
+    return !List.of(
+            write(console, metrics, out -> Metrics.write(shown, exitStatus, Instant.now(), out)),
+            write(console, markdown, out -> MarkdownSummary.write(shown, out)),
+            write(console, junit, out -> JUnitReport.write(shown, out)))
+        .contains(false);
   }
 
   private static boolean write(Console console, String file, FormOptions.Rendering content) {

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.ComparisonRequest;
@@ -182,5 +184,20 @@ public final class HiddenNames {
 
   String group(String name) {
     return "group-" + salt.digest(name).substring(0, NAME_DIGITS);
+  }
+
+  /** Puts the topics of some directories back into a text. */
+  public static UnaryOperator<String> revealing(List<Path> directories, Salt salt) {
+    HiddenNames names = new HiddenNames(salt);
+    directories.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
+    Map<String, String> plain = new HashMap<>();
+    names.topics.forEach((topic, hidden) -> plain.put(hidden, topic));
+    Pattern hidden = Pattern.compile("topic-[0-9a-f]{" + NAME_DIGITS + "}");
+    return text ->
+        hidden
+            .matcher(text)
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(plain.getOrDefault(found.group(), found.group())));
   }
 }

@@ -109,7 +109,8 @@ public final class Redaction {
     return new PartitionBackground(
         background.knownFindings().stream().map(this::of).toList(),
         background.readers() == null ? null : background.readers().stream().map(this::of).toList(),
-        null);
+        null,
+        background.leaders());
   }
 
   private GroupStanding of(GroupStanding reader) {
@@ -120,6 +121,7 @@ public final class Redaction {
         of(reader.replica()),
         reader.fingerprints().stream().map(this::fingerprint).toList(),
         reader.position(),
+        reader.atMs(),
         of(reader.statement()),
         reader.lag(),
         reader.exhibits().stream().map(this::of).toList());
@@ -241,7 +243,8 @@ public final class Redaction {
                         of(entry.statement()),
                         entry.rule(),
                         entry.fromMs(),
-                        entry.untilMs()))
+                        entry.untilMs(),
+                        entry.isAbsence()))
             .toList());
   }
 

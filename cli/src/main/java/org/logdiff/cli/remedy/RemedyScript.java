@@ -48,7 +48,7 @@ public final class RemedyScript {
     comment(
         out,
         "Read all of it first. The comments say what is to be done by hand, with any broker for"
-            + " HOST:PORT. If the cluster wants to know who you are, give each of Kafka's tools"
+            + " HOST:PORT. If the cluster needs authentication, give each of Kafka's tools"
             + " --command-config CLIENT.PROPERTIES too.");
     comment(
         out,

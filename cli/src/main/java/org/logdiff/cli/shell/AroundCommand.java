@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
     description = {"Shows all replicas side by side around an offset."},
     synopsisHeading = "Usage: ",
     customSynopsis = "around [OFFSET] [--rows N]")
-final class AroundCommand extends SessionCommand {
+final class AroundCommand extends ShowingCommand {
   private static final int MOST_ROWS = 10_000;
 
   @Parameters(arity = "0..1", paramLabel = "OFFSET", description = "Default: where you are.")

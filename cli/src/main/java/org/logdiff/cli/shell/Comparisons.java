@@ -12,7 +12,7 @@ import org.logdiff.cli.console.ProgressLine;
 /** What comparing the session's replicas has given, compared when it is first needed. */
 final class Comparisons {
   private static final long MEMORY_BYTES = 512L << 20;
-  private static final int LISTED_FINDINGS = 100;
+  private static final int LISTED_FINDINGS = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   private final Session session;
 

@@ -12,6 +12,7 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.option.NearMiss;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  find marker --back",
       "  find key order-17      also 0x and hex digits, or /a regular expression/",
     })
-final class FindCommand extends SessionCommand {
+final class FindCommand extends ShowingCommand {
   @Parameters(
       index = "0",
       paramLabel = "SOUGHT",
@@ -52,6 +53,7 @@ final class FindCommand extends SessionCommand {
 
   @Override
   int run() throws NotHere, IOException {
+    sought = NearMiss.of(sought, words()).orElse(sought);
     if (sought.equals("key") != (key != null)) {
       throw problem(key == null ? "find key: which?" : "'" + key + "' is too much");
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "finding FINDING")
-final class FindingCommand extends SessionCommand {
+final class FindingCommand extends ShowingCommand {
   @Parameters(
       paramLabel = "FINDING",
       description = "Its number in 'findings', or its id if that is one.")

@@ -2,11 +2,13 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.text.FindingText;
 import org.logdiff.cli.text.ListingText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** Lists the findings of the last comparison. */
 @Command(
@@ -17,8 +19,15 @@ import picocli.CommandLine.Command;
           + " partition you are at, or all."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "findings")
+    customSynopsis = "findings [WORD...]")
 final class FindingsCommand extends SessionCommand {
+  @Parameters(
+      paramLabel = "WORD",
+      arity = "0..*",
+      description =
+          "Only findings whose line has all of these: a severity, an id, a broker, a topic.")
+  private List<String> words = new ArrayList<>();
+
   FindingsCommand(Session session) {
     super(session);
   }
@@ -30,16 +39,23 @@ final class FindingsCommand extends SessionCommand {
         new ListingText(
             session().console().out(), session().paint(), session().console().printable());
     List<List<String>> rows = new ArrayList<>();
-    for (Comparisons.Numbered numbered : Comparisons.numbered(report)) {
+    for (Comparisons.Numbered numbered :
+        Comparisons.numbered(report).stream()
+            .sorted(Comparator.comparing(each -> each.finding().severity()))
+            .toList()) {
       rows.add(
           List.of(
               Integer.toString(numbered.number()),
               numbered.partition(),
               FindingText.title(numbered.finding())));
     }
+    rows.removeIf(row -> !words.stream().allMatch(String.join(" ", row)::contains));
     if (rows.isEmpty()) {
       listing.paragraph(
-          "no findings; verdict: " + FindingText.verdict(report.verdict()) + "; diff tells more");
+          (words.isEmpty() ? "no findings" : "no such findings")
+              + "; verdict: "
+              + FindingText.verdict(report.verdict())
+              + "; diff tells more");
     }
     listing.table(rows);
     if (!rows.isEmpty()) {

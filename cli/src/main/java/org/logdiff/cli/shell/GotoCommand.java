@@ -29,7 +29,7 @@ import picocli.CommandLine.TypeConversionException;
       "  goto time 2026-11-30T21:41:21   the first record as late as that, in UTC",
       "  goto mark here                  what was marked so, wherever it is"
     })
-final class GotoCommand extends SessionCommand {
+final class GotoCommand extends ShowingCommand {
   @Parameters(index = "0", paramLabel = "WHERE", description = "An offset, or one of these words.")
   private String where;
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "hex [OFFSET]")
-final class HexCommand extends SessionCommand {
+final class HexCommand extends ShowingCommand {
   @Parameters(arity = "0..1", paramLabel = "OFFSET", description = "Default: where you are.")
   private Long offset;
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "next")
-final class NextCommand extends SessionCommand {
+final class NextCommand extends ShowingCommand {
   NextCommand(Session session) {
     super(session);
   }

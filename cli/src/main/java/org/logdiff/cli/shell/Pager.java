@@ -1,8 +1,13 @@
 package org.logdiff.cli.shell;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.logdiff.cli.console.Interruption;
 
 /**
@@ -11,7 +16,10 @@ import org.logdiff.cli.console.Interruption;
  */
 final class Pager extends OutputStream {
   /** Short enough for the narrowest terminal. */
-  private static final String MORE = "-- more (space, Enter, q) --";
+  private static final String MORE = "-- more (space, b, /, q) --";
+
+  /** How far one can go back. */
+  private static final int KEPT_ROWS = 10_000;
 
   private static final int ESCAPE = 0x1b;
 
@@ -38,6 +46,13 @@ final class Pager extends OutputStream {
   private int column;
   private boolean isInEscape;
   private boolean isDropping;
+  private final List<byte[]> kept = new ArrayList<>();
+  private final ByteArrayOutputStream row = new ByteArrayOutputStream();
+  private String sought = "";
+  private boolean isSearching;
+
+  /** Takes the results instead of the screen; null if nothing does. */
+  private OutputStream pipe;
 
   Pager(OutputStream target, Screen screen, Interruption interruption) {
     this.target = target;
@@ -52,6 +67,15 @@ final class Pager extends OutputStream {
     column = 0;
     isInEscape = false;
     isDropping = false;
+    isSearching = false;
+    pipe = null;
+    kept.clear();
+    row.reset();
+  }
+
+  /** Sends the results of this command to another program. */
+  void divert(OutputStream program) {
+    pipe = program;
   }
 
   /** Only while nothing is written, for it takes longer than writing a page. */
@@ -62,6 +86,13 @@ final class Pager extends OutputStream {
 
   /** After a command. */
   void end() {
+    if (isSearching) {
+      try {
+        show("not found\n");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
     screen.release();
   }
 
@@ -72,24 +103,52 @@ final class Pager extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
+    if (pipe != null) {
+      try {
+        pipe.write(bytes, from, length);
+      } catch (IOException e) {
+        interruption.satisfy(); // it has seen enough
+      }
+      return;
+    }
     int written = from;
     for (int at = from; at < from + length; at++) {
       if (isDropping || interruption.isRequested()) {
         return;
       }
+      if (rows > 1) {
+        row.write(bytes[at]);
+      }
       if (advance(bytes[at]) && rows > 1) {
-        target.write(bytes, written, at + 1 - written);
-        written = at + 1;
-        rowsLeft--;
-        if (rowsLeft == 0) {
-          target.flush();
-          ask();
+        if (!isSearching) {
+          target.write(bytes, written, at + 1 - written);
         }
+        written = at + 1;
+        endRow();
       }
     }
-    if (!isDropping) {
+    if (!isDropping && !isSearching) {
       target.write(bytes, written, from + length - written);
     }
+  }
+
+  private void endRow() throws IOException {
+    if (kept.size() == 2 * KEPT_ROWS) {
+      kept.subList(0, KEPT_ROWS).clear();
+    }
+    kept.add(row.toByteArray());
+    row.reset();
+    if (isSearching && matches(kept.size() - 1)) {
+      isSearching = false;
+      target.write(kept.get(kept.size() - 1));
+    }
+    if (!isSearching && --rowsLeft == 0) {
+      ask();
+    }
+  }
+
+  private boolean matches(int keptRow) {
+    return new String(kept.get(keptRow), StandardCharsets.UTF_8).contains(sought);
   }
 
   @Override
@@ -120,24 +179,54 @@ final class Pager extends OutputStream {
     return false;
   }
 
+  /** Returns when rows are wanted that have not come yet. */
   private void ask() throws IOException {
-    target.write(MORE.getBytes(StandardCharsets.US_ASCII));
-    target.flush();
-    int key = screen.key();
-    measure(); // somebody may have pulled at the window meanwhile
-    String wiped = "\r" + " ".repeat(MORE.length()) + "\r";
-    target.write(wiped.getBytes(StandardCharsets.US_ASCII));
-    switch (key) {
-      case '\r', '\n' -> rowsLeft = 1;
-      case ' ', 'f' -> rowsLeft = rows - 1;
-      default -> {
-        isDropping = key < 0 || key == 'q' || key == 'Q' || key == ESCAPE;
-        rowsLeft = rows - 1;
+    for (int next = kept.size(); rowsLeft == 0; ) {
+      show(MORE);
+      int key = screen.key();
+      measure(); // somebody may have pulled at the window meanwhile
+      show("\r" + " ".repeat(MORE.length()) + "\r");
+      if (key < 0 || key == 'q' || key == 'Q' || key == ESCAPE) {
+        isDropping = true;
+        interruption.satisfy();
+        return;
+      }
+      rowsLeft = key == '\r' || key == '\n' ? 1 : Math.max(1, rows - 1);
+      if (key == 'b') {
+        next = Math.max(0, next - 2 * rowsLeft);
+      } else if (key == '/' || key == 'n') {
+        sought = key == '/' ? typed() : sought;
+        next =
+            IntStream.range(next, kept.size())
+                .filter(this::matches)
+                .findFirst()
+                .orElse(kept.size());
+        isSearching = next == kept.size();
+      }
+      for (; rowsLeft > 0 && next < kept.size(); rowsLeft--) {
+        target.write(kept.get(next++));
       }
     }
-    if (isDropping) {
-      target.flush();
-      interruption.satisfy();
+  }
+
+  private String typed() throws IOException {
+    StringBuilder text = new StringBuilder();
+    show("/");
+    for (int key = screen.key(); key >= 0 && key != '\r' && key != '\n'; key = screen.key()) {
+      if (!Character.isISOControl(key)) {
+        text.append((char) key);
+        show(Character.toString(key));
+      } else if (!text.isEmpty()) {
+        text.setLength(text.length() - 1);
+        show("\b \b");
+      }
     }
+    show("\n");
+    return text.toString();
+  }
+
+  private void show(String text) throws IOException {
+    target.write(text.getBytes(StandardCharsets.UTF_8));
+    target.flush();
   }
 }

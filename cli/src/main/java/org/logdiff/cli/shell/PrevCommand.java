@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "prev")
-final class PrevCommand extends SessionCommand {
+final class PrevCommand extends ShowingCommand {
   PrevCommand(Session session) {
     super(session);
   }

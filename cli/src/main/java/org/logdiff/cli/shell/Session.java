@@ -26,7 +26,7 @@ final class Session {
 
   private final Console console;
   private final Holdings holdings;
-  private final Settings settings;
+  private Settings settings;
   private final Places places;
   private final SessionRecord record = new SessionRecord();
   private final Instant startTime = Instant.now();
@@ -235,5 +235,9 @@ final class Session {
           new Neighbourhood.Place(replica.broker(), replica.directory(), replica.storedLogStart()));
     }
     return Neighbourhood.of(offset, all, before, after, console::wantsResults);
+  }
+
+  void use(Settings other) {
+    settings = other;
   }
 }

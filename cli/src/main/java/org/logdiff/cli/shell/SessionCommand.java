@@ -33,12 +33,16 @@ abstract class SessionCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
+    Settings usual = session.settings();
+    session.use(settings(usual));
     try {
       return run();
     } catch (NotHere e) {
       return complain(e.getMessage());
     } catch (IOException e) {
       return complain(Unreadable.why(e));
+    } finally {
+      session.use(usual);
     }
   }
 
@@ -56,5 +60,10 @@ abstract class SessionCommand implements Callable<Integer> {
 
   final ParameterException problem(String message) {
     return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** What holds while it runs. */
+  Settings settings(Settings usual) {
+    return usual;
   }
 }

@@ -17,7 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** Adds to a command of the command line what it leaves to the session. */
 final class SessionDefaults {
   private static final String PARTITION = "--partition";
-  private static final List<String> WRITING = List.of("--json", "--report", "--remedy-script");
+  private static final List<String> WRITING =
+      List.of("--json", "--report", "--remedy-script", "--metrics", "--markdown", "--junit");
 
   private final Session session;
   private final ShellTree tree;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "show batch | record [OFFSET]")
-final class ShowCommand extends SessionCommand {
+final class ShowCommand extends ShowingCommand {
   @Parameters(index = "0", paramLabel = "THING", description = "batch or record.")
   private String what;
 

@@ -1,10 +1,14 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOError;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.History;
 import org.jline.reader.LineReader;
@@ -20,6 +24,11 @@ final class TerminalShell {
   private static final int HISTORY_LINES = 2000;
   private static final int WIDTH = 80;
   private static final int MOST_FAILURES = 5;
+
+  /** Commands, a bar after a blank and outside quotes, and a command line for sh. */
+  private static final Pattern PIPE =
+      Pattern.compile(
+          "(?!\\s*(?:note|mark)\\s)((?:[^'\"#|]++|'[^']*'|\"[^\"]*\"|(?<! )\\|)++)\\|\\s*(\\S.*)");
 
   private final Terminal terminal;
   private final Interruption interruption;
@@ -50,7 +59,12 @@ final class TerminalShell {
         Thread.interrupted(); // a Ctrl-C for the line that came too late
         interruption.clear();
         pager.begin();
-        runner.line(line);
+        Matcher piped = PIPE.matcher(line);
+        if (piped.matches()) {
+          pipe(session, runner, piped.group(1), piped.group(2));
+        } else {
+          runner.line(line);
+        }
         pager.end();
       } catch (UserInterruptException e) {
         Thread.interrupted(); // nobody wants the line
@@ -107,5 +121,25 @@ final class TerminalShell {
     List<String> lines = new ArrayList<>();
     history.forEach(entry -> lines.add(entry.line()));
     return lines;
+  }
+
+  private void pipe(Session session, LineRunner runner, String commands, String program) {
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-c", program)
+            .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().putIfAbsent("LESS", "R"); // so that less shows colours
+    try {
+      Process process = builder.start();
+      try (OutputStream input = process.getOutputStream()) {
+        pager.divert(input);
+        runner.line(commands);
+      } catch (IOException e) {
+        interruption.satisfy(); // it has seen enough
+      }
+      process.onExit().join();
+    } catch (IOException e) {
+      session.console().complain("cannot start sh: " + e.getMessage());
+    }
   }
 }

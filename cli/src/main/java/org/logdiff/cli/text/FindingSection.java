@@ -1,15 +1,12 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -31,6 +28,12 @@ final class FindingSection {
   }
 
   void render(Finding finding) throws IOException {
+    body(finding);
+    page.blank();
+    page.paragraph(2, "Fingerprint: " + finding.fingerprint());
+  }
+
+  private void body(Finding finding) throws IOException {
     page.blank();
     page.heading(0, Phrases.style(finding.severity()), title(finding));
     page.paragraph(2, finding.summary());
@@ -40,7 +43,7 @@ final class FindingSection {
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());
     }
-    effects(finding.effects());
+    effects(finding);
     timeline(finding.timeline());
     numbered("What to do", finding.remedy());
     if (finding.picture() != null) {
@@ -50,8 +53,47 @@ final class FindingSection {
     reasoning(finding.reasoning());
     certainty(finding);
     exhibits(finding.exhibits());
+  }
+
+  /** The first few by a line, and the very first in full. */
+  void render(FindingGroup group) throws IOException {
     page.blank();
-    page.paragraph(2, "Fingerprint: " + finding.fingerprint());
+    page.heading(0, Phrases.style(group.first().severity()), title(group));
+    page.paragraph(2, group.summary());
+    for (Finding finding : group.findings().subList(0, FindingGroup.FEW)) {
+      page.item(
+          2,
+          "- ",
+          finding.summary() + (finding.key() == null ? "" : "; key: " + keys.of(finding.key())));
+    }
+    page.item(
+        2,
+        "- ",
+        "and "
+            + (group.findings().size() - FindingGroup.FEW)
+            + " more: --all and --json have each. The first follows in full.");
+    page.paragraph(2, "Fingerprint: " + group.fingerprint());
+    body(group.first());
+  }
+
+  void renderBriefly(FindingGroup group) throws IOException {
+    for (FindingGroup told :
+        group.isMany()
+            ? List.of(group)
+            : group.findings().stream()
+                .map(finding -> new FindingGroup(List.of(finding)))
+                .toList()) {
+      page.paragraph(2, told.isMany() ? title(told) : title(told.first()));
+      page.paragraph(2, "Fingerprint: " + told.fingerprint());
+    }
+  }
+
+  private static String title(FindingGroup group) {
+    Finding first = group.first();
+    return Phrases.tally(group.findings())
+        + ": "
+        + first.kind().id()
+        + (first.replica() == null ? "" : " on " + first.replica());
   }
 
   static String title(Finding finding) {
@@ -97,22 +139,11 @@ final class FindingSection {
     }
   }
 
-  /** What both isolation levels see alike is said once. */
-  private void effects(List<Effect> effects) throws IOException {
-    if (!effects.isEmpty()) {
+  private void effects(Finding finding) throws IOException {
+    if (!finding.effects().isEmpty()) {
       title("What consumers see");
     }
-    Map<List<String>, List<String>> levels = new LinkedHashMap<>();
-    for (Effect effect : effects) {
-      String who = effect.replica() == null ? "any leader" : effect.replica() + " leading";
-      levels
-          .computeIfAbsent(List.of(who, effect.statement()), key -> new ArrayList<>())
-          .add(effect.isolationLevel() == null ? "" : ", " + effect.isolationLevel());
-    }
-    for (Map.Entry<List<String>, List<String>> each : levels.entrySet()) {
-      String level = each.getValue().size() == 1 ? each.getValue().get(0) : "";
-      page.item(4, "- ", each.getKey().get(0) + level + ": " + each.getKey().get(1));
-    }
+    bullets(EffectLines.of(finding));
   }
 
   private void certainty(Finding finding) throws IOException {

@@ -40,20 +40,22 @@ final class NotExaminedSection {
   /** Under a line about something that is otherwise well. */
   void renderBelow(List<NotExamined> gaps) throws IOException {
     for (NotExamined gap : gaps) {
-      items(2, gap.isRemark() ? "read: " : "not examined: ", List.of(gap));
+      items(2, lead(gap), List.of(gap));
     }
   }
 
   private void items(int indent, String lead, List<NotExamined> gaps) throws IOException {
     for (NotExamined gap : gaps) {
       page.item(
-          indent,
-          lead,
-          (gap.replica() == null ? "" : gap.replica() + ": ")
-              + gap.what()
-              + ": "
-              + gap.why()
-              + (gap.leavesVerdictOpen() ? " [" + consequence + "]" : ""));
+          indent, lead, line(gap) + (gap.leavesVerdictOpen() ? " [" + consequence + "]" : ""));
     }
+  }
+
+  static String lead(NotExamined gap) {
+    return gap.isRemark() ? "read: " : "not examined: ";
+  }
+
+  static String line(NotExamined gap) {
+    return (gap.replica() == null ? "" : gap.replica() + ": ") + gap.what() + ": " + gap.why();
   }
 }

@@ -132,4 +132,9 @@ final class Page {
     out.append(line.stripTrailing()).append('\n');
     begun = true;
   }
+
+  /** Tables may use a wider terminal; prose reads better in short lines. */
+  int tableWidth() {
+    return Math.max(WIDTH, printable.screenColumns());
+  }
 }

@@ -2,10 +2,12 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -16,7 +18,12 @@ final class PartitionSection {
   private final Page page;
   private final FindingSection findings;
 
-  PartitionSection(Page page, KeyLine keys) {
+  private final PlanSection plans;
+  private final boolean showsAll;
+
+  PartitionSection(Page page, KeyLine keys, boolean showsAll) {
+    this.showsAll = showsAll;
+    this.plans = new PlanSection(page);
     this.page = page;
     this.findings = new FindingSection(page, keys);
   }
@@ -44,8 +51,14 @@ final class PartitionSection {
       }
     }
     new BeyondStableLines(page).render(partition.replicas());
-    for (Finding finding : partition.findings()) {
-      findings.render(finding);
+    for (FindingGroup group : FindingGroup.of(partition.findings())) {
+      if (group.isMany() && !showsAll) {
+        findings.render(group);
+      } else {
+        for (Finding finding : group.findings()) {
+          findings.render(finding);
+        }
+      }
     }
     if (partition.findingsNotListed() > 0) {
       page.blank();
@@ -62,7 +75,7 @@ final class PartitionSection {
       ReadersSection.render(partition.background().readers(), page);
     }
     if (remedy.isPresent() && !remedy.get().actions().isEmpty()) {
-      new PlanSection(page).render(partition.partition(), remedy.get());
+      plans.render(partition, remedy.get());
     }
     new NotExaminedSection(page).render(partition.notExamined());
     page.blank();
@@ -92,18 +105,13 @@ final class PartitionSection {
   /** What the table would show, if it were there: who is behind, and where consumers stop. */
   private static String ends(PartitionReport partition) {
     StringBuilder text = new StringBuilder();
-    long committed =
-        partition.replicas().stream()
-            .filter(replica -> replica.highWatermark() != null)
-            .mapToLong(ReplicaSummary::highWatermark)
-            .max()
-            .orElse(0);
-    for (ReplicaSummary replica : partition.replicas()) {
-      if (replica.logEndOffset() != null && replica.logEndOffset() < committed) {
-        text.append("; ").append(replica.name()).append(" is behind, at ");
-        text.append(replica.logEndOffset());
-      }
-    }
+    behind(partition)
+        .forEach(
+            replica ->
+                text.append("; ")
+                    .append(replica.name())
+                    .append(" is behind, at ")
+                    .append(replica.logEndOffset()));
     partition.replicas().stream()
         .filter(replica -> replica.beyondStable() != null)
         .map(ReplicaSummary::lastStableOffset)
@@ -142,5 +150,32 @@ final class PartitionSection {
 
   private static long bytes(PartitionReport partition) {
     return partition.replicas().stream().mapToLong(ReplicaSummary::bytes).sum();
+  }
+
+  static List<ReplicaSummary> behind(PartitionReport partition) {
+    long committed =
+        partition.replicas().stream()
+            .filter(replica -> replica.highWatermark() != null)
+            .mapToLong(ReplicaSummary::highWatermark)
+            .max()
+            .orElse(0);
+    return partition.replicas().stream()
+        .filter(replica -> replica.logEndOffset() != null && replica.logEndOffset() < committed)
+        .toList();
+  }
+
+  /** Who is wrong, and two lines for each finding or group. */
+  void renderBriefly(PartitionReport partition) throws IOException {
+    page.blank();
+    page.heading(0, Phrases.style(partition.verdict()), title(partition));
+    Optional<Brief> brief = Brief.of(partition);
+    if (brief.isPresent()) {
+      page.item(2, "Wrong: ", brief.get().who());
+      page.item(2, "Now:   ", brief.get().now());
+    }
+    for (FindingGroup group : FindingGroup.of(partition.findings())) {
+      findings.renderBriefly(group);
+    }
+    new NotExaminedSection(page).renderBelow(partition.notExamined());
   }
 }

@@ -73,7 +73,7 @@ final class ReplicaTable {
   void render() throws IOException {
     List<List<String>> upright = uprightCells();
     for (int gap = 2; gap >= 1; gap--) {
-      if (INDENT + width(upright, gap) <= Page.WIDTH) {
+      if (INDENT + width(upright, gap) <= page.tableWidth()) {
         print(upright, gap, 2);
         return;
       }
@@ -81,7 +81,8 @@ final class ReplicaTable {
     List<ReplicaSummary> rest = replicas;
     while (!rest.isEmpty()) {
       int fitting = rest.size();
-      while (fitting > 1 && INDENT + width(lyingCells(rest.subList(0, fitting)), 2) > Page.WIDTH) {
+      while (fitting > 1
+          && INDENT + width(lyingCells(rest.subList(0, fitting)), 2) > page.tableWidth()) {
         fitting--;
       }
       print(lyingCells(rest.subList(0, fitting)), 2, 1);

@@ -113,11 +113,11 @@ final class RiskSection {
         2,
         "A tombstone below "
             + risk.maxTombstoneRemovalOffset()
-            + " (MTRO) and an end marker below "
+            + " (MTRO, the maximum tombstone removal offset) and an end marker below "
             + risk.maxTransactionRemovalOffset()
-            + " (MXRO) have done their work on every replica"
+            + " (MXRO, the same for transactions) are no longer needed on any replica"
             + (risk.isMissingReplicas() ? " given" : "")
-            + " that received them."
+            + " that received them. They are the lowest MCCO (maximum cleanly compacted offset) and MXFO (maximum transaction-free offset)."
             + (risk.isMissingReplicas() ? " Those not given may need more." : "")
             + (risk.replicas().stream().anyMatch(ReplicaBounds::isHidden)
                 ? " Something unreadable makes the bounds lower than they may be."
@@ -172,7 +172,7 @@ final class RiskSection {
 
   private String left(long earliestMs) {
     if (earliestMs == Long.MAX_VALUE) {
-      return "no pass removes it as the configuration is";
+      return "the current configuration keeps it";
     }
     return earliestMs <= atMs ? "may go now" : Durations.text(earliestMs - atMs) + " left";
   }

@@ -33,7 +33,7 @@ final class StandstillSection {
     ListedTransaction transaction = standstill.transaction();
     page.blank();
     page.heading(
-        2, Style.WARNING, "The last stable offset stands still at " + replica.lastStableOffset());
+        2, Style.WARNING, "The last stable offset is stuck at " + replica.lastStableOffset());
     page.item(4, "- ", holder(transaction));
     page.item(4, "- ", waiting(standstill, replica));
     page.item(4, "- ", next(standstill, replica));
@@ -120,7 +120,7 @@ final class StandstillSection {
 
   private static String next(Standstill standstill, ListedReplica replica) {
     return standstill.nextStableOffset() == replica.logEndOffset()
-        ? "if it ended, everything up to the log end would be decided"
+        ? "once it ends, consumers can read to the log end"
         : "if it ended, the next open transaction would hold the last stable offset at "
             + standstill.nextStableOffset();
   }
@@ -162,7 +162,7 @@ final class StandstillSection {
         + word.lastEntry().status()
         + " at epoch "
         + word.lastEntry().producerEpoch()
-        + " as its last word, of "
+        + " as its last entry, written at "
         + Phrases.time(word.lastEntry().lastUpdateMs())
         + (word.lastEntry().status() == TransactionStatus.ONGOING
             ? ""
@@ -178,8 +178,7 @@ final class StandstillSection {
             + ". If another replica has the end marker, or no data of the transaction, this one"
             + " has lost it: rebuild this replica from that one, and abort nothing.");
     steps.add(
-        "If it is open on all replicas, its producer's own commit or abort ends it, or the"
-            + " coordinator's when transaction.timeout.ms is over, if it still knows it.");
+        "If it is open on all replicas, wait for its producer to commit or abort, or for the coordinator to abort it after transaction.timeout.ms.");
     steps.add(
         "If neither comes, it hangs. Have the leader confirm it: kafka-transactions.sh"
             + " --bootstrap-server HOST:PORT find-hanging"

@@ -2,15 +2,19 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -18,33 +22,136 @@ import org.logdiff.cli.key.KeyDisclosure;
 
 /** A comparison for people, at 80 columns. */
 public final class TextRenderer {
+  /** Of partitions in full, of healthy ones by name, and of lines in a list. */
+  private static final int MOST_SHOWN = 10;
+
+  private static final int MOST_IN_OVERVIEW = 4;
+
   private final Paint paint;
   private final Printable printable;
   private final KeyDisclosure keys;
+  private final boolean showsAll;
 
   public TextRenderer(Paint paint, Printable printable, KeyDisclosure keys) {
+    this(paint, printable, keys, false);
+  }
+
+  /**
+   * @param showsAll whether every finding is told in full, and every healthy partition has a line
+   */
+  public TextRenderer(Paint paint, Printable printable, KeyDisclosure keys, boolean showsAll) {
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
+    this.showsAll = showsAll;
   }
 
   public void render(ComparisonReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
-    PartitionSection sections = new PartitionSection(page, new KeyLine(printable, keys));
-    boolean several = report.partitions().size() > 1;
-    for (PartitionReport partition : report.partitions()) {
-      if (several && PartitionSection.isWell(partition)) {
-        sections.renderInShort(partition);
-      } else {
-        sections.renderInFull(partition);
+    PartitionSection sections = new PartitionSection(page, new KeyLine(printable, keys), showsAll);
+    if (report.partitions().size() == 1) {
+      sections.renderInFull(report.partitions().get(0));
+    } else if (!report.partitions().isEmpty()) {
+      Overview overview = Overview.of(report.partitions());
+      begin(report, overview, page);
+      for (int i = 0; i < overview.gravestFirst().size(); i++) {
+        if (i == MOST_SHOWN && !showsAll) {
+          page.paragraph(
+              0, "The others in short. For all about one: --partition T-P; about all: --all.");
+        }
+        if (showsAll || i < MOST_SHOWN) {
+          sections.renderInFull(overview.gravestFirst().get(i));
+        } else {
+          sections.renderBriefly(overview.gravestFirst().get(i));
+        }
       }
+      healthy(
+          report.partitions().stream().filter(PartitionSection::isWell).toList(), sections, page);
     }
     new NotExaminedSection(page).render(report.notExamined());
     conclude(report, page);
   }
 
+  /** The first screen. */
+  private static void begin(ComparisonReport report, Overview overview, Page page)
+      throws IOException {
+    verdict(report, page);
+    if (overview.consequence().isPresent()) {
+      page.paragraph(2, overview.consequence().get());
+    }
+    list(
+        "Brokers",
+        overview.brokers().stream().map(OverviewLines::of).toList(),
+        MOST_IN_OVERVIEW,
+        page);
+    list(
+        "Topics with findings",
+        TopicSummary.of(report.partitions()).stream()
+            .filter(topic -> !topic.findings().isEmpty())
+            .sorted(Comparator.comparingLong(topic -> -Overview.errors(topic.findings())))
+            .map(topic -> topic.topic() + ": " + TopicTable.line(topic))
+            .toList(),
+        MOST_IN_OVERVIEW,
+        page);
+    list("Now", overview.now(), Integer.MAX_VALUE, page);
+  }
+
+  private static void list(String title, List<String> lines, int most, Page page)
+      throws IOException {
+    if (!lines.isEmpty()) {
+      page.blank();
+      page.heading(0, Style.STRONG, title);
+    }
+    for (String line : lines.stream().limit(most).toList()) {
+      page.item(2, "- ", line);
+    }
+    if (lines.size() > most) {
+      page.item(2, "- ", "and " + (lines.size() - most) + " more");
+    }
+  }
+
+  private void healthy(List<PartitionReport> partitions, PartitionSection sections, Page page)
+      throws IOException {
+    page.blank();
+    if (showsAll || partitions.size() <= MOST_SHOWN) {
+      for (PartitionReport partition : partitions) {
+        sections.renderInShort(partition);
+      }
+      return;
+    }
+    page.paragraph(
+        0,
+        partitions.size() + " partitions are consistent and have no findings; --all lists them.");
+    Map<String, List<String>> byRemark = new LinkedHashMap<>();
+    for (PartitionReport partition : partitions) {
+      Stream.concat(
+              PartitionSection.behind(partition).stream()
+                  .map(replica -> replica.name() + " is behind"),
+              partition.notExamined().stream()
+                  .map(gap -> NotExaminedSection.lead(gap) + NotExaminedSection.line(gap)))
+          .forEach(
+              remark ->
+                  byRemark
+                      .computeIfAbsent(remark, key -> new ArrayList<>())
+                      .add(partition.partition()));
+    }
+    for (Map.Entry<String, List<String>> remark : byRemark.entrySet()) {
+      page.item(2, "- ", Words.some(remark.getValue(), FindingGroup.FEW) + ": " + remark.getKey());
+    }
+  }
+
+  private static void verdict(ComparisonReport report, Page page) throws IOException {
+    page.heading(
+        0,
+        Phrases.style(report.verdict()),
+        "Verdict: "
+            + Phrases.name(report.verdict())
+            + ". "
+            + OverviewLines.counts(report.partitions()));
+  }
+
   /** What a reader of the last lines must know; one partition has said it all at its top. */
-  private static void conclude(ComparisonReport report, Page page) throws IOException {
+  private void conclude(ComparisonReport report, Page page) throws IOException {
     List<PartitionReport> partitions = report.partitions();
     Verdict only = partitions.size() == 1 ? partitions.get(0).verdict() : null;
     boolean saidAll = only == report.verdict() && report.failures().isEmpty();
@@ -52,14 +159,12 @@ public final class TextRenderer {
       return;
     }
     page.blank();
-    if (partitions.size() > 1) {
-      new TopicTable(page).render(TopicSummary.of(partitions));
+    List<TopicSummary> topics = TopicSummary.of(partitions);
+    if (partitions.size() > 1 && (showsAll || topics.size() <= MOST_SHOWN)) {
+      new TopicTable(page).render(topics);
       page.blank();
     }
-    page.heading(
-        0,
-        Phrases.style(report.verdict()),
-        "Verdict: " + Phrases.name(report.verdict()) + ". " + counts(partitions));
+    verdict(report, page);
     if (partitions.size() > 1) {
       named(Verdict.INCONSISTENT, partitions, page);
       named(Verdict.UNDETERMINED, partitions, page);
@@ -75,37 +180,18 @@ public final class TextRenderer {
     }
   }
 
-  private static String counts(List<PartitionReport> partitions) {
-    if (partitions.isEmpty()) {
-      return "No partition was compared.";
-    }
-    List<Finding> findings = new ArrayList<>();
-    partitions.forEach(partition -> findings.addAll(partition.findings()));
-    String tally = Phrases.tally(findings);
-    return Phrases.count(partitions.size(), "partition", "partitions")
-        + ": "
-        + Arrays.stream(Verdict.values())
-            .filter(verdict -> count(verdict, partitions) > 0)
-            .map(verdict -> count(verdict, partitions) + " " + Phrases.name(verdict))
-            .collect(Collectors.joining(", "))
-        + "; "
-        + (tally.isEmpty() ? "no findings" : tally)
-        + ".";
-  }
-
-  private static long count(Verdict verdict, List<PartitionReport> partitions) {
-    return partitions.stream().filter(partition -> partition.verdict() == verdict).count();
-  }
-
   private static void named(Verdict verdict, List<PartitionReport> partitions, Page page)
       throws IOException {
-    String names =
+    List<String> names =
         partitions.stream()
             .filter(partition -> partition.verdict() == verdict)
             .map(TextRenderer::withReplicas)
-            .collect(Collectors.joining(", "));
+            .toList();
     if (!names.isEmpty()) {
-      page.item(2, Phrases.name(verdict) + ": ", names);
+      page.item(
+          2,
+          Phrases.name(verdict) + ": ",
+          names.size() > MOST_SHOWN ? Words.some(names, MOST_SHOWN) : String.join(", ", names));
     }
   }
 
@@ -119,8 +205,8 @@ public final class TextRenderer {
           "not all examined: ",
           Phrases.count((int) open, "partition", "partitions")
               + (open == 1
-                  ? "; it says what, and a fault can lie there"
-                  : "; each says what, and a fault can lie there"));
+                  ? "; a fault may hide in what was left out"
+                  : "; a fault may hide in what was left out"));
     }
   }
 

@@ -22,7 +22,7 @@ final class TopicTable {
     }
   }
 
-  private static String line(TopicSummary topic) {
+  static String line(TopicSummary topic) {
     List<String> parts = new ArrayList<>();
     parts.add(Phrases.count(topic.partitions(), "partition", "partitions"));
     add(parts, topic.consistent(), Verdict.CONSISTENT);

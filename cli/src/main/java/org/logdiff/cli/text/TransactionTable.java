@@ -70,7 +70,7 @@ final class TransactionTable {
     List<Column> left = new ArrayList<>();
     List<List<String>> cells = cells();
     int gap = 2;
-    while (width(cells, gap) > Page.WIDTH) {
+    while (width(cells, gap) > page.tableWidth()) {
       if (gap > 1) {
         gap--;
         continue;

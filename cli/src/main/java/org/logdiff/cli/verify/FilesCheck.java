@@ -21,13 +21,19 @@ final class FilesCheck {
   private final List<Problem> notChecked = new ArrayList<>();
   private final FileDigest digest = new FileDigest();
   private final UnaryOperator<String> sealing;
+  private final UnaryOperator<String> revealing;
   private int exhibits;
   private int files;
 
   /** A directory given, and the node that it is of; empty if that is unknown. */
   private record Directory(Path path, OptionalInt nodeId) {}
 
-  FilesCheck(List<Path> directories, UnaryOperator<String> sealing) {
+  /**
+   * @param revealing gives a path the topic's name back
+   */
+  FilesCheck(
+      List<Path> directories, UnaryOperator<String> sealing, UnaryOperator<String> revealing) {
+    this.revealing = revealing;
     this.sealing = sealing;
     for (Path directory : directories) {
       this.directories.add(new Directory(directory, nodeId(directory)));
@@ -129,7 +135,7 @@ final class FilesCheck {
 
   /** A file of a partition is sought by its own and its directory's name, others by their name. */
   private List<Path> placesOf(String path, Optional<Integer> nodeId) {
-    Path file = Path.of(path);
+    Path file = Path.of(revealing.apply(path));
     List<Path> places = new ArrayList<>();
     for (Directory directory : directories) {
       boolean isOther =

@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.Salt;
+import org.logdiff.cli.redact.HiddenNames;
 
 /**
  * Checks a document: against its schema, against itself, and, given directories, against the files
@@ -56,7 +58,10 @@ public final class Verifier {
     problems.addAll(EvidenceSchema.problems(document));
     boolean hasShape = problems.isEmpty();
     DocumentCheck inside = new DocumentCheck();
-    FilesCheck outside = new FilesCheck(directories, this::sealed);
+    UnaryOperator<String> plain =
+        salt.map(secret -> HiddenNames.revealing(directories, secret))
+            .orElse(UnaryOperator.identity());
+    FilesCheck outside = new FilesCheck(directories, this::sealed, plain);
     boolean isSealed = document.path("isRedacted").booleanValue() && salt.isEmpty();
     Integer reproduced = null;
     if (hasShape) {
@@ -69,7 +74,7 @@ public final class Verifier {
         outside.check(document);
       }
       if (!isSealed && comparison != null) {
-        reproduced = reproduce(comparison.apply(partitions()));
+        reproduced = reproduce(comparison.apply(partitions().stream().map(plain).toList()));
       }
     } else {
       notChecked.add(new Problem("", "nothing but its shape, which is wrong"));
@@ -136,7 +141,8 @@ public final class Verifier {
                     || partition.node().path("findingsKnown").longValue() > 0);
   }
 
-  private List<String> fingerprints() {
+  /** Of the document's findings. */
+  public List<String> fingerprints() {
     return Place.root(document).each("partitions").stream()
         .flatMap(partition -> partition.each("findings").stream())
         .map(finding -> finding.text("fingerprint"))

@@ -121,6 +121,7 @@ class BrowserTest {
     "healthy, 1280",
     "healthy, 390",
     "lost-tombstone, 1280",
+    "lost-tombstone, 768",
     "lost-tombstone, 390",
     "lost-abort-marker-tv2-killed, 1280",
     "lost-abort-marker-tv2-killed, 390",
@@ -140,6 +141,7 @@ class BrowserTest {
       Files.write(
           pages.get(name).resolveSibling(name + "-" + width + ".png"), browser.screenshot());
     }
+    browser.evaluate("[...document.querySelectorAll('details')].map(d => d.open = true).length");
     assertEquals(width, browser.evaluate("document.documentElement.scrollWidth").intValue());
     assertEquals("", browser.evaluate(OVERFLOWS).textValue());
     assertEquals("", browser.evaluate(OVERLAPS).textValue());
@@ -160,8 +162,8 @@ class BrowserTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"lost-tombstone, 2", "findings, 20"})
-  void onPaper(String name, int fewestPages) throws Exception {
+  @CsvSource({"lost-tombstone, 3", "findings, 5"})
+  void onPaper(String name, int mostPages) throws Exception {
     browser.open(pages.get(name), 1280);
     byte[] pdf = browser.pdf();
     if (SCREENSHOTS != null) {
@@ -170,6 +172,6 @@ class BrowserTest {
     String text = new String(pdf, StandardCharsets.ISO_8859_1);
     assertTrue(text.startsWith("%PDF-"));
     int sheets = text.split("/Type\\s*/Page\\b", -1).length - 1;
-    assertTrue(sheets >= fewestPages, sheets + " pages");
+    assertTrue(sheets >= 1 && sheets <= mostPages, sheets + " pages");
   }
 }

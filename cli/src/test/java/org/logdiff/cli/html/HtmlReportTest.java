@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.Golden;
+import org.logdiff.cli.text.EffectLines;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -30,7 +32,7 @@ class HtmlReportTest {
   private static final Set<String> ELEMENTS =
       Set.of(
           ("html head meta title style body header main section article figure figcaption h1 h2 h3 h4"
-                  + " h5 p a div span strong code pre ul ol li dl dt dd table thead tbody tr th td"
+                  + " h5 p a div span strong code pre ul ol li dl dt dd table caption thead tbody tr th td"
                   + " time details summary svg defs pattern path rect line circle text")
               .split(" "));
 
@@ -58,7 +60,7 @@ class HtmlReportTest {
       assertTrue(text.contains(finding.summary()), finding.summary());
       assertTrue(text.contains(finding.fingerprint()));
       finding.reasoning().forEach(step -> assertTrue(text.contains(step.statement())));
-      finding.effects().forEach(effect -> assertTrue(text.contains(effect.statement())));
+      EffectLines.of(finding).forEach(effect -> assertTrue(text.contains(effect)));
       finding.remedy().forEach(step -> assertTrue(text.contains(step)));
       finding.exhibits().forEach(e -> assertTrue(text.contains(e.file().toString())));
       finding.exhibits().forEach(e -> assertTrue(text.contains(e.content().sha256())));
@@ -187,10 +189,9 @@ class HtmlReportTest {
   void manyFindingsAreBoundedAndSaySo() throws Exception {
     Document page = Pages.parsed(Pages.of(Pages.findings(500), false));
     assertSelfContained(page);
-    assertEquals(200, page.getElementsByTagName("article").getLength());
+    assertEquals(2 * FindingGroup.FEW, page.getElementsByTagName("article").getLength());
     String text = page.getDocumentElement().getTextContent();
-    assertTrue(text.contains("Those without a link are not told in full on this page"));
-    assertTrue(text.contains("#500"));
+    assertTrue(text.contains("The first 3 are shown; the JSON has all."));
   }
 
   /** The picture and the timeline of a sample, element by element. */

@@ -51,7 +51,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy notExamined");
+        "partition topicId verdict compared replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy notExamined clusterId topic partitionNumber wrong right sinceMs since now groups");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());
@@ -84,9 +84,9 @@ class JsonRendererTest {
             + "{\"id\":\"lost-commit-marker\",\"replica\":\"kafka2\",\"assumptions\":[\"the tombstone went as aborted\"]}]",
         finding.get("readings").toString());
     assertEquals(
-        "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\"},"
+        "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\",\"replicas\":[\"kafka2\"]},"
             + "{\"replica\":\"kafka1\",\"isolationLevel\":\"read_committed\","
-            + "\"statement\":\"the key is deleted\"}]",
+            + "\"statement\":\"the key is deleted\",\"replicas\":[\"kafka1\"]}]",
         finding.get("effects").toString());
     assertEquals(
         "{\"replica\":\"kafka2\",\"file\":\"/mnt/kafka2/foo-0/00000000000000000000.log\","

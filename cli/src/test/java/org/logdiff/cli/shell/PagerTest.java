@@ -109,4 +109,16 @@ class PagerTest {
     show(pager(0, 0), "1\n".repeat(100));
     assertEquals("1\n".repeat(100), shown());
   }
+
+  @Test
+  void goesBackAndOnAgain() throws IOException {
+    show(pager(80, 3, " b  ".chars().boxed().toArray(Integer[]::new)), "1\n2\n3\n4\n5\n");
+    assertEquals("1\n2\n{?}3\n4\n{?}1\n2\n{?}3\n4\n{?}5\n", shown());
+  }
+
+  @Test
+  void searches() throws IOException {
+    show(pager(80, 3, "/x\rn".chars().boxed().toArray(Integer[]::new)), "1\n2\n3\n4x\n5\n6\n");
+    assertEquals("1\n2\n{?}/x\n4x\n5\n{?}not found\n", shown());
+  }
 }

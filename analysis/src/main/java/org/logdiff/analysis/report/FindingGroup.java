@@ -1,0 +1,113 @@
+package org.logdiff.analysis.report;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * What one cause has done in a partition: findings of one kind on one replica, from one absence,
+ * with the same readings.
+ *
+ * @param findings in the report's order; not empty
+ */
+public record FindingGroup(List<Finding> findings) {
+  /** So few are told one by one. */
+  public static final int FEW = 3;
+
+  public FindingGroup {
+    findings = List.copyOf(findings);
+  }
+
+  /** Each finding is in one of them; in the order of their first findings. */
+  public static List<FindingGroup> of(List<Finding> findings) {
+    return findings.stream()
+        .collect(
+            Collectors.groupingBy(FindingGroup::cause, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(FindingGroup::new)
+        .toList();
+  }
+
+  private static String cause(Finding finding) {
+    return finding.kind()
+        + " "
+        + finding.replica()
+        + finding.timeline().stream()
+            .filter(TimelineEntry::isAbsence)
+            .map(TimelineEntry::fromMs)
+            .toList()
+        + finding.readings().stream()
+            .map(reading -> reading.kind() + " " + reading.replica())
+            .toList();
+  }
+
+  public Finding first() {
+    return findings.get(0);
+  }
+
+  public boolean isMany() {
+    return findings.size() > FEW;
+  }
+
+  /** Stands for just these findings: with one more or one fewer it is another. */
+  public String fingerprint() {
+    return findings.size() == 1
+        ? first().fingerprint()
+        : UUID.nameUUIDFromBytes(
+                findings.stream()
+                    .map(Finding::fingerprint)
+                    .sorted()
+                    .collect(Collectors.joining())
+                    .getBytes(StandardCharsets.UTF_8))
+            .toString()
+            .replace("-", "")
+            .substring(0, 24);
+  }
+
+  /** In one sentence. */
+  public String summary() {
+    if (findings.size() == 1) {
+      return first().summary();
+    }
+    return switch (first().kind()) {
+      case LOST_TOMBSTONE ->
+          first().replica() + " never received " + findings.size() + " deletions" + written();
+      case TOMBSTONE_GONE_BEFORE_CATCH_UP ->
+          first().replica()
+              + " can no longer receive "
+              + findings.size()
+              + " deletions"
+              + written();
+      default -> findings.size() + " findings like this one: " + first().summary();
+    };
+  }
+
+  private String written() {
+    List<TimelineEntry> times =
+        findings.stream()
+            .flatMap(
+                finding -> finding.timeline().stream().filter(entry -> !entry.isAbsence()).limit(1))
+            .toList();
+    LongSummaryStatistics span =
+        times.stream()
+            .flatMapToLong(
+                entry ->
+                    LongStream.of(
+                        entry.fromMs(),
+                        Objects.requireNonNullElse(entry.untilMs(), entry.fromMs())))
+            .summaryStatistics();
+    return times.size() < findings.size()
+        ? ""
+        : " written between "
+            + Instant.ofEpochMilli(span.getMin())
+            + " and "
+            + Instant.ofEpochMilli(span.getMax());
+  }
+}

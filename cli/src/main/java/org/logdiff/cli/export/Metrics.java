@@ -1,0 +1,98 @@
+package org.logdiff.cli.export;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.text.Phrases;
+
+/** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
+public final class Metrics {
+  private final Appendable out;
+
+  /** Keeps the series of several clusters' files apart. */
+  private final String cluster;
+
+  private Metrics(Appendable out, String clusterId) {
+    this.out = out;
+    cluster = label("cluster_id", clusterId);
+  }
+
+  public static void write(
+      ComparisonReport report, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    Metrics metrics =
+        new Metrics(
+            out,
+            report.partitions().stream()
+                .map(partition -> partition.background().clusterId())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(""));
+    Map<String, Long> partitions = new TreeMap<>();
+    Map<String, Long> findings = new TreeMap<>();
+    for (Verdict verdict : Verdict.values()) {
+      partitions.put(
+          label("verdict", Phrases.name(verdict)),
+          report.partitions().stream().filter(partition -> partition.verdict() == verdict).count());
+    }
+    for (PartitionReport partition : report.partitions()) {
+      for (Finding finding : partition.findings()) {
+        findings.merge(
+            String.join(
+                ",",
+                label("topic", partition.topic()),
+                label("replica", Objects.requireNonNullElse(finding.replica(), "")),
+                label("id", finding.kind().id()),
+                label("severity", Phrases.name(finding.severity()))),
+            1L,
+            Long::sum);
+      }
+    }
+    metrics.gauge(
+        "last_run_timestamp_seconds",
+        "When the comparison ended.",
+        Map.of("", finished.getEpochSecond()));
+    metrics.gauge(
+        "exit_status",
+        "0 consistent, 1 an error was found, 2 not done, 3 undetermined.",
+        Map.of("", (long) exitStatus));
+    metrics.gauge(
+        "failures",
+        "Things that were asked for and could not be done.",
+        Map.of("", (long) report.failures().size()));
+    metrics.gauge("partitions", "Partitions compared.", partitions);
+    metrics.gauge("findings", "Findings, without known ones.", findings);
+    metrics.gauge(
+        "known_findings",
+        "Findings left out by --known.",
+        Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
+  }
+
+  private void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {
+    out.append("# HELP logdiff_" + name + " " + help + "\n# TYPE logdiff_" + name + " gauge\n");
+    for (Map.Entry<String, Long> series : byLabels.entrySet()) {
+      out.append(
+          "logdiff_"
+              + name
+              + "{"
+              + cluster
+              + (series.getKey().isEmpty() ? "" : "," + series.getKey())
+              + "} "
+              + series.getValue()
+              + "\n");
+    }
+  }
+
+  private static String label(String name, String value) {
+    return name
+        + "=\""
+        + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+        + "\"";
+  }
+}
