@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.compare.TailCase;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -30,7 +31,7 @@ final class DamagedBatchCheck extends DamageCheck {
                 .isTorn();
     if (isTorn) {
       return draft(FindingKind.TORN_TAIL, "the last batch of " + name + " is not there whole")
-          .effect("none: the broker cuts the torn batch off when it starts")
+          .effect("none: " + AtStart.CUTS_TORN_BATCH.words())
           .remedy(
               "If this is a copy, copy again from a stopped broker; else nothing: the broker"
                   + " recovers by itself.");

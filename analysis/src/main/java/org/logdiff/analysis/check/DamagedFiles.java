@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -121,7 +122,7 @@ final class DamagedFiles {
               .rebuild();
       case DAMAGED_SNAPSHOT ->
           draft
-              .effect("none: a broker that starts drops it and replays from the one before")
+              .effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words())
               .remedy("Nothing, if the log before it is intact.");
       case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
           draft

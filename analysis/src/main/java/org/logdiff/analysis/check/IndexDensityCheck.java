@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.FindingKind;
@@ -105,14 +106,15 @@ final class IndexDensityCheck implements IndexCheck {
             .observed(SegmentPath.of(of, kind).getFileName() + " is not there")
             .effect(
                 isBuiltAnew
-                    ? "none: the broker builds it anew when it starts"
-                    : "a broker that starts makes an empty one; searches for a time then miss this"
+                    ? "none: " + AtStart.BUILDS_OFFSET_INDEX.words()
+                    : AtStart.MAKES_EMPTY_TIME_INDEX.words()
+                        + "; searches for a time then miss this"
                         + " segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
             .remedy(
                 "If this is a copy, copy the indexes too. "
                     + (isBuiltAnew
-                        ? "Else nothing: the broker builds it anew when it starts."
+                        ? "Else nothing: " + AtStart.BUILDS_OFFSET_INDEX.words() + "."
                         : "Else: " + IndexRemedy.of(SegmentPath.of(of, kind)))));
   }
 

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
@@ -42,9 +43,7 @@ final class LeftoversCheck implements ReplicaCheck {
     if (!swaps.isEmpty() && !isInUse) {
       findings.add(
           draft(FindingKind.UNFINISHED_SWAP, "a swap of segments was not finished", swaps)
-              .derived(
-                  "at its next start the broker puts them in place of the segments that they cover",
-                  "1")
+              .derived(AtStart.FINISHES_SWAP.words(), "1")
               .effect("what is read now is not what will be read after the next start")
               .remedy(
                   "Nothing, if the broker is to be started: it finishes the swap.",
@@ -56,7 +55,7 @@ final class LeftoversCheck implements ReplicaCheck {
                   FindingKind.LEFTOVER_FILES,
                   "files of a cleaning or deletion are still there: " + others.size(),
                   others)
-              .derived("the broker deletes them, at its next start at the latest", "1")
+              .derived(AtStart.DELETES_LEFTOVERS.words(), "1")
               .remedy(
                   "Nothing. Keep a .log.deleted as long as records are looked for: it may hold"
                       + " some that are gone from the log."));

@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;
@@ -146,8 +147,8 @@ final class OffsetIndexCheck implements IndexCheck {
                     + "; "
                     + why)
             .effect(
-                "fetches from such offsets on fail or miss records; a broker that stopped in order"
-                    + " does not notice when it starts")
+                "fetches from such offsets on fail or miss records; "
+                    + AtStart.OVERLOOKS_INDEX_ENTRY.words())
             .exhibit(
                 file,
                 (long) next * OffsetIndex.ENTRY_SIZE_BYTES,

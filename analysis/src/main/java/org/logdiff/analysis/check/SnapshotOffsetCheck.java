@@ -1,5 +1,6 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.snapshot.ProducerSnapshot;
@@ -34,7 +35,7 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
                     "the log once went further here: it has lost its end, or was copied before the"
                         + " snapshot was",
                     "1")
-                .effect("none by the snapshot itself: the broker drops it when it starts")
+                .effect("none by the snapshot itself: " + AtStart.DROPS_SNAPSHOT_BEYOND_END.words())
                 .exhibit(
                     snapshot.file(),
                     0,

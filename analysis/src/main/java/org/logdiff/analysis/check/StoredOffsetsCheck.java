@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
@@ -64,7 +65,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         stored.logStart(),
         FindingKind.LOG_START_BEYOND_LOG_END,
         "the stored log start lies beyond the log's end",
-        "a broker that starts with it drops the whole log",
+        AtStart.DROPS_LOG.words(),
         "everything in this replica is about to be lost",
         "Do not start the broker. Keep a copy of the replica.",
         "Find out whether the log lost its end or the checkpoint is wrong; then correct the latter,"

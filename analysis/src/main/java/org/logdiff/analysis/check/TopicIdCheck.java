@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.RecordPoint;
@@ -76,8 +77,9 @@ final class TopicIdCheck implements ReplicaCheck {
                 "1")
             .assuming("the files are of one moment")
             .effect(
-                "a broker serves nothing of it: when it starts it takes the directory for a stray"
-                    + " one, or refuses the partition")
+                "a broker serves nothing of it: "
+                    + AtStart.RENAMES_TO_STRAY.words()
+                    + ", or refuses the partition")
             .exhibit(file, 0, 0, null, "topic id " + stored)
             .remedy(
                 "Keep a copy of the directory if its records matter.",

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.replica.LastStop;
 import org.logdiff.analysis.replica.Replica;
@@ -156,15 +157,16 @@ final class DamageFindings {
       return "reads that reach the damage fail, and followers cannot copy it";
     }
     return switch (tail.get()) {
-      case UNFLUSHED, CUT_SHORT -> "none: the broker cuts the torn batch off when it starts";
-      case FLUSHED ->
-          "the broker cuts it off when it starts; records that were safe are lost with it";
+      case UNFLUSHED, CUT_SHORT -> "none: " + AtStart.CUTS_TORN_BATCH.words();
+      case FLUSHED -> AtStart.CUTS_DAMAGE.words() + "; records that were safe are lost with it";
       case STOPPED_CLEANLY ->
-          "the broker does not look at it when it starts, and appends behind it; reads that reach"
+          AtStart.OVERLOOKS_DAMAGE.words()
+              + "; reads that reach"
               + " it fail, and followers cannot copy it";
       case UNKNOWN ->
           "if the broker was stopped cleanly, reads that reach the damage fail, and followers"
-              + " cannot copy it; else the broker cuts it off when it starts";
+              + " cannot copy it; else "
+              + AtStart.CUTS_DAMAGE.words();
     };
   }
 

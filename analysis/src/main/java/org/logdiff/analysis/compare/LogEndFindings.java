@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -73,8 +74,9 @@ final class LogEndFindings {
                 new Effect(
                     replica.name(),
                     null,
-                    "what followed is not there; a broker that starts with this copies it anew from"
-                        + " the leader, and if it becomes leader itself, it is lost")))
+                    "what followed is not there; "
+                        + AtStart.TAKES_SHORT_LOG.words()
+                        + ", and if it becomes leader itself, it is lost")))
         .remedy(
             List.of(
                 "If this is a copy, see whether files are missing, or copy again from a stopped"

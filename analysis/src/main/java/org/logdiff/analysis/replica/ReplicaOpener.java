@@ -120,7 +120,8 @@ public final class ReplicaOpener {
     long logStart = logStart(source, firstOffset, logEnd, notes);
     LeaderEpochs epochs = leaderEpochs(directory, files);
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
-      noteMissingStart(source, firstOffset, epochs, notes); // else it is named already
+      boolean isDeleting = logDir.isInUse() && !directory.leftoverSegments().isEmpty();
+      noteMissingStart(source, firstOffset, epochs, isDeleting, notes); // else it is named already
     }
     return new Replica(
         source.name(),
@@ -157,8 +158,8 @@ public final class ReplicaOpener {
                   + stored.getAsLong()
                   + ", beyond its end at "
                   + logEnd
-                  + "; it was compared as if it said nothing, but a broker that starts with it"
-                  + " drops the whole log"));
+                  + "; it was compared as if it said nothing, but "
+                  + AtStart.DROPS_LOG.words()));
       return firstOffset;
     }
     return Math.max(firstOffset, stored.orElse(firstOffset));
@@ -170,7 +171,11 @@ public final class ReplicaOpener {
    * without that checkpoint it stays a remark.
    */
   private static void noteMissingStart(
-      ReplicaSource source, long firstOffset, LeaderEpochs epochs, List<NotExamined> notes) {
+      ReplicaSource source,
+      long firstOffset,
+      LeaderEpochs epochs,
+      boolean isDeleting,
+      List<NotExamined> notes) {
     Optional<OffsetCheckpoint> logStarts = source.logDir().logStartOffsets();
     long expected =
         Math.min(firstOffset, LogDir.entry(logStarts, source.partition()).orElse(firstOffset));
@@ -187,7 +192,7 @@ public final class ReplicaOpener {
                   + "; see whether files are missing in this copy",
               // A running broker trims that checkpoint a moment after retention has deleted a
               // segment.
-              logStarts.isPresent() && !source.logDir().isInUse()));
+              logStarts.isPresent() && !isDeleting));
     }
   }
 

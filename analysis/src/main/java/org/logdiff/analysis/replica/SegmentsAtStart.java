@@ -177,7 +177,9 @@ final class SegmentsAtStart {
               replica,
               swap.log().path().getFileName().toString(),
               isAmbiguous
-                  ? "a swap that the broker did not finish: at its next start it replaces segments;"
+                  ? "files of a swap that the broker did not finish: "
+                      + AtStart.FINISHES_SWAP.words()
+                      + ";"
                       + " which ones cannot be said, since a swap is damaged"
                   : "a swap that the broker did not finish; compared as the broker will use it when"
                       + " it starts, in place of "
@@ -189,8 +191,8 @@ final class SegmentsAtStart {
           new NotExamined(
               replica,
               swap.log().path().getFileName().toString(),
-              "part of a replacement of which not all was written; the broker drops it at its next"
-                  + " start",
+              "files of a replacement of which not all was written; "
+                  + AtStart.DELETES_LEFTOVERS.words(),
               false));
     }
     for (SegmentFiles old : repeated) {

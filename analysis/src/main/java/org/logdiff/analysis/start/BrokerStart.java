@@ -78,6 +78,9 @@ final class BrokerStart {
             .collect(
                 Collectors.groupingBy(LoadedLog::partition, TreeMap::new, Collectors.toList()));
     served.forEach(this::requireOne);
+    logs.stream()
+        .filter(log -> log.use() == LoadedLog.Use.FUTURE)
+        .forEach(future -> noteFuture(future, served.getOrDefault(future.partition(), List.of())));
     requireOneIdentity();
     asLeader(served, committed);
     findings.addAll(asFollower);
@@ -260,5 +263,24 @@ final class BrokerStart {
         .filter(topic -> topic.removed().isEmpty())
         .flatMap(topic -> metadata.partition(partition))
         .map(PartitionHistory::last);
+  }
+
+  /** Source: {@code LogManager.recoverAbandonedFutureLogs}, Kafka 4.4.0. */
+  private void noteFuture(LoadedLog future, List<LoadedLog> current) {
+    long end = current.stream().mapToLong(LoadedLog::logEndOffset).max().orElse(0);
+    boolean isShorter = future.logEndOffset() < end;
+    notes.add(
+        new NotExamined(
+            name,
+            future.directory().toString(),
+            "it replaces the replica if the controller has already assigned the partition to this log dir, which is not replayed"
+                + (isShorter
+                    ? "; it ends at "
+                        + future.logEndOffset()
+                        + " instead of "
+                        + end
+                        + ", so let another broker lead"
+                    : ""),
+            isShorter));
   }
 }

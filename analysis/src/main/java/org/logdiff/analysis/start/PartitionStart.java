@@ -103,6 +103,18 @@ public record PartitionStart(
       LoadedLog.Use use = isMetadata ? LoadedLog.Use.SERVED : use(name, topicId);
       int expired = 0;
       if (isMetadata) {
+        // No recovery point says what was flushed; after a clean shutdown all was, so nothing is
+        // merely torn.
+        if (wasClean
+            && hazards.isEmpty()
+            && log.segments(0).stream()
+                .anyMatch(segment -> segment.fate() == LoadedLog.Fate.TRUNCATED)) {
+          hazards.add(
+              new Hazard(
+                  Hazard.Cause.METADATA_TRUNCATED,
+                  log.kept().get(log.kept().size() - 1).log.path(),
+                  "it ends in damage, from offset " + log.logEndOffset() + " on"));
+        }
         hazards.replaceAll(
             hazard ->
                 new Hazard(
