@@ -43,6 +43,8 @@ class HarmlessAdviceTest {
         "cut 1 | j=1 | unclean 1 | k=- | k=- | back 3 | roll 1 | fullpass 1; conflicting-record on kafka2 at 0",
         "policy delete | k=1 j=1 | kill 3 | roll | old 1 2 | policy compact; only-copy on kafka3 at 0",
         "policy delete | k=1 j=1 | kill 3 | roll | old 1 2; ''",
+        "p1: begin | p1: k=1 | wait 1000000 | j=1; open-on-all-replicas on null at 0",
+        "p1: begin | p1: k=1 | wait 60000 | j=1; ''",
         "p3: begin | p3: k=1 | roll 1 | kill 2 3 | p3: abort | p2: begin | p2: k=- | roll 1 | fullpass 1 | lacks 1 1; missing-segment on kafka1 at 1",
         "k=1 | roll | k=- a=1 | roll | b=1 | lacks 2 1; missing-segment on kafka2 at 1"
       })

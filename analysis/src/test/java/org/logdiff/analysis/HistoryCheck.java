@@ -67,6 +67,7 @@ final class HistoryCheck {
     List<Finding> findings =
         report.partitions().get(0).findings().stream()
             .filter(finding -> finding.kind() != FindingKind.STALLED_CLEANER)
+            .filter(finding -> !isTrulyOpenOnAll(aftermath, finding))
             .toList();
     List<Loss> losses = new ArrayList<>(aftermath.truth().losses());
     losses.addAll(aftermath.truth().atRisk());
@@ -366,5 +367,15 @@ final class HistoryCheck {
           default -> false;
         };
     return isOfKind && isPlace;
+  }
+
+  /** The model's transactions have no timeout. */
+  private static boolean isTrulyOpenOnAll(Aftermath aftermath, Finding finding) {
+    return finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
+        && aftermath.replicas().stream()
+                .mapToLong(ReplicaState::lastStableOffset)
+                .max()
+                .orElseThrow()
+            == finding.offset();
   }
 }

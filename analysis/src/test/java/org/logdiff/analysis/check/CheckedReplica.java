@@ -28,7 +28,8 @@ final class CheckedReplica {
         partition,
         (findings, name) -> {
           Coordinator coordinator = new Coordinator(List.of(logDirPath));
-          return TransactionChecks.of(findings, producer -> coordinator.endOf(producer, name));
+          return TransactionChecks.of(
+              findings, (producer, logEndMs) -> coordinator.endOf(producer, name, logEndMs));
         });
   }
 

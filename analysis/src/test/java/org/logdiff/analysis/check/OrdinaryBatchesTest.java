@@ -93,7 +93,8 @@ class OrdinaryBatchesTest {
         "foo-0",
         (findings, partition) -> {
           List<ReplicaCheck> checks =
-              new ArrayList<>(TransactionChecks.of(findings, producer -> Optional.empty()));
+              new ArrayList<>(
+                  TransactionChecks.of(findings, (producer, logEndMs) -> Optional.empty()));
           checks.add(new LeaderEpochCheck(findings));
           checks.add(new OffsetIndexCheck(findings));
           checks.add(new TimeIndexCheck(findings));
