@@ -165,7 +165,8 @@ public final class ProgressLine implements Progress, AutoCloseable {
 
     private void show(String text) {
       try {
-        terminal.write(text);
+        // Without autowrap it stays one line in a window that is made narrower.
+        terminal.write(printable.screenColumns() > 0 ? "\033[?7l" + text + "\033[?7h" : text);
         terminal.flush();
       } catch (IOException e) {
         // progress is not worth a complaint

@@ -81,7 +81,9 @@ public final class HtmlReport {
     failures(html, report.failures());
     sections(html, ordered.subList(0, sections));
     html.begin("section");
-    new NotExaminedList(html).write("h2", report.notExamined());
+    if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
+      new NotExaminedList(html).write("h2", report.notExamined());
+    }
     html.endLine();
     Rules.write(html, ordered.subList(0, sections));
     run(html);

@@ -195,8 +195,9 @@ public final class RemedyScript {
         .append(" \\\n  --property null.marker=")
         .append(quoted(topic.nullMarker()))
         .append(" <<'END_OF_KEYS'\n");
+    String deletion = topic.separator() + topic.nullMarker();
     for (String line : topic.lines()) {
-      out.append(line).append(topic.separator()).append(topic.nullMarker()).append('\n');
+      out.append(line).append(deletion).append('\n');
     }
     out.append("END_OF_KEYS\n");
     out.append("echo ")
