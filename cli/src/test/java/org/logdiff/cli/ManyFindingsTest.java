@@ -144,7 +144,9 @@ class ManyFindingsTest {
         status,
         Program.run(
             test.console,
-            Stream.concat(Stream.of(cluster), Stream.of(options))
+            Stream.concat(
+                    Stream.of("kafka1", "kafka2", "kafka3").map(cluster::resolve),
+                    Stream.of(options))
                 .map(Object::toString)
                 .toArray(String[]::new)),
         test::err);
