@@ -395,7 +395,7 @@ class LauncherIT {
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
     assertFalse(run(command, environment, current).err().isEmpty(), "older than a source");
     assertEquals(
-        "mvn -B -q -pl cli -am -DskipTests -Dassembly.skipAssembly=true package\n".repeat(2),
+        "mvn -B -ntp -pl cli -am -DskipTests -Dassembly.skipAssembly=true package\n".repeat(2),
         Files.readString(folder.resolve("mvn.log")));
     assertEquals(List.of(), list(current));
   }
