@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.witness.GroupPosition;
 
@@ -43,7 +44,12 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
             .equals(Collections.singleton(records.nodeId()))) {
       return new Passage(Standing.HAS_READ, before, after, replica + " led all that time");
     }
+    // A deleted value was once read rightly, and an idle group commits the same position again and
+    // again.
+    boolean mayBeOldPosition =
+        before == null && records.finding().kind() == FindingKind.LOST_TOMBSTONE;
     if (!after.isShareGroup()
+        && !mayBeOldPosition
         && after.atMs() >= records.surelyWrongFromMs()
         && records.leadsTo(after.offset())) {
       return new Passage(

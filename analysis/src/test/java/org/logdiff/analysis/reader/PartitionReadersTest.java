@@ -26,6 +26,8 @@ import org.logdiff.samples.Samples;
 
 /** Positions that no capture has, in partitions that real brokers wrote. */
 class PartitionReadersTest {
+  private static final long AFTER_ALL_CAPTURES_MS = 4_000_000_000_000L;
+
   @Test
   void aPositionOfAnEpochThatWasTruncatedIsAhead() throws IOException {
     PartitionReport report = with("unclean-election", 1000, 0);
@@ -78,7 +80,7 @@ class PartitionReadersTest {
             false,
             offset,
             leaderEpoch,
-            1,
+            AFTER_ALL_CAPTURES_MS,
             List.of(),
             new Exhibit(
                 "kafka1",
@@ -88,5 +90,12 @@ class PartitionReadersTest {
                 null,
                 "a place")));
     return readers.result(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+  }
+
+  @Test
+  void aLonePositionBehindADeletedValueProvesNoReading() throws IOException {
+    assertEquals(
+        GroupStanding.Standing.MAY_HAVE_READ,
+        with("lost-tombstone", 2, -1).background().readers().get(0).standing());
   }
 }

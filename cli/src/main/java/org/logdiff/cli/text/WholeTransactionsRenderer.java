@@ -63,6 +63,11 @@ public record WholeTransactionsRenderer(Paint paint, Printable printable) {
                 transaction.isByEpoch() ? "" : " (by clocks)"));
     if (transaction.holdsInPart()) {
       page.item(2, "Holds in part only: ", inPart(transaction));
+      if (transaction.parts().stream().anyMatch(part -> part.endOffset() == null)) {
+        page.paragraph(
+            2,
+            "Where it is open, the replica may only be behind, or copied earlier. Abort nothing before you have compared the replicas.");
+      }
     }
     for (List<Part> alike :
         grouped(transaction.parts().stream(), part -> part.partition() + content(part))) {
