@@ -4,28 +4,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.CheckJson;
-import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
-import org.logdiff.cli.option.PartitionName;
+import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.text.CheckRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Checks replicas by themselves. */
 @Command(
@@ -51,7 +47,7 @@ import picocli.CommandLine.TypeConversionException;
       "2:Something that was asked for could not be done.",
       "3:No error was found, but something could not be examined."
     })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends ConsoleCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "PATH",
@@ -60,17 +56,7 @@ final class CheckCommand implements Callable<Integer> {
               + " directory, or a file in either.")
   private List<String> paths = new ArrayList<>();
 
-  @Option(
-      names = {"-p", "--partition"},
-      paramLabel = "T-P",
-      description = "Of log dirs, check only this partition, as in foo-0. May be repeated.")
-  private List<String> partitions = new ArrayList<>();
-
-  @Option(
-      names = {"-t", "--topic"},
-      paramLabel = "GLOB",
-      description = "Of log dirs, check only topics of such names; * and ? are wild.")
-  private List<String> topicGlobs = new ArrayList<>();
+  @Mixin private PartitionOptions partitions;
 
   @Option(
       names = "--quick",
@@ -86,24 +72,10 @@ final class CheckCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = "--threads",
-      paramLabel = "N",
-      description = "How many threads work. Default: one for each processor.")
-  private int threads = Runtime.getRuntime().availableProcessors();
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
+  @Mixin private ThreadsOption capacity;
 
   CheckCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -111,8 +83,7 @@ final class CheckCommand implements Callable<Integer> {
     CheckRequest request = request();
     String objection = form.objection(examined(request));
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     CheckReport report;
     try (ProgressLine progress = console.progress()) {
@@ -122,12 +93,7 @@ final class CheckCommand implements Callable<Integer> {
     boolean written =
         form.write(
             console,
-            json ->
-                CheckJson.of(
-                        report,
-                        Build.current()
-                            .tool(spec.root().commandLine().getParseResult().originalArgs()))
-                    .write(json),
+            json -> CheckJson.of(report, tool()).write(json),
             text ->
                 new CheckRenderer(form.paint(console), console.printable()).render(report, text));
     return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
@@ -137,19 +103,12 @@ final class CheckCommand implements Callable<Integer> {
     if (quick && deep) {
       throw problem("--quick and --deep cannot be had at once");
     }
-    if (threads < 1) {
-      throw problem("--threads: " + threads + " is not at least 1");
-    }
-    partitions.forEach(
-        name -> {
-          if (!PartitionName.isOne(name)) {
-            throw problem(PartitionName.complaint(name));
-          }
-        });
+    int threads = capacity.threads(spec.commandLine());
+    PartitionSelection selection = partitions.given(spec.commandLine());
     return new CheckRequest(
-        paths.stream().map(this::paths).toList(),
-        partitions,
-        topicGlobs,
+        brokers(paths),
+        selection.partitions(),
+        selection.topicGlobs(),
         quick ? CheckLevel.QUICK : deep ? CheckLevel.DEEP : CheckLevel.NORMAL,
         config.given(spec.commandLine()),
         threads);
@@ -165,17 +124,5 @@ final class CheckCommand implements Callable<Integer> {
                     .map(path -> Files.isRegularFile(path) ? path.getParent() : path)
                     .toList())
         .toList();
-  }
-
-  private List<Path> paths(String path) {
-    try {
-      return BrokerArgument.paths(path);
-    } catch (TypeConversionException e) {
-      throw problem(e.getMessage());
-    }
-  }
-
-  private ParameterException problem(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

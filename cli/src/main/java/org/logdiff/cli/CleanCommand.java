@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.cleaner.CleanerProfile;
@@ -17,7 +16,6 @@ import org.logdiff.cli.file.CleanedDirectories;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.CleaningJson;
-import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
@@ -27,11 +25,8 @@ import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.CleaningRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Replays the log cleaner over one replica. */
@@ -63,7 +58,7 @@ import picocli.CommandLine.TypeConversionException;
       "",
       "The evidence is only read. The high watermark is taken to be the log end."
     })
-final class CleanCommand implements Callable<Integer> {
+final class CleanCommand extends ConsoleCommand {
   /** Each listed record is kept on the heap, some fifty bytes. */
   private static final int MOST_LISTED = 100_000;
 
@@ -139,18 +134,8 @@ final class CleanCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
-
   CleanCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -161,8 +146,7 @@ final class CleanCommand implements Callable<Integer> {
       String objection = directories.objection(guard);
       objection = objection == null ? output.objection(List.of(request.directories())) : objection;
       if (objection != null) {
-        console.complain(objection);
-        return ExitStatus.NOT_DONE.code();
+        return refuse(objection);
       }
       CleaningReport report;
       try (ProgressLine progress = console.progress()) {
@@ -189,10 +173,6 @@ final class CleanCommand implements Callable<Integer> {
                 new CleaningRenderer(output.paint(console), console.printable())
                     .render(report, text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
-  }
-
-  private ToolJson tool() {
-    return Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
   }
 
   private CleaningRequest request() {
@@ -234,9 +214,5 @@ final class CleanCommand implements Callable<Integer> {
       throw problem("--profile: '" + profile + "' is no version as in 3.9 or 4.2");
     }
     return named;
-  }
-
-  private ParameterException problem(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.html.HtmlReport;
@@ -18,25 +18,20 @@ import org.logdiff.cli.json.JsonRenderer;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
-import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.EvidenceOptions;
-import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PageOptions;
-import org.logdiff.cli.option.PartitionName;
+import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.remedy.RemedyScript;
 import org.logdiff.cli.text.TextRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The main job: compares the replicas that several brokers hold. */
 @Command(
@@ -79,7 +74,7 @@ import picocli.CommandLine.TypeConversionException;
       "",
       "Nothing is ever written to the directories. JVM options go into LOGDIFF_OPTS."
     })
-final class CompareCommand implements Callable<Integer> {
+final class CompareCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
@@ -90,19 +85,7 @@ final class CompareCommand implements Callable<Integer> {
       })
   private List<String> directories = new ArrayList<>();
 
-  @Option(
-      names = {"-p", "--partition"},
-      paramLabel = "T-P",
-      description =
-          "Compare only this partition, as in foo-0. May be repeated. Without this and --topic:"
-              + " all that at least two brokers share.")
-  private List<String> partitions = new ArrayList<>();
-
-  @Option(
-      names = {"-t", "--topic"},
-      paramLabel = "GLOB",
-      description = "Compare only topics of such names; * and ? are wild. May be repeated.")
-  private List<String> topicGlobs = new ArrayList<>();
+  @Mixin private PartitionOptions partitions;
 
   @Option(
       names = "--ignore-ids",
@@ -130,42 +113,20 @@ final class CompareCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = "--threads",
-      paramLabel = "N",
-      description = "How many threads work. Default: one for each processor.")
-  private int threads = Runtime.getRuntime().availableProcessors();
-
-  @Option(
-      names = "--memory",
-      paramLabel = "SIZE",
-      defaultValue = MemoryBudget.AUTO,
-      converter = MemoryBudget.class,
-      description =
-          "How much memory tables outside the heap may take, as in 512m. Default: a quarter of what"
-              + " is free.")
-  private long memoryBytes;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
+  @Mixin private CapacityOptions capacity;
 
   @Option(
       names = {"-V", "--version"},
+      order = 2,
       versionHelp = true,
       description = "Show the version.")
   private boolean version;
 
-  @Spec private CommandSpec spec;
-
-  private final Console console;
   private final BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison;
 
   CompareCommand(
       Console console, BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison) {
-    this.console = console;
+    super(console);
     this.comparison = comparison;
   }
 
@@ -177,8 +138,7 @@ final class CompareCommand implements Callable<Integer> {
       objection = pages.objection(request.directories(), output.json());
     }
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     EvidenceOptions.Settings settings;
     try {
@@ -237,9 +197,7 @@ final class CompareCommand implements Callable<Integer> {
     if (maxKeys < 1) {
       throw problem("--max-keys: " + maxKeys + " is not at least 1");
     }
-    if (threads < 1) {
-      throw problem("--threads: " + threads + " is not at least 1");
-    }
+    int threads = capacity.threads(spec.commandLine());
     String contradiction = evidence.contradiction(output.showsKeys());
     if (contradiction == null) {
       contradiction = pages.contradiction(evidence.redacts());
@@ -247,18 +205,13 @@ final class CompareCommand implements Callable<Integer> {
     if (contradiction != null) {
       throw problem(contradiction);
     }
-    partitions.forEach(
-        name -> {
-          if (!PartitionName.isOne(name)) {
-            throw problem(PartitionName.complaint(name));
-          }
-        });
+    PartitionSelection selection = partitions.given(spec.commandLine());
     return new ComparisonRequest(
-        directories.stream().map(this::paths).toList(),
-        partitions,
-        topicGlobs,
+        brokers(directories),
+        selection.partitions(),
+        selection.topicGlobs(),
         threads,
-        memoryBytes,
+        capacity.memoryBytes(),
         maxKeys,
         evidence.showsValues(),
         evidence.wantsManifest(),
@@ -268,14 +221,6 @@ final class CompareCommand implements Callable<Integer> {
         ignoresIds);
   }
 
-  private List<Path> paths(String directory) {
-    try {
-      return BrokerArgument.paths(directory);
-    } catch (TypeConversionException e) {
-      throw problem(e.getMessage());
-    }
-  }
-
   /** A mistyped command would else be reported as a missing directory. */
   private void refuseUnknownCommand(String word) {
     if (word.matches("[a-z]+(-[a-z]+)*") && !Files.exists(Path.of(word))) {
@@ -283,9 +228,5 @@ final class CompareCommand implements Callable<Integer> {
           "'%s' is neither a directory here nor a command; commands: %s"
               .formatted(word, String.join(", ", CommandTree.names())));
     }
-  }
-
-  private ParameterException problem(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
@@ -26,7 +25,6 @@ import org.logdiff.cli.inspect.SelectionOptions;
 import org.logdiff.cli.json.DecodedForm;
 import org.logdiff.cli.json.InspectionJson;
 import org.logdiff.cli.json.ShownParts;
-import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.option.InternalTopicName;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
@@ -36,11 +34,9 @@ import org.logdiff.cli.text.InspectionText;
 import org.logdiff.format.message.InternalTopic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows what is in files and directories of a broker. */
 @Command(
@@ -73,7 +69,7 @@ import picocli.CommandLine.Spec;
       "  logdiff inspect '/data/__consumer_offsets-*' --grep my-group",
       "  logdiff inspect /data/foo-0 --key order-17 --explain --json -"
     })
-final class InspectCommand implements Callable<Integer> {
+final class InspectCommand extends ConsoleCommand {
   @Parameters(
       paramLabel = "PATH",
       arity = "1..*",
@@ -139,19 +135,10 @@ final class InspectCommand implements Callable<Integer> {
       description = "Show all files of a directory, indexes and leftovers included.")
   private boolean allFiles;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
   private boolean hasFailed;
 
   InspectCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -161,8 +148,7 @@ final class InspectCommand implements Callable<Integer> {
     }
     String objection = output.objection(List.of(examined()));
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     Optional<Decoder> builtIn = Decoder.of(decode);
     try (ProgramDecoder program = new ProgramDecoder(decode, console::complain)) {
@@ -242,14 +228,6 @@ final class InspectCommand implements Callable<Integer> {
                   case HEX -> DecodedForm.OTHER_TEXT;
                 })
         .orElse(DecodedForm.OTHER_TEXT);
-  }
-
-  private ToolJson tool() {
-    Build build = Build.current();
-    return ToolJson.of(
-        build.version(),
-        build.commit(),
-        spec.commandLine().getParent().getParseResult().originalArgs());
   }
 
   /** Hands on what is found. */

@@ -1,10 +1,8 @@
 package org.logdiff.cli;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -12,26 +10,22 @@ import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.key.KeyDisclosure;
-import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
-import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
-import org.logdiff.cli.option.PartitionName;
+import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.RiskRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** What is about to be lost. */
 @Command(
@@ -58,7 +52,7 @@ import picocli.CommandLine.TypeConversionException;
       "2:Something that was asked for could not be done.",
       "3:Nothing is at risk as far as was seen, but not everything was."
     })
-final class RiskCommand implements Callable<Integer> {
+final class RiskCommand extends ConsoleCommand {
   /** Of one partition: more than anyone reads. */
   private static final int LISTED = 100;
 
@@ -71,19 +65,7 @@ final class RiskCommand implements Callable<Integer> {
       })
   private List<String> directories = new ArrayList<>();
 
-  @Option(
-      names = {"-p", "--partition"},
-      paramLabel = "T-P",
-      description =
-          "Assess only this partition, as in foo-0. May be repeated. Without this and --topic:"
-              + " all that at least two brokers share.")
-  private List<String> partitions = new ArrayList<>();
-
-  @Option(
-      names = {"-t", "--topic"},
-      paramLabel = "GLOB",
-      description = "Assess only topics of such names; * and ? are wild. May be repeated.")
-  private List<String> topicGlobs = new ArrayList<>();
+  @Mixin private PartitionOptions partitions;
 
   @Option(
       names = "--at",
@@ -105,31 +87,8 @@ final class RiskCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = "--threads",
-      paramLabel = "N",
-      description = "How many threads work. Default: one for each processor.")
-  private int threads = Runtime.getRuntime().availableProcessors();
+  @Mixin private CapacityOptions capacity;
 
-  @Option(
-      names = "--memory",
-      paramLabel = "SIZE",
-      defaultValue = MemoryBudget.AUTO,
-      converter = MemoryBudget.class,
-      description =
-          "How much memory tables outside the heap may take, as in 512m. Default: a quarter of what"
-              + " is free.")
-  private long memoryBytes;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
   private final BiFunction<RiskRequest, Progress, RiskReport> assessment;
 
   RiskCommand(Console console) {
@@ -137,7 +96,7 @@ final class RiskCommand implements Callable<Integer> {
   }
 
   RiskCommand(Console console, BiFunction<RiskRequest, Progress, RiskReport> assessment) {
-    this.console = console;
+    super(console);
     this.assessment = assessment;
   }
 
@@ -146,8 +105,7 @@ final class RiskCommand implements Callable<Integer> {
     RiskRequest request = request();
     String objection = output.objection(request.comparison().directories());
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     RiskReport report;
     try (ProgressLine progress = console.progress()) {
@@ -178,37 +136,18 @@ final class RiskCommand implements Callable<Integer> {
     if (directories.isEmpty()) {
       throw problem("name at least two brokers' log dirs, one for each broker");
     }
-    if (threads < 1) {
-      throw problem("--threads: " + threads + " is not at least 1");
-    }
-    partitions.forEach(
-        name -> {
-          if (!PartitionName.isOne(name)) {
-            throw problem(PartitionName.complaint(name));
-          }
-        });
+    int threads = capacity.threads(spec.commandLine());
+    PartitionSelection selection = partitions.given(spec.commandLine());
     ComparisonRequest comparison =
         new ComparisonRequest(
-            directories.stream().map(this::paths).toList(),
-            partitions,
-            topicGlobs,
+            brokers(directories),
+            selection.partitions(),
+            selection.topicGlobs(),
             threads,
-            memoryBytes,
+            capacity.memoryBytes(),
             LISTED);
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
     GivenConfig given = config.given(spec.commandLine());
     return new RiskRequest(comparison.with(given, ignoresIds), atMs, given);
-  }
-
-  private List<Path> paths(String directory) {
-    try {
-      return BrokerArgument.paths(directory);
-    } catch (TypeConversionException e) {
-      throw problem(e.getMessage());
-    }
-  }
-
-  private ParameterException problem(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

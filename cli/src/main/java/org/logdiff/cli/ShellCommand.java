@@ -1,25 +1,18 @@
 package org.logdiff.cli;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.ColorWord;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.shell.Settings;
 import org.logdiff.cli.shell.ShellStart;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Takes one command after another. */
 @Command(
@@ -52,7 +45,7 @@ import picocli.CommandLine.TypeConversionException;
       "In it, 'help' lists the commands. History is kept in",
       "$XDG_STATE_HOME/logdiff/history, else ~/.local/state/logdiff/history."
     })
-final class ShellCommand implements Callable<Integer> {
+final class ShellCommand extends ConsoleCommand {
   @Parameters(
       paramLabel = "DIR",
       arity = "1..*",
@@ -101,18 +94,8 @@ final class ShellCommand implements Callable<Integer> {
       description = "Colour text: auto, always or never. Default: on a terminal.")
   private ColorMode color;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
-
   ShellCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -122,14 +105,6 @@ final class ShellCommand implements Callable<Integer> {
             new CommandsForShell(spec),
             new Settings(showKeys, showValues, color, Optional.ofNullable(at)),
             echo)
-        .run(directories, directories.stream().map(this::paths).toList(), place, commands);
-  }
-
-  private List<Path> paths(String directory) {
-    try {
-      return BrokerArgument.paths(directory);
-    } catch (TypeConversionException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage());
-    }
+        .run(directories, brokers(directories), place, commands);
   }
 }

@@ -1,9 +1,9 @@
 package org.logdiff.cli;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -17,7 +17,6 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.StartJson;
 import org.logdiff.cli.json.ToolJson;
-import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.MemoryBudget;
@@ -26,12 +25,8 @@ import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.StartRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Replays a broker's start. */
 @Command(
@@ -55,7 +50,7 @@ import picocli.CommandLine.TypeConversionException;
       "2:Something that was asked for could not be done.",
       "3:No error was found, but something could not be replayed."
     })
-final class StartCommand implements Callable<Integer> {
+final class StartCommand extends ConsoleCommand {
   private static final int LISTED_FINDINGS = 100;
 
   @Parameters(
@@ -77,39 +72,33 @@ final class StartCommand implements Callable<Integer> {
       paramLabel = "TIME",
       converter = Moment.class,
       description = "When it starts, for retention. Default: now.")
-  private long atMs = System.currentTimeMillis();
+  private Instant at = Instant.now();
 
   @Mixin private ConfigOption config;
   @Mixin private FormOptions form;
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-  private final Console console;
-
   StartCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() {
     StartRequest request =
-        new StartRequest(paths(directories), paths(beside), config.given(spec.commandLine()), atMs);
+        new StartRequest(
+            brokers(directories),
+            brokers(beside),
+            config.given(spec.commandLine()),
+            at.toEpochMilli());
     List<List<Path>> all =
         Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
     String objection = form.objection(all);
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     StartReport report = new Starts(request).replay(() -> compare(all, request.config()));
     report.failures().forEach(console::complain);
-    ToolJson tool = Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
+    ToolJson tool = tool();
     boolean isWritten =
         form.write(
             console,
@@ -131,14 +120,6 @@ final class StartCommand implements Callable<Integer> {
                   LISTED_FINDINGS)
               .with(given, false),
           progress);
-    }
-  }
-
-  private List<List<Path>> paths(List<String> arguments) {
-    try {
-      return arguments.stream().map(BrokerArgument::paths).toList();
-    } catch (TypeConversionException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage());
     }
   }
 }

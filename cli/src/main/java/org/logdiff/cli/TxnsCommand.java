@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
@@ -13,10 +12,8 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
-import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
-import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.PartitionName;
 import org.logdiff.cli.option.ReadingOptions;
@@ -24,12 +21,8 @@ import org.logdiff.cli.text.TransactionsRenderer;
 import org.logdiff.cli.text.WholeTransactionsRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Shows the transactions of one replica. */
 @Command(
@@ -60,7 +53,7 @@ import picocli.CommandLine.TypeConversionException;
       "Outcomes are those that this replica's broker serves; where a marker is lost on",
       "it, they are not the true ones. Only a comparison of replicas can tell."
     })
-final class TxnsCommand implements Callable<Integer> {
+final class TxnsCommand extends ConsoleCommand {
   /** Each listed transaction is kept on the heap, some hundred bytes. */
   private static final int MOST_LISTED = 100_000;
 
@@ -112,18 +105,8 @@ final class TxnsCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
-
   TxnsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -134,8 +117,7 @@ final class TxnsCommand implements Callable<Integer> {
     }
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
@@ -155,7 +137,7 @@ final class TxnsCommand implements Callable<Integer> {
     if (partition != null) {
       throw problem("--partition goes with one DIR, and without --transactional-id");
     }
-    List<List<Path>> brokers = directories.stream().map(this::paths).toList();
+    List<List<Path>> brokers = brokers(directories);
     String objection = output.objection(brokers);
     if (objection != null) {
       console.complain(objection);
@@ -185,10 +167,6 @@ final class TxnsCommand implements Callable<Integer> {
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private ToolJson tool() {
-    return Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
-  }
-
   private TransactionsRequest request() {
     if (partition != null && !PartitionName.isOne(partition)) {
       throw problem(
@@ -207,17 +185,5 @@ final class TxnsCommand implements Callable<Integer> {
         new TransactionFilter(
             open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId)),
         limit);
-  }
-
-  private List<Path> paths(String directory) {
-    try {
-      return BrokerArgument.paths(directory);
-    } catch (TypeConversionException e) {
-      throw problem(e.getMessage());
-    }
-  }
-
-  private ParameterException problem(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -20,7 +19,6 @@ import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.JsonTree;
 import org.logdiff.cli.key.Salt;
-import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.VerificationRenderer;
@@ -29,12 +27,8 @@ import org.logdiff.cli.verify.VerificationJson;
 import org.logdiff.cli.verify.Verifier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Checks evidence that somebody else has gathered. */
 @Command(
@@ -58,7 +52,7 @@ import picocli.CommandLine.TypeConversionException;
       "1:Something does not hold.",
       "2:Something could not be checked."
     })
-final class VerifyEvidenceCommand implements Callable<Integer> {
+final class VerifyEvidenceCommand extends ConsoleCommand {
   private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
   private static final long MEMORY_BYTES = 512L << 20;
 
@@ -82,27 +76,16 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
 
   @Mixin private ReadingOptions reading;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  private boolean help;
-
-  @Spec private CommandSpec spec;
-
-  private final Console console;
-
   VerifyEvidenceCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() {
-    List<List<Path>> brokers = directories.stream().map(this::paths).toList();
+    List<List<Path>> brokers = brokers(directories);
     String objection = form.objection(brokers);
     if (objection != null) {
-      console.complain(objection);
-      return ExitStatus.NOT_DONE.code();
+      return refuse(objection);
     }
     JsonNode read = read();
     if (read == null) {
@@ -119,13 +102,11 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
     }
     Intake intake = Intake.of(brokers);
     intake.failures().forEach(console::complain);
-    Verification verification =
-        verify(new Verifier(read, secret, Build.current().tool(arguments())), intake.brokers());
+    Verification verification = verify(new Verifier(read, secret, tool()), intake.brokers());
     boolean written =
         form.write(
             console,
-            json ->
-                VerificationJson.of(verification, Build.current().tool(arguments())).write(json),
+            json -> VerificationJson.of(verification, tool()).write(json),
             text ->
                 new VerificationRenderer(form.paint(console), console.printable())
                     .render(verification, text));
@@ -185,17 +166,5 @@ final class VerifyEvidenceCommand implements Callable<Integer> {
     ExitStatus holds =
         verification.problems().isEmpty() ? ExitStatus.CLEAN : ExitStatus.ERROR_FOUND;
     return holds.and(verification.notChecked().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
-  }
-
-  private List<String> arguments() {
-    return spec.root().commandLine().getParseResult().originalArgs();
-  }
-
-  private List<Path> paths(String directory) {
-    try {
-      return BrokerArgument.paths(directory);
-    } catch (TypeConversionException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage());
-    }
   }
 }

@@ -158,4 +158,12 @@ class StartCommandTest {
     bytes[RecordBatchHeader.SIZE_BYTES] ^= 1;
     Files.write(file, bytes);
   }
+
+  @Test
+  void takesTheTimeOfTheStart() throws IOException {
+    JsonNode started =
+        JsonRun.of(
+            "start", Samples.named("healthy").broker("kafka1"), "--at", "2031-01-01T00:00:00Z");
+    assertTrue(started.path("at").toString().contains("2031-01-01"), started::toString);
+  }
 }

@@ -19,6 +19,8 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.DirectoryNames;
+import org.logdiff.analysis.select.Glob;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -111,7 +113,7 @@ final class CheckTargets {
       }
     }
     for (String glob : request.topicGlobs()) {
-      Pattern pattern = TopicGlob.pattern(glob);
+      Pattern pattern = Glob.pattern(glob);
       if (found.stream().noneMatch(partition -> pattern.matcher(partition.topic()).matches())) {
         failures.add(glob + ": nothing given holds such a topic");
       }
@@ -119,10 +121,7 @@ final class CheckTargets {
   }
 
   private boolean isWanted(TopicPartition partition) {
-    return request.partitions().isEmpty() && request.topicGlobs().isEmpty()
-        || request.partitions().contains(partition.toString())
-        || request.topicGlobs().stream()
-            .anyMatch(glob -> TopicGlob.pattern(glob).matcher(partition.topic()).matches());
+    return new PartitionSelection(request.partitions(), request.topicGlobs()).takes(partition);
   }
 
   /** One argument: what its paths hold. */

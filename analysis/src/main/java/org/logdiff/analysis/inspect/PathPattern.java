@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.select.Glob;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 
@@ -36,7 +37,7 @@ final class PathPattern {
 
   private static List<Path> step(List<Path> directories, String name) throws IOException {
     List<Path> found = new ArrayList<>();
-    Pattern pattern = pattern(name);
+    Pattern pattern = Glob.pattern(name);
     for (Path directory : directories) {
       if (!isWild(name)) {
         Path child = directory.resolve(name);
@@ -60,18 +61,5 @@ final class PathPattern {
 
   private static boolean isWild(String text) {
     return text.indexOf('*') >= 0 || text.indexOf('?') >= 0;
-  }
-
-  private static Pattern pattern(String name) {
-    StringBuilder regex = new StringBuilder();
-    for (char c : name.toCharArray()) {
-      regex.append(
-          switch (c) {
-            case '*' -> ".*";
-            case '?' -> ".";
-            default -> Pattern.quote(String.valueOf(c));
-          });
-    }
-    return Pattern.compile(regex.toString(), Pattern.DOTALL);
   }
 }

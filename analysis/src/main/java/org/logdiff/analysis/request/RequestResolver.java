@@ -24,6 +24,7 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.select.Glob;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -331,7 +332,7 @@ public final class RequestResolver {
         named.add(partition.get());
       }
     }
-    List<Pattern> globs = request.topicGlobs().stream().map(RequestResolver::glob).toList();
+    List<Pattern> globs = request.topicGlobs().stream().map(Glob::pattern).toList();
     for (int i = 0; i < globs.size(); i++) {
       Pattern glob = globs.get(i);
       if (sources.keySet().stream().noneMatch(p -> glob.matcher(p.topic()).matches())) {
@@ -376,18 +377,5 @@ public final class RequestResolver {
           }
         });
     return selected;
-  }
-
-  private static Pattern glob(String glob) {
-    StringBuilder regex = new StringBuilder();
-    for (char c : glob.toCharArray()) {
-      regex.append(
-          switch (c) {
-            case '*' -> ".*";
-            case '?' -> ".";
-            default -> Pattern.quote(String.valueOf(c));
-          });
-    }
-    return Pattern.compile(regex.toString());
   }
 }

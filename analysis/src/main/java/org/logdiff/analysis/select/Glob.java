@@ -1,12 +1,12 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.select;
 
 import java.util.regex.Pattern;
 
-/** A pattern for topics: {@code *} stands for any characters, {@code ?} for one. */
-final class TopicGlob {
-  private TopicGlob() {}
+/** A pattern for names: {@code *} stands for any characters, {@code ?} for one. */
+public final class Glob {
+  private Glob() {}
 
-  static Pattern pattern(String glob) {
+  public static Pattern pattern(String glob) {
     StringBuilder regex = new StringBuilder();
     for (char c : glob.toCharArray()) {
       regex.append(
@@ -16,6 +16,6 @@ final class TopicGlob {
             default -> Pattern.quote(String.valueOf(c));
           });
     }
-    return Pattern.compile(regex.toString());
+    return Pattern.compile(regex.toString(), Pattern.DOTALL);
   }
 }

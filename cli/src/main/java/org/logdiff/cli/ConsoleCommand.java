@@ -1,0 +1,59 @@
+package org.logdiff.cli;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.option.BrokerArgument;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** What the commands that read evidence have in common. */
+abstract class ConsoleCommand implements Callable<Integer> {
+  final Console console;
+
+  @Spec CommandSpec spec;
+
+  @Option(
+      names = {"-h", "--help"},
+      order = 1,
+      usageHelp = true,
+      description = "Show this help.")
+  private boolean help;
+
+  ConsoleCommand(Console console) {
+    this.console = console;
+  }
+
+  /** The directories that one argument names. */
+  final List<Path> paths(String argument) {
+    try {
+      return BrokerArgument.paths(argument);
+    } catch (TypeConversionException e) {
+      throw problem(e.getMessage());
+    }
+  }
+
+  final List<List<Path>> brokers(List<String> arguments) {
+    return arguments.stream().map(this::paths).toList();
+  }
+
+  final ParameterException problem(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** Says why nothing is done, and gives the exit status. */
+  final int refuse(String why) {
+    console.complain(why);
+    return ExitStatus.NOT_DONE.code();
+  }
+
+  /** This program and its arguments, for the head of a document. */
+  final ToolJson tool() {
+    return Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
+  }
+}
