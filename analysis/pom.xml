@@ -20,6 +20,10 @@
       <artifactId>hash4j</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.logdiff</groupId>
       <artifactId>logdiff-samples</artifactId>
       <scope>test</scope>

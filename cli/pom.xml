@@ -216,6 +216,30 @@ build=${commit}
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
+          <execution>
+            <!-- Else the codecs unpack these to /tmp, which may be noexec, read-only or tiny. -->
+            <id>native</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>zstd-jni,lz4-java,snappy-java</includeArtifactIds>
+              <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so</includes>
+              <outputDirectory>${project.build.directory}/lib/native</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+              <fileMappers>
+                <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  <pattern>.*inux/</pattern>
+                  <replacement>linux-</replacement>
+                </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  <pattern>amd64</pattern>
+                  <replacement>x86_64</replacement>
+                </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+              </fileMappers>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -2,6 +2,7 @@
 module org.logdiff.analysis {
   requires transitive org.logdiff.format;
   requires com.dynatrace.hash4j;
+  requires com.fasterxml.jackson.databind;
 
   exports org.logdiff.analysis;
   exports org.logdiff.analysis.check;
@@ -11,4 +12,12 @@ module org.logdiff.analysis {
   exports org.logdiff.analysis.report;
   exports org.logdiff.analysis.transaction.listing;
   exports org.logdiff.analysis.witness;
+
+  // The records in the manifest of a slim copy.
+  opens org.logdiff.analysis.select to
+      com.fasterxml.jackson.databind;
+  opens org.logdiff.analysis.slim to
+      com.fasterxml.jackson.databind;
+  opens org.logdiff.analysis.start to
+      com.fasterxml.jackson.databind;
 }

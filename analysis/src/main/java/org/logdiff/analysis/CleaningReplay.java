@@ -25,6 +25,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.ReplicaChoice;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /** Replays the log cleaner over one replica. The evidence is only read. */
@@ -76,6 +77,12 @@ public final class CleaningReplay {
 
   private void replay(ReplicaChoice choice) {
     partition = Optional.of(choice.source().partition().toString());
+    if (SlimCopies.holding(choice.source().directory()).isPresent()) {
+      failures.add(
+          choice.source().directory()
+              + ": a slim copy; the cleaner goes by the true sizes of records, so run logdiff clean on the broker");
+      return;
+    }
     try {
       replayBesideBroker(choice);
     } catch (UnwritableOutputException e) {

@@ -32,7 +32,7 @@ final class CommandsForShell implements CommandLineCommands {
   public Collection<String> names() {
     List<String> names = new ArrayList<>(List.of(MAIN_JOB));
     names.addAll(CommandTree.names());
-    names.remove(shell.name());
+    names.removeAll(List.of(shell.name(), "collect", "fleet"));
     return names;
   }
 

@@ -105,6 +105,48 @@ class LauncherIT {
   }
 
   @Test
+  void packagesForHostsAreTheSameTwiceAndNeedNeitherJavaNorTmp() throws Exception {
+    for (String place : List.of("first", "second")) {
+      Outcome packed =
+          run(
+              List.of(distribution.resolve("bin/package-for-hosts").toString(), place),
+              environment,
+              current);
+      assertEquals(0, packed.status(), packed.err());
+    }
+    for (String name : List.of("logdiff-host.tar.gz", "logdiff-host-java.tar.gz")) {
+      assertEquals(
+          -1,
+          Files.mismatch(current.resolve("first/" + name), current.resolve("second/" + name)),
+          name);
+    }
+    run(List.of("tar", "-xzf", "first/logdiff-host-java.tar.gz"), environment, current);
+    environment.put("JAVA_HOME", fakeJava("1.8.0").toString());
+    environment.put("TMPDIR", "/proc"); // not even root can write there
+    String broker = distribution.resolve("samples/captured/healthy/kafka").toString();
+    String launcher = current.resolve("logdiff/bin/logdiff").toString();
+    for (List<String> command :
+        List.of(
+            List.of(launcher, "collect", broker + 1, "--to", "slim.tar.zst"),
+            List.of(
+                launcher,
+                broker + 1,
+                broker + 2,
+                broker + 3,
+                "--junit",
+                "a.xml",
+                "--report",
+                "a.html",
+                "--json",
+                "a.json"),
+            List.of(launcher, "verify-evidence", "a.json"),
+            List.of(launcher, "shell", broker + 1, "-c", "check"))) {
+      Outcome outcome = run(command, environment, current);
+      assertEquals(0, outcome.status(), command + outcome.err());
+    }
+  }
+
+  @Test
   void theShellRuns() throws Exception {
     String broker = distribution.resolve("samples/captured/healthy/kafka1").toString();
     Outcome outcome = launch("shell", broker, "-c", "cd foo-0; goto end");

@@ -164,6 +164,6 @@ class StartCommandTest {
     JsonNode started =
         JsonRun.of(
             "start", Samples.named("healthy").broker("kafka1"), "--at", "2031-01-01T00:00:00Z");
-    assertTrue(started.path("at").toString().contains("2031-01-01"), started::toString);
+    assertEquals(1_924_992_000_000L, started.path("atMs").asLong());
   }
 }

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.DirectoryNames;
 import org.logdiff.analysis.select.Glob;
 import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -209,7 +210,8 @@ final class CheckTargets {
       LogDir files = LogDir.read(listing, smallFiles());
       for (PartitionDirectoryName partition : listing.partitions()) {
         if (partition.state() == PartitionDirectoryName.State.CURRENT
-            && isWanted(partition.partition())) {
+            && isWanted(partition.partition())
+            && !SlimCopies.isOnlyWitness(listing.path(), partition.partition())) {
           add(
               listing,
               files,

@@ -5,11 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.analysis.start.Hazard;
 import org.logdiff.analysis.start.LogDirStart;
 import org.logdiff.analysis.start.StartFindings;
@@ -89,6 +92,11 @@ public final class Checkup {
       Path path = broker.whole().get(i).path();
       List<Hazard> hazards = List.of();
       try {
+        Optional<SlimCopy> slim = SlimCopies.holding(path);
+        if (slim.isPresent()) {
+          checked.add(quoted(slim.get(), broker, path));
+          continue;
+        }
         checkup.check(broker.whole().get(i));
         hazards =
             StartFindings.ofKnownFormats(
@@ -124,5 +132,22 @@ public final class Checkup {
                         hazard.cause() != Hazard.Cause.META_PROPERTIES
                             || !logDir.hasMetaProperties())
                 .toList();
+  }
+
+  private CheckedLogDir quoted(SlimCopy copy, CheckTargets.Broker broker, Path path)
+      throws IOException {
+    QuotedCheck quoted = QuotedCheck.in(copy);
+    quoted.notes().stream().filter(note -> !notes.contains(note)).toList().forEach(notes::add);
+    notes.add(
+        new NotExamined(
+            null,
+            path.toString(),
+            "quoted from the check that logdiff collect has run on the broker; --quick, --deep and --config change nothing here",
+            request.level() == CheckLevel.DEEP,
+            true));
+    return new CheckedLogDir(
+        broker.name(),
+        path,
+        quoted.ofLogDir(copy, broker.name()).stream().filter(broker::isAsked).toList());
   }
 }

@@ -9,6 +9,8 @@ import org.logdiff.analysis.align.SpareThreads;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.ReadOnlyFile;
 
@@ -63,6 +65,11 @@ final class ReplicaJob {
   void run(SpareThreads spare) {
     String name = target.source().partition().toString();
     try {
+      Optional<SlimCopy> slim = SlimCopies.holding(target.source().directory());
+      if (slim.isPresent()) {
+        checked = QuotedCheck.in(slim.get()).ofTarget(target);
+        return;
+      }
       checked =
           new RepeatedCheckup(target.source().directory())
               .run(complaints -> look(name, complaints, spare), failures);

@@ -4,6 +4,7 @@ import org.logdiff.analysis.align.Alignment;
 import org.logdiff.analysis.align.QuietScan;
 import org.logdiff.analysis.align.ReplicaCursor;
 import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -46,7 +47,7 @@ final class BeyondStableScan extends QuietScan {
       if ((mask & 1 << r) != 0 && batch.lastOffset() >= lastStableOffsets[r]) {
         records[r] += batch.isControl() ? 0 : batch.recordsCount();
         batches[r]++;
-        bytes[r] += batch.length();
+        bytes[r] += SlimCopies.originalLength(batch);
       }
     }
   }

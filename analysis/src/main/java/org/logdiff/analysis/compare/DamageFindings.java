@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.Damage;
 
 /** Turns damaged stretches of logs into findings (docs/semantics.md, 5.3 q). */
@@ -31,6 +32,8 @@ final class DamageFindings {
     DifferenceScan.DamagedSpan span = stretch.first();
     Replica replica = context.replicas().get(span.replica());
     Damage damage = span.damage();
+    long position =
+        SlimCopies.originalPosition(span.file(), damage.position()).orElse(damage.position());
     Optional<TailCase> tail = tails.caseOf(stretch.source());
     boolean isTorn = tail.map(TailCase::isTorn).orElse(false);
     FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
@@ -40,7 +43,7 @@ final class DamageFindings {
             Confidence.OBSERVED,
             span.file().getFileName()
                 + ", position "
-                + damage.position()
+                + position
                 + ": "
                 + damage.field()
                 + " stored "
@@ -58,9 +61,12 @@ final class DamageFindings {
                 context.topicId(),
                 Fingerprint.node(replica.nodeId(), replica.name()),
                 null,
-                damage.position()),
+                position),
             replica.name(),
-            summary(replica, damage, isTorn))
+            summary(
+                replica,
+                SlimCopies.originalLength(span.file(), damage.position(), damage.length()),
+                isTorn))
         .reasoning(steps)
         .effects(List.of(new Effect(replica.name(), null, effect(tail))))
         .remedy(
@@ -111,12 +117,12 @@ final class DamageFindings {
         .orElse(List.of());
   }
 
-  private static String summary(Replica replica, Damage damage, boolean isTorn) {
+  private static String summary(Replica replica, long damagedBytes, boolean isTorn) {
     if (isTorn) {
       return "the last batch of " + replica.name() + " is not there whole";
     }
-    return damage.length() > 0
-        ? damage.length() + " bytes of " + replica.name() + " are damaged"
+    return damagedBytes > 0
+        ? damagedBytes + " bytes of " + replica.name() + " are damaged"
         : "a log of " + replica.name() + " is cut off between two batches";
   }
 

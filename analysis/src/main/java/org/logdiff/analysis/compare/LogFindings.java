@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.slim.SlimCopies;
 
 /** Findings about logs as such (docs/semantics.md, 5.3): gaps without a cleaner (p), damage (q). */
 final class LogFindings {
@@ -237,7 +238,8 @@ final class LogFindings {
               context.name(span.replica()),
               span.file().getFileName()
                   + ", position "
-                  + span.position()
+                  + SlimCopies.originalPosition(span.file(), span.position())
+                      .orElse(span.position())
                   + ", "
                   + span.length()
                   + " bytes",

@@ -663,7 +663,7 @@ public final class PartitionComparison implements AutoCloseable {
         context.lastStableOffsets()[r],
         replica.cleanedTo().isPresent() ? replica.cleanedTo().getAsLong() : null,
         replica.segments().size(),
-        replica.sizeBytes(),
+        replica.originalBytes(),
         survey.damagedBytes[r],
         context.lastStableOffsets()[r] < replica.logEndOffset()
             ? context.beyondStable().get(r)

@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.message.InternalTopic;
 
 /** What to do about a finding, in order. The tool itself never changes anything. */
@@ -109,7 +110,7 @@ public final class Remedies {
                 "Do not start "
                     + holder.name()
                     + ". Copy this directory before that broker starts: "
-                    + holder.directory()
+                    + SlimCopies.originalOf(holder.directory())
                     + ". Starting it destroys its copy of "
                     + offsets
                     + ".",
@@ -124,7 +125,7 @@ public final class Remedies {
   static List<String> uncommittedTail(Replica holder) {
     return List.of(
         "Producers with acks=1 were told that these records were written. If that matters, copy this directory before that broker starts: "
-            + holder.directory()
+            + SlimCopies.originalOf(holder.directory())
             + ".",
         "Then start the broker.");
   }
@@ -140,7 +141,7 @@ public final class Remedies {
   }
 
   private static String withSize(Segment segment) {
-    return segment.log().path().getFileName() + " (" + segment.sizeBytes() + " bytes)";
+    return segment.log().path().getFileName() + " (" + segment.originalBytes() + " bytes)";
   }
 
   static List<String> damage(PartitionContext context, String replica) {

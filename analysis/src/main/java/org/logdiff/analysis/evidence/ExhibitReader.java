@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
@@ -48,7 +49,7 @@ public final class ExhibitReader {
   public List<Exhibit> readAll(List<Exhibit> exhibits) {
     List<Exhibit> read = new ArrayList<>();
     for (Exhibit exhibit : exhibits) {
-      read.add(read(named(exhibit)));
+      read.add(read(named(withOriginal(exhibit))));
     }
     return read;
   }
@@ -117,5 +118,25 @@ public final class ExhibitReader {
     cursor.open(file, 0, position, position + length, 0);
     boolean isBatch = cursor.next() == SpanKind.BATCH && cursor.length() == length;
     return isBatch ? Optional.of(header) : Optional.empty();
+  }
+
+  private static Exhibit withOriginal(Exhibit exhibit) {
+    return SlimCopies.originalPosition(exhibit.file(), exhibit.position())
+        .map(
+            position ->
+                new Exhibit(
+                    exhibit.replica(),
+                    exhibit.file(),
+                    exhibit.position(),
+                    exhibit.length(),
+                    exhibit.offset(),
+                    exhibit.shows()
+                        + " (slim copy; in the original: position "
+                        + position
+                        + ", length "
+                        + SlimCopies.originalLength(
+                            exhibit.file(), exhibit.position(), exhibit.length())
+                        + ")"))
+        .orElse(exhibit);
   }
 }

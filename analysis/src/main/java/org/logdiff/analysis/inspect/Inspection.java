@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
@@ -59,7 +60,11 @@ public final class Inspection {
         .filter(entry -> entry.path().equals(path) && entry.mayHideFault())
         .filter(entry -> !entry.why().isEmpty())
         .forEach(entry -> listener.failed(path + ": " + entry.why()));
-    intake.brokers().forEach(paths -> paths.forEach(this::path));
+    for (Path found : intake.brokers().stream().flatMap(List::stream).toList()) {
+      SlimCopies.holding(found)
+          .ifPresent(copy -> listener.found(new Item.Note(found, copy.remark())));
+      path(found);
+    }
   }
 
   private void path(Path path) {

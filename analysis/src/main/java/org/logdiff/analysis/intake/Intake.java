@@ -7,14 +7,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -34,6 +38,7 @@ public final class Intake {
   private final List<List<Path>> brokers = new ArrayList<>();
   private final Map<Path, GivenEntry> entries = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
+  private final Set<NotExamined> ofSlimCopies = new LinkedHashSet<>();
   private final PlaceFinder finder = new PlaceFinder();
 
   private Intake() {}
@@ -74,9 +79,9 @@ public final class Intake {
 
   /** What is to be said of the entries: all but those that are used as they are. */
   public List<NotExamined> notes() {
-    return entries.values().stream()
-        .filter(entry -> !entry.why().isEmpty())
-        .map(GivenEntry::note)
+    return Stream.concat(
+            entries.values().stream().filter(entry -> !entry.why().isEmpty()).map(GivenEntry::note),
+            ofSlimCopies.stream())
         .toList();
   }
 
@@ -88,12 +93,39 @@ public final class Intake {
   private List<List<Place>> brokersIn(List<Path> argument, boolean isOnlyOne) {
     List<Place> places = new ArrayList<>();
     for (Path path : argument) {
-      places.addAll(placesIn(path));
+      placesIn(path).stream().filter(this::admits).forEach(places::add);
     }
     boolean isAsGiven = places.stream().map(Place::path).toList().equals(argument);
     return isAsGiven || places.isEmpty()
         ? (places.isEmpty() ? List.of() : List.of(places))
         : new BrokerGroups(argument, isOnlyOne).of(places);
+  }
+
+  /** A slim copy is taken only as it was collected. */
+  private boolean admits(Place place) {
+    try {
+      SlimCopies.admit(place.path())
+          .ifPresent(
+              copy -> {
+                ofSlimCopies.add(
+                    new NotExamined(null, place.path().toString(), copy.remark(), false, true));
+                copy.manifest()
+                    .notes()
+                    .forEach(
+                        note ->
+                            ofSlimCopies.add(
+                                new NotExamined(
+                                    null,
+                                    note.what(),
+                                    note.why() + " (when " + place.path() + " was collected)",
+                                    note.leavesVerdictOpen(),
+                                    note.isRemark())));
+              });
+      return true;
+    } catch (IOException e) {
+      failures.add(place.path() + ": " + e.getMessage());
+      return false;
+    }
   }
 
   private List<Place> placesIn(Path path) {
@@ -136,7 +168,8 @@ public final class Intake {
   private static GivenEntry entryOf(Path path, Path shown, List<Place> found) {
     List<String> trouble = StandIns.at(shown).map(StandIns.StandIn::trouble).orElse(List.of());
     String what =
-        found.size() == 1 && found.get(0).path().equals(path)
+        found.size() == 1
+                && (found.get(0).path().equals(path) || SlimCopies.isOne(found.get(0).path()))
             ? ""
             : "holds "
                 + found.stream()
@@ -234,7 +267,8 @@ public final class Intake {
             identity.isPresent()
                 ? renamed(each, identity.get(), taken)
                 : each.proper().isPresent() ? GivenEntry.used(entry.path()) : nameless(each));
-      } else if (listing.unrecognised().contains(entry)) {
+      } else if (listing.unrecognised().contains(entry)
+          && !entry.name().equals(SlimCopy.DIRECTORY)) {
         put(LogDirLeftover.of(entry, taken));
       } else {
         put(GivenEntry.used(entry.path()));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -49,7 +50,10 @@ final class PlaceFinder {
   }
 
   private List<Place> in(Path directory, List<DirectoryEntry> entries, int depth) {
-    if (entries.stream().anyMatch(e -> e.name().equals(MetaProperties.FILE_NAME))) {
+    if (entries.stream()
+        .anyMatch(
+            e ->
+                e.name().equals(MetaProperties.FILE_NAME) || e.name().equals(SlimCopy.DIRECTORY))) {
       return List.of(new Place(directory, Place.Kind.LOG_DIR));
     }
     if (holdsLogs(entries)) {

@@ -68,7 +68,7 @@ public final class OutlineReader {
           new SegmentOutline(
               segments.get(i).baseOffset(),
               isActive ? replica.logEndOffset() : segments.get(i + 1).baseOffset(),
-              segments.get(i).sizeBytes(),
+              segments.get(i).originalBytes(),
               isActive));
     }
     return outlines;

@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.Damage;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -31,7 +32,7 @@ public record CutShort(Path file, long sizeBytes) {
     try {
       DirectoryEntry entry = isOfLength ? ReadOnlyFile.describe(file) : null;
       return entry != null && position + length == entry.sizeBytes()
-          ? Optional.of(new CutShort(file, entry.sizeBytes()))
+          ? Optional.of(new CutShort(file, SlimCopies.originalBytes(file, entry.sizeBytes())))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // it was read just now; there is nothing to compare any more

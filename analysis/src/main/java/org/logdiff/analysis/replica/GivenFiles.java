@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.disk.StandIns.StandIn;
@@ -11,14 +12,14 @@ import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** What is to be said of a partition's files that have not the name or form that a broker gives. */
-final class GivenFiles {
+public final class GivenFiles {
   /** A segment in some form: its base offset, and that it is a log or packed. */
   private static final Pattern MAY_HOLD_RECORDS =
       Pattern.compile("(?i).*([0-9]{20}.*log|\\.(tar|tgz|zip|gz|zst|bz2|xz|lz4|7z|rar)).*");
 
   private GivenFiles() {}
 
-  static void note(String replica, PartitionDirectory directory, List<NotExamined> notes) {
+  public static void note(String replica, PartitionDirectory directory, List<NotExamined> notes) {
     List<StandIn> others =
         directory.entries().stream()
             .map(DirectoryEntry::path)
@@ -45,7 +46,9 @@ final class GivenFiles {
                       new NotExamined(
                           replica, other.source().getFileName().toString(), trouble, true)));
     }
-    directory.unrecognised().forEach(entry -> notes.add(unrecognised(replica, entry)));
+    directory.unrecognised().stream()
+        .filter(entry -> !entry.name().equals(SlimCopy.GUARD))
+        .forEach(entry -> notes.add(unrecognised(replica, entry)));
   }
 
   private static String nameOf(StandIn standIn) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -42,7 +43,9 @@ public record LogDir(
         checkpoint(directory, OffsetCheckpoint.Kind.LOG_START, files),
         checkpoint(directory, OffsetCheckpoint.Kind.RECOVERY_POINT, files),
         directory.stoppedCleanly(),
-        directory.isInUse(System.currentTimeMillis()));
+        SlimCopies.holding(path)
+            .map(copy -> copy.manifest().wasInUse())
+            .orElse(directory.isInUse(System.currentTimeMillis())));
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */

@@ -71,6 +71,11 @@ public record Replica(
     return segments.stream().mapToLong(Segment::sizeBytes).sum();
   }
 
+  /** As on its broker, also if this is a slim copy. */
+  public long originalBytes() {
+    return segments.stream().mapToLong(Segment::originalBytes).sum();
+  }
+
   /** The number of the segment in which an offset belongs: the last whose base is not above it. */
   public int segmentOf(long offset) {
     int low = 0;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LeftoverSuffix;
@@ -43,6 +44,7 @@ public final class ReplicaOpener {
         notes.add(open(source, source.directory().toString(), "the directory has vanished"));
         return Optional.empty();
       }
+      SlimCopies.requireWhole(directory.get());
       List<Segment> segments = new ArrayList<>();
       try {
         SegmentsAtStart atStart = SegmentsAtStart.of(directory.get());
@@ -90,7 +92,8 @@ public final class ReplicaOpener {
     }
   }
 
-  private static boolean hasSameSegments(PartitionDirectory a, PartitionDirectory b) {
+  /** Whether no segment came, went or was replaced between two listings. */
+  public static boolean hasSameSegments(PartitionDirectory a, PartitionDirectory b) {
     return keys(a).equals(keys(b));
   }
 

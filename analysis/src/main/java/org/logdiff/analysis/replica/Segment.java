@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -33,6 +34,11 @@ public record Segment(
 
   public long sizeBytes() {
     return log.sizeBytes();
+  }
+
+  /** As on its broker, also if this is a slim copy. */
+  public long originalBytes() {
+    return SlimCopies.originalBytes(log.path(), sizeBytes());
   }
 
   @Override

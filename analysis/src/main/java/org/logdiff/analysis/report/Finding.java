@@ -96,15 +96,20 @@ public record Finding(
 
   /** The same finding in other words. */
   public Finding withSummary(String other) {
-    return toBuilder(other).build();
+    return toBuilder(replica, other).build();
+  }
+
+  /** The same finding, with another name for its replica. */
+  public Finding withReplica(String name) {
+    return toBuilder(name, summary).build();
   }
 
   private FindingBuilder toBuilder() {
-    return toBuilder(summary);
+    return toBuilder(replica, summary);
   }
 
-  private FindingBuilder toBuilder(String otherSummary) {
-    return new FindingBuilder(kind, fingerprint, replica, otherSummary)
+  private FindingBuilder toBuilder(String name, String otherSummary) {
+    return new FindingBuilder(kind, fingerprint, name, otherSummary)
         .confidence(confidence)
         .among(offset, candidateOffsets)
         .key(key)

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.report.OverallRemedy.Action;
 import org.logdiff.analysis.report.OverallRemedy.Step;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -170,6 +171,7 @@ final class RemedyPlan {
         partition.replicas().stream()
             .filter(each -> each.name().equals(replica))
             .map(ReplicaSummary::directory)
+            .map(SlimCopies::originalOf)
             .findFirst()
             .orElse(Path.of("LOG_DIR", partition.partition())));
   }

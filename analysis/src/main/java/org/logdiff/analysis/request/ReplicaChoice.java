@@ -11,6 +11,7 @@ import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -108,7 +109,8 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       PartitionDirectoryName name) {
     boolean isGiven =
         broker.partitionDirectories().stream().anyMatch(own -> own.directory().equals(directory));
-    if (name.state() != PartitionDirectoryName.State.CURRENT && !isGiven) {
+    if ((name.state() != PartitionDirectoryName.State.CURRENT && !isGiven)
+        || SlimCopies.isOnlyWitness(directory, name.partition())) {
       return;
     }
     List<ReplicaSource> found = held.computeIfAbsent(name.partition(), p -> new ArrayList<>());

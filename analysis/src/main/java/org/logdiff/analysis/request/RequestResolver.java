@@ -25,6 +25,7 @@ import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.select.Glob;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -80,7 +81,7 @@ public final class RequestResolver {
 
   /** The partitions to compare, each with at least two replicas; empty if nothing can be done. */
   public SortedMap<TopicPartition, List<ReplicaSource>> resolve() {
-    if (isSameTwice()) {
+    if (isSameTwice() || areOfSeveralForms()) {
       return new TreeMap<>();
     }
     List<Broker> brokers = joinNodes(readBrokers());
@@ -108,7 +109,7 @@ public final class RequestResolver {
    * broker too. Empty if they do not belong together.
    */
   public SortedMap<TopicPartition, List<ReplicaSource>> held() {
-    if (isSameTwice()) {
+    if (isSameTwice() || areOfSeveralForms()) {
       return new TreeMap<>();
     }
     List<Broker> brokers = joinNodes(readBrokers());
@@ -117,6 +118,22 @@ public final class RequestResolver {
     }
     brokers.stream().sorted(BY_NODE_ID).forEach(this::collect);
     return sources;
+  }
+
+  private boolean areOfSeveralForms() {
+    Optional<String> mismatch =
+        SlimCopies.mismatch(
+            directories.stream().flatMap(List::stream).filter(RequestResolver::exists).toList());
+    mismatch.ifPresent(failures::add);
+    return mismatch.isPresent();
+  }
+
+  private static boolean exists(Path path) {
+    try {
+      return ReadOnlyFile.describe(path) != null;
+    } catch (IOException e) {
+      return false; // reading it says why
+    }
   }
 
   private boolean isSameTwice() {
@@ -265,6 +282,9 @@ public final class RequestResolver {
       LogDir logDir,
       Path directory,
       PartitionDirectoryName name) {
+    if (SlimCopies.isOnlyWitness(directory, name.partition())) {
+      return;
+    }
     if (name.state() != PartitionDirectoryName.State.CURRENT) {
       notes.add(
           new NotExamined(
@@ -350,6 +370,14 @@ public final class RequestResolver {
             isAll
                 || named.contains(partition)
                 || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches());
+    List<Path> partial =
+        logDirs.keySet().stream()
+            .filter(
+                logDir ->
+                    SlimCopies.holding(logDir)
+                        .filter(copy -> !copy.manifest().selection().takesAll())
+                        .isPresent())
+            .toList();
     impostors.forEach(
         (partition, messages) -> {
           if (isWanted.test(partition)) {
@@ -362,7 +390,20 @@ public final class RequestResolver {
           if (!isWanted.test(partition)) {
             return;
           }
-          if (found.size() >= 2) {
+          Optional<Path> without =
+              partial.stream()
+                  .filter(logDir -> SlimCopies.isOnlyWitness(logDir, partition))
+                  .findFirst();
+          if (without.isPresent()) {
+            notes.add(
+                new NotExamined(
+                    null,
+                    partition.toString(),
+                    "the slim copy "
+                        + without.get()
+                        + " was made for other partitions; collect all brokers with the same --partition and --topic",
+                    true));
+          } else if (found.size() >= 2) {
             selected.put(partition, found);
           } else if (isNamed) {
             failures.add(

@@ -6,6 +6,7 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
@@ -40,7 +41,12 @@ record CleanerObstacle(String observation, String remedy) {
       batches.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
         if (kind == SpanKind.DAMAGED) {
-          return Optional.of(damaged(replica, segment, batches.position()));
+          return Optional.of(
+              damaged(
+                  replica,
+                  segment,
+                  SlimCopies.originalPosition(segment.log().path(), batches.position())
+                      .orElse(batches.position())));
         }
         boolean isBatch = kind == SpanKind.BATCH || kind == SpanKind.OVERSIZED;
         if (isBatch && tooLarge.isEmpty() && batches.length() > largestBytes) {

@@ -44,7 +44,7 @@ record DuePass(
     Optional<DuePass> earliest = Optional.empty();
     long dirtyBytes = 0;
     for (int s = first; s + 1 < replica.segments().size(); s++) {
-      dirtyBytes += replica.segments().get(s).sizeBytes();
+      dirtyBytes += replica.segments().get(s).originalBytes();
       long writtenMs = times.latestMs(r, s);
       long closedMs = firstTimestampMs(replica.segments().get(s + 1));
       if (dirtyBytes == 0 || writtenMs < 0 || closedMs < 0) {
@@ -94,7 +94,7 @@ record DuePass(
   private static long bytesBelow(Replica replica, long offset) {
     return replica.segments().stream()
         .filter(segment -> segment.baseOffset() < offset)
-        .mapToLong(Segment::sizeBytes)
+        .mapToLong(Segment::originalBytes)
         .sum();
   }
 }

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.sibling;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Asks the other partitions of a transaction. Each new question reads segments, so it is for those
@@ -126,5 +128,10 @@ public final class Siblings {
                 Collectors.toMap(
                     path -> path,
                     path -> String.valueOf(path.toAbsolutePath().normalize().getFileName()))));
+  }
+
+  /** Whether a question could find a transaction in a partition. */
+  public static boolean mayAsk(PartitionDirectory directory) throws IOException {
+    return Traces.mayHoldAny(directory);
   }
 }

@@ -15,8 +15,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -101,6 +104,29 @@ final class Traces {
     }
   }
 
+  static boolean mayHoldAny(PartitionDirectory directory) throws IOException {
+    if (snapshots(directory).values().stream().anyMatch(producers -> !producers.isEmpty())) {
+      return true;
+    }
+    SegmentCursor cursor = new SegmentCursor();
+    for (SegmentFiles segment : directory.segments()) {
+      try (ReadOnlyFile log =
+          segment.log().sizeBytes() > ALWAYS_READ_BYTES
+              ? null
+              : segment.log().open().orElse(null)) {
+        if (log != null) {
+          cursor.open(log, segment.baseOffset());
+          while (cursor.next() != null) {
+            if (cursor.kind() == SpanKind.BATCH && cursor.isTransactional()) {
+              return true;
+            }
+          }
+        }
+      }
+    }
+    return false;
+  }
+
   private static boolean mayHold(Log log, int segment, long producerId, Window window) {
     SegmentFiles files = log.segments.get(segment);
     long endOffset =
@@ -119,7 +145,8 @@ final class Traces {
     return before.isPresent()
         || after.isPresent()
         || entry(log.snapshots.lowerEntry(endOffset), producerId).isPresent()
-        || files.log().sizeBytes() <= ALWAYS_READ_BYTES;
+        || SlimCopies.originalBytes(files.log().path(), files.log().sizeBytes())
+            <= ALWAYS_READ_BYTES;
   }
 
   private static Optional<ProducerEntry> entry(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.PartitionCopy;
@@ -62,6 +63,7 @@ final class BrokerStart {
       throws IOException {
 
     for (LogDirStart logDir : logDirs) {
+      logDir.remark(name).ifPresent(notes::add);
       logDir.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
       for (PartitionDirectoryName partition : logDir.partitions()) {
         LoadedLog log = logDir.load(partition, logDir.wasClean(), request.config(), request.atMs());
@@ -180,12 +182,14 @@ final class BrokerStart {
             .filter(log -> !log.hazards().isEmpty())
             .map(LoadedLog::partition)
             .collect(Collectors.toSet());
+    Predicate<TopicPartition> isUnknown =
+        logDirs.stream().map(LogDirStart::notReplayed).reduce(failed::contains, Predicate::or);
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
     committed.forEach(
         (partition, highWatermark) -> {
           long end =
               served.containsKey(partition) ? served.get(partition).get(0).logEndOffset() : 0;
-          if (end < highWatermark && !failed.contains(partition) && canBeElected(partition)) {
+          if (end < highWatermark && !isUnknown.test(partition) && canBeElected(partition)) {
             shortLogs.put(
                 partition,
                 new Hazard(
@@ -244,7 +248,9 @@ final class BrokerStart {
                 last ->
                     Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
                         .allMatch(other -> other == node));
-    if (request.beside().isEmpty() || isLastEligible) {
+    if (request.beside().isEmpty()
+        || isLastEligible
+        || logDirs.stream().anyMatch(LogDirStart::isQuoted)) {
       return false;
     }
     for (LogDirStart logDir : logDirs) {

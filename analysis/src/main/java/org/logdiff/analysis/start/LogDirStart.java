@@ -7,8 +7,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.TopicPartition;
@@ -29,6 +34,7 @@ public final class LogDirStart {
   private final LogDirectory listing;
   private final ClusterMetadataLog metadata;
   private final Optional<MetaProperties> meta;
+  private final Optional<QuotedStart> quoted;
   private final Map<OffsetCheckpoint.Kind, Map<TopicPartition, Long>> checkpoints =
       new EnumMap<>(OffsetCheckpoint.Kind.class);
   private final List<Hazard> hazards = new ArrayList<>();
@@ -42,6 +48,11 @@ public final class LogDirStart {
     this.listing = listing;
     this.metadata = metadata;
     meta = listing.metaProperties().value();
+    quoted = QuotedStart.in(path());
+    if (quoted.isPresent()) {
+      hazards.addAll(quoted.get().hazards());
+      return;
+    }
     readMetaProperties();
     for (OffsetCheckpoint.Kind kind : OffsetCheckpoint.Kind.values()) {
       try {
@@ -73,7 +84,44 @@ public final class LogDirStart {
   }
 
   List<PartitionDirectoryName> partitions() {
-    return listing.partitions();
+    return listing.partitions().stream()
+        .filter(name -> quoted.isEmpty() || quoted.get().logs().containsKey(name.name()))
+        .toList();
+  }
+
+  boolean isQuoted() {
+    return quoted.isPresent();
+  }
+
+  /** The partitions of which a slim copy cannot tell. */
+  Predicate<TopicPartition> notReplayed() {
+    Set<PartitionDirectoryName> replayed = Set.copyOf(partitions());
+    Set<TopicPartition> others =
+        listing.partitions().stream()
+            .filter(name -> !replayed.contains(name))
+            .map(PartitionDirectoryName::partition)
+            .collect(Collectors.toSet());
+    return partition -> others.contains(partition) || SlimCopies.isOnlyWitness(path(), partition);
+  }
+
+  /** What is to be said if it is a slim copy. */
+  Optional<NotExamined> remark(String broker) {
+    return SlimCopies.holding(path())
+        .map(
+            copy -> {
+              boolean isWhole =
+                  copy.manifest().selection().takesAll()
+                      && partitions().size() == listing.partitions().size();
+              return new NotExamined(
+                  broker,
+                  "its start",
+                  "quoted from the replay that logdiff collect has run on the broker; --at and --config change nothing here"
+                      + (isWhole
+                          ? ""
+                          : ". Not all partitions were replayed: run logdiff start on the broker"),
+                  !isWhole,
+                  isWhole);
+            });
   }
 
   boolean wasClean() {
@@ -87,6 +135,9 @@ public final class LogDirStart {
 
   LoadedLog load(PartitionDirectoryName name, boolean wasClean, GivenConfig given, long atMs)
       throws IOException {
+    if (quoted.isPresent()) {
+      return quoted.get().logs().get(name.name());
+    }
     Path directory = path().resolve(name.name());
     if (name.state() == PartitionDirectoryName.State.DELETE) {
       return new LoadedLog(

@@ -49,27 +49,42 @@ public record PartitionStart(
         || (logDir.stoppedCleanly().isEmpty() && !topic.equals(METADATA_TOPIC))) {
       return List.of();
     }
-    try {
-      Optional<PartitionDirectory> before = PartitionDirectory.list(source.directory());
-      LoadedLog log =
-          new PartitionStart(logDir.meta(), metadata, given, System.currentTimeMillis())
-              .of(
-                  source.directory(),
-                  PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
-                  logDir.stoppedCleanly().orElse(false),
-                  LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
-                  LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
-                  isIntact);
-      if (log.hazards().isEmpty()
-          || !PartitionDirectory.list(source.directory())
-              .flatMap(after -> before.map(after::isSameListing))
-              .orElse(false)) {
-        return List.of(); // its broker has written meanwhile
-      }
+    Optional<QuotedStart> quoted = QuotedStart.in(logDir.path());
+    Optional<LoadedLog> log =
+        quoted.isPresent()
+            ? quoted.map(start -> start.logs().get(source.partition().toString()))
+            : unlessChanged(
+                source.directory(),
+                () ->
+                    new PartitionStart(logDir.meta(), metadata, given, System.currentTimeMillis())
+                        .of(
+                            source.directory(),
+                            PartitionDirectoryName.parse(source.partition().toString())
+                                .orElseThrow(),
+                            logDir.stoppedCleanly().orElse(false),
+                            LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
+                            LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
+                            isIntact));
+    return log.map(LoadedLog::hazards).orElse(List.of());
+  }
 
-      return log.hazards();
+  interface Replay {
+    LoadedLog run() throws IOException;
+  }
+
+  /** Empty if it goes wrong while a broker writes there: that one will start with other files. */
+  static Optional<LoadedLog> unlessChanged(Path directory, Replay replay) throws IOException {
+    try {
+      Optional<PartitionDirectory> before = PartitionDirectory.list(directory);
+      LoadedLog log = replay.run();
+      return log.hazards().isEmpty()
+              || PartitionDirectory.list(directory)
+                  .flatMap(after -> before.map(after::isSameListing))
+                  .orElse(false)
+          ? Optional.of(log)
+          : Optional.empty();
     } catch (NoSuchFileException e) {
-      return List.of(); // its broker runs, and will start with other files
+      return Optional.empty();
     }
   }
 

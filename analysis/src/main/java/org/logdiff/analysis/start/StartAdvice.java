@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.Rebuild;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 
 /** What each cause does at a start, and what to do before it, in words. */
@@ -22,7 +23,7 @@ record StartAdvice(String happens, List<String> steps) {
    * @param partition as in {@code foo-0}
    */
   static StartAdvice of(Hazard hazard, String partition) {
-    Path path = hazard.path();
+    Path path = SlimCopies.originalOf(hazard.path());
     String offsets =
         hazard.offsets() == null
             ? "records"

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.slim.SlimCopies;
 
 /**
  * Makes findings of hazards, the same for all commands.
@@ -71,7 +72,9 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
             .reasoning(
                 List.of(
                     new Step(
-                        Confidence.DERIVED, hazard.path() + ": " + hazard.seen(), "docs/start.md")))
+                        Confidence.DERIVED,
+                        SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
+                        "docs/start.md")))
             .assumptions(
                 List.of("the broker's own files are as these, and it runs Kafka 3.9 to 4.4"))
             .remedy(advice.steps())

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -92,7 +93,9 @@ public final class ClusterMetadataLog {
     }
 
     private long lastSizeBytes() {
-      return last().map(segment -> segment.log().sizeBytes()).orElse(-1L);
+      return last()
+          .map(segment -> SlimCopies.originalBytes(segment.log().path(), segment.log().sizeBytes()))
+          .orElse(-1L);
     }
 
     private Optional<SegmentFiles> last() {

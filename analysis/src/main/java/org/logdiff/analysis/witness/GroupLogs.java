@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -32,7 +33,10 @@ public final class GroupLogs {
 
   private record Copy(String broker, PartitionDirectory directory) {
     long sizeBytes() {
-      return directory.segments().stream().mapToLong(segment -> segment.log().sizeBytes()).sum();
+      return directory.segments().stream()
+          .mapToLong(
+              segment -> SlimCopies.originalBytes(segment.log().path(), segment.log().sizeBytes()))
+          .sum();
     }
   }
 

@@ -151,6 +151,10 @@ public final class Console {
     return inIsTerminal && outIsTerminal;
   }
 
+  public boolean outIsTerminal() {
+    return outIsTerminal;
+  }
+
   /** A variable of the environment; empty if it is not set. */
   public String variable(String name) {
     return environment.getOrDefault(name, "");

@@ -31,6 +31,12 @@ public final class Utf8Writer extends Writer {
     encoder.write(text, from, length);
   }
 
+  /** For what is no text. */
+  public OutputStream bytes() throws IOException {
+    encoder.flush();
+    return stream;
+  }
+
   /** Writes the first bytes of an array. */
   public void writeAscii(byte[] ascii, int length) throws IOException {
     encoder.flush();

@@ -35,7 +35,15 @@ public final class JUnitReport {
         Stream.concat(report.failures().stream(), open(report.notExamined())).toList();
     cases.add(
         new Case(
-            "logdiff", "all that was given was examined", undone.isEmpty() ? "" : "error", undone));
+            "logdiff",
+            "all that was given was examined",
+            undone.isEmpty() ? "" : "error",
+            Stream.concat(
+                    undone.stream(),
+                    report.notExamined().stream()
+                        .filter(NotExamined::isRemark)
+                        .map(note -> note.what() + ": " + note.why()))
+                .toList()));
     try {
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.console.Printable;
@@ -30,6 +31,13 @@ public final class MarkdownSummary {
     list("Now", overview.now(), out);
     list("Brokers", overview.brokers().stream().map(OverviewLines::of).toList(), out);
     list("Partitions", overview.gravestFirst().stream().map(MarkdownSummary::line).toList(), out);
+    list(
+        "Evidence",
+        report.notExamined().stream()
+            .filter(NotExamined::isRemark)
+            .map(note -> note.what() + ": " + note.why())
+            .toList(),
+        out);
     list("Not done", report.failures(), out);
     list(
         "Not examined",

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.logdiff.cli.file.InputFile;
@@ -51,10 +52,15 @@ public final class Salt {
 
   /** 64 hexadecimal digits. */
   public String digest(byte[] bytes) {
+    return HexFormat.of().formatHex(hash().apply(bytes));
+  }
+
+  /** Gives 32 bytes; for one thread. */
+  public UnaryOperator<byte[]> hash() {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(secret);
-      return HexFormat.of().formatHex(mac.doFinal(bytes));
+      return mac::doFinal;
     } catch (NoSuchAlgorithmException | InvalidKeyException e) {
       throw new IllegalStateException(e); // every Java platform has it
     }

@@ -15,7 +15,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.intake.Intake;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
@@ -29,10 +32,6 @@ import org.logdiff.format.message.InternalTopic;
  */
 public final class HiddenNames {
   private static final int NAME_DIGITS = 8;
-
-  /** What {@code CoordinatorOutcome} writes; the id may hold anything. */
-  private static final Pattern TRANSACTIONAL_ID =
-      Pattern.compile("\\(transactional id (.*)\\)(?=, decided|$)", Pattern.DOTALL);
 
   /** Directories of an absolute path, up to its last element. */
   private static final Pattern DIRECTORIES =
@@ -67,17 +66,21 @@ public final class HiddenNames {
                 .reversed()
                 .thenComparing(Comparator.naturalOrder()));
     for (int i = 0; i < given.size(); i++) {
-      for (Path path : List.of(given.get(i), given.get(i).toAbsolutePath().normalize())) {
+      for (Path path :
+          List.of(
+              given.get(i),
+              given.get(i).toAbsolutePath().normalize(),
+              SlimCopies.originalOf(given.get(i)))) {
         paths.putIfAbsent(logDir(path).toString(), "directory-" + (i + 1));
       }
     }
     paths.forEach((path, name) -> names.hideDirectory(path, name));
     if (hidesTopics) {
       given.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
-      for (String partition : request.partitions()) {
-        TopicPartition.parse(partition).ifPresent(named -> names.hideTopic(named.topic()));
-      }
-      request.topicGlobs().forEach(glob -> names.globs.put(glob, names.topic(glob)));
+      names.hide(new PartitionSelection(request.partitions(), request.topicGlobs()));
+      given.forEach(
+          path ->
+              SlimCopies.holding(path).ifPresent(copy -> names.hide(copy.manifest().selection())));
     }
     return names;
   }
@@ -109,6 +112,13 @@ public final class HiddenNames {
     }
   }
 
+  private void hide(PartitionSelection selection) {
+    for (String partition : selection.partitions()) {
+      TopicPartition.parse(partition).ifPresent(named -> hideTopic(named.topic()));
+    }
+    selection.topicGlobs().forEach(glob -> globs.put(glob, topic(glob)));
+  }
+
   private void hideTopicsIn(Path logDir) {
     try {
       LogDirectory.list(logDir).stream()
@@ -136,14 +146,8 @@ public final class HiddenNames {
   /** A sentence. */
   String in(String text) {
     String hidden =
-        TRANSACTIONAL_ID
-            .matcher(text)
-            .replaceAll(
-                found ->
-                    "(transactional id "
-                        + Salt.PREFIX
-                        + salt.digest(found.group(1)).substring(0, NAME_DIGITS)
-                        + ")");
+        TransactionalIds.replaced(
+            text, id -> Salt.PREFIX + salt.digest(id).substring(0, NAME_DIGITS));
     for (Map.Entry<Pattern, String> directory : directories.entrySet()) {
       hidden = directory.getKey().matcher(hidden).replaceAll(directory.getValue());
     }

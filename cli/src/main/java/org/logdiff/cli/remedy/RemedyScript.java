@@ -10,8 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
@@ -54,6 +56,11 @@ public final class RemedyScript {
         out,
         "Run, as sh FILE HOST:PORT [CLIENT.PROPERTIES], the script only writes the deletions that"
             + " are listed in it.");
+    for (NotExamined note : report.notExamined()) {
+      if (note.isRemark()) {
+        comment(out, note.what() + ": " + note.why());
+      }
+    }
     for (PartitionReport partition : report.partitions()) {
       OverallRemedy remedy = OverallRemedy.of(partition);
       if (remedy != null) {
@@ -62,6 +69,14 @@ public final class RemedyScript {
     }
     Map<String, TopicKeys> topics = keys(report);
     out.append("#\n");
+    if (report.partitions().stream()
+        .anyMatch(
+            partition ->
+                hasHashedKeys(partition) && !OverallRemedy.lostDeletions(partition).isEmpty())) {
+      out.append(
+          "echo 'The keys of these slim copies are hashes: collect again without --redact' >&2\nexit 1\n");
+      return;
+    }
     if (topics.isEmpty()) {
       comment(out, "There are no deletions to be written again.");
       out.append("exit 0\n");
@@ -103,7 +118,7 @@ public final class RemedyScript {
     Map<String, Set<LostKey>> keys = new TreeMap<>();
     for (PartitionReport partition : report.partitions()) {
       String topic = partition.topic();
-      if (InternalTopic.of(topic).isPresent()) {
+      if (InternalTopic.of(topic).isPresent() || hasHashedKeys(partition)) {
         continue;
       }
       for (Finding finding : OverallRemedy.lostDeletions(partition)) {
@@ -230,5 +245,10 @@ public final class RemedyScript {
 
   private static String quoted(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
+  }
+
+  private static boolean hasHashedKeys(PartitionReport partition) {
+    return partition.replicas().stream()
+        .anyMatch(replica -> SlimCopies.isRedacted(replica.directory()));
   }
 }

@@ -173,7 +173,7 @@ public final class BatchRewriter {
   }
 
   /** Zigzag, seven bits a byte, the lowest first; the same for a varint. */
-  private static int varlong(byte[] into, int at, long value) {
+  static int varlong(byte[] into, int at, long value) {
     long left = value << 1 ^ value >> 63;
     int next = at;
     while ((left & ~0x7fL) != 0) {

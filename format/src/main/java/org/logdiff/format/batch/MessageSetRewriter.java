@@ -41,14 +41,19 @@ public final class MessageSetRewriter {
 
   /** Adds the record that a cursor stands on; its offset is above those before. */
   public void add(RecordCursor record) {
+    add(record, SubstitutedBatch.keyOf(record), SubstitutedBatch.valueOf(record));
+  }
+
+  /** Adds it with another key and value, each of which may be null. */
+  void add(RecordCursor record, byte[] key, byte[] value) {
     if (count == 0) {
       baseOffset = record.offset();
     }
     lastOffset = record.offset();
     long timestamp = original.isLogAppendTime() ? original.maxTimestamp() : record.timestamp();
     maxTimestamp = Math.max(maxTimestamp, timestamp);
-    int keyLength = Math.max(0, record.keyLength());
-    int valueLength = Math.max(0, record.valueLength());
+    int keyLength = key == null ? 0 : key.length;
+    int valueLength = value == null ? 0 : value.length;
     int sizeBytes = LegacyMessage.smallestSizeBytes(magic) + keyLength + valueLength;
     ensure(sizeBytes);
     int from = set.position();
@@ -58,8 +63,8 @@ public final class MessageSetRewriter {
         sizeBytes,
         Compression.NONE,
         timestamp);
-    set.putInt(record.keyLength()).put(record.array(), record.keyAt(), keyLength);
-    set.putInt(record.valueLength()).put(record.array(), record.valueAt(), valueLength);
+    field(key);
+    field(value);
     seal(set, from, sizeBytes);
     count++;
   }
@@ -117,6 +122,19 @@ public final class MessageSetRewriter {
     if (sizeBytes > set.remaining()) {
       int capacity = Math.max(set.position() + sizeBytes, 2 * set.capacity());
       set = ByteBuffer.allocate(capacity).put(set.array(), 0, set.position());
+    }
+  }
+
+  /** The messages that were added, without a wrapper. */
+  ByteBuffer unwrapped() {
+    return ByteBuffer.wrap(set.array(), 0, set.position());
+  }
+
+  private void field(byte[] bytes) {
+    if (bytes == null) {
+      set.putInt(NULL_LENGTH);
+    } else {
+      set.putInt(bytes.length).put(bytes);
     }
   }
 }

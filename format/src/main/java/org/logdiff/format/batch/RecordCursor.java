@@ -579,11 +579,11 @@ public final class RecordCursor {
   }
 
   /** Where the headers after their count begin, as stored. */
-  int headersAt() {
+  public int headersAt() {
     return headersAt;
   }
 
-  int headersLength() {
+  public int headersLength() {
     return headersEnd - headersAt;
   }
 

@@ -87,6 +87,17 @@ public final class BesideLoad {
           broker.start();
         }
         run("kafka1", "kafka2", "kafka3");
+        for (Node each : cluster.brokers()) {
+          run(
+              "collect",
+              each.name(),
+              "--to",
+              each.name() + ".tar.zst",
+              "-t",
+              round % 2 == 0 ? "*" : "transactional");
+        }
+        run("kafka1.tar.zst", "kafka2.tar.zst", "kafka3.tar.zst");
+        run("check", broker.name() + ".tar.zst");
       }
     }
   }

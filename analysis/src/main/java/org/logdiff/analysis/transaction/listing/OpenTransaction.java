@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
@@ -76,7 +77,7 @@ final class OpenTransaction {
     batches++;
     emptyBatches += batch.recordsCount() == 0 ? 1 : 0;
     records += visible;
-    bytes += batch.length();
+    bytes += SlimCopies.originalLength(batch);
     dropped += sight == BatchSight.DROPPED ? visible : 0;
     seen = seen.plus(seen(sight, visible));
   }

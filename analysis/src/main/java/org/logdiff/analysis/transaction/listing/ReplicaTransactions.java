@@ -54,7 +54,7 @@ public record ReplicaTransactions(
             walk.consumersStopAt(),
             replica.highWatermark(),
             replica.segments().size(),
-            replica.sizeBytes()),
+            replica.originalBytes()),
         walk.totals(),
         recent.transactions(),
         recent.dropped(),

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -147,7 +148,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     if (batch.baseOffset() >= view.lastStableOffset()) {
       waitingRecords += visible;
       waitingBatches++;
-      waitingBytes += batch.length();
+      waitingBytes += SlimCopies.originalLength(batch);
     }
     if (batch.isTransactional() && batch.producerId() >= 0) {
       open.computeIfAbsent(batch.producerId(), id -> new OpenTransaction(batch))

@@ -1,0 +1,79 @@
+package org.logdiff.analysis.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
+
+/**
+ * The check that {@code collect} has run on the broker, as a slim copy carries it. Its paths and
+ * positions are those of the originals.
+ *
+ * @param logDirs the findings by log dir
+ * @param partitions by partition directory
+ */
+public record QuotedCheck(
+    Map<String, List<Finding>> logDirs,
+    Map<String, CheckedPartition> partitions,
+    List<NotExamined> notes) {
+  public static QuotedCheck of(CheckReport report) {
+    QuotedCheck quoted = new QuotedCheck(new TreeMap<>(), new TreeMap<>(), report.notExamined());
+    report
+        .logDirs()
+        .forEach(logDir -> quoted.logDirs.put(logDir.path().toString(), logDir.findings()));
+    report.partitions().stream()
+        .filter(partition -> partition.replica() != null)
+        .forEach(
+            partition ->
+                quoted.partitions.put(partition.replica().directory().toString(), partition));
+    return quoted;
+  }
+
+  static QuotedCheck in(SlimCopy copy) throws IOException {
+    return copy.quoted(SlimCopy.CHECK, QuotedCheck.class, Path.of(copy.manifest().logDir()));
+  }
+
+  List<Finding> ofLogDir(SlimCopy copy, String name) {
+    return named(logDirs.getOrDefault(copy.manifest().logDir(), List.of()), name);
+  }
+
+  CheckedPartition ofTarget(CheckTarget target) throws IOException {
+    CheckedPartition there =
+        partitions.get(SlimCopies.originalOf(target.source().directory()).toString());
+    if (there == null) {
+      throw new IOException(
+          "it was not checked when the slim copy was made; run logdiff check on the broker");
+    }
+    String name = target.source().name();
+    ReplicaSummary replica = there.replica();
+    return new CheckedPartition(
+        there.partition(),
+        there.topicId(),
+        new ReplicaSummary(
+            name,
+            replica.directory(),
+            replica.nodeId(),
+            replica.logStartOffset(),
+            replica.logEndOffset(),
+            replica.highWatermark(),
+            replica.lastStableOffset(),
+            replica.cleanedTo(),
+            replica.segments(),
+            replica.bytes(),
+            replica.damagedBytes(),
+            replica.beyondStable()),
+        named(there.findings(), name).stream().filter(target::isAsked).toList(),
+        there.findingsNotListed(),
+        there.notExamined());
+  }
+
+  private static List<Finding> named(List<Finding> findings, String name) {
+    return findings.stream().map(finding -> finding.withReplica(name)).toList();
+  }
+}

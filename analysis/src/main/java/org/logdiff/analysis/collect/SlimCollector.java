@@ -1,0 +1,334 @@
+package org.logdiff.analysis.collect;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.CheckLevel;
+import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.CheckedLogDir;
+import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.check.QuotedCheck;
+import org.logdiff.analysis.intake.Intake;
+import org.logdiff.analysis.replica.GivenFiles;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
+import org.logdiff.analysis.slim.SlimJson;
+import org.logdiff.analysis.slim.SlimManifest;
+import org.logdiff.analysis.start.QuotedStart;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.LogFile;
+import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * Makes the slim copy of one broker: opens all segments, writes them, and takes the log dirs' own
+ * files last.
+ */
+public final class SlimCollector {
+  private final CollectRequest request;
+  private final Progress progress;
+  private final Hashes hashes;
+  private final long atMs = System.currentTimeMillis();
+  private final List<Source> sources = new ArrayList<>();
+  private PartitionSelection selection;
+
+  /** One log dir. */
+  private record Source(
+      LogDirectory listing, List<OpenedDirectory> directories, List<NotExamined> notes) {}
+
+  private SlimCollector(CollectRequest request, Progress progress) {
+    this.request = request;
+    this.progress = progress;
+    hashes = new Hashes(request.secret());
+    selection = request.selection();
+  }
+
+  /**
+   * @throws IOException if no whole archive can be made; the message says why
+   */
+  public static CollectReport run(CollectRequest request, ArchiveSink archive, Progress progress)
+      throws IOException {
+    SlimCollector collector = new SlimCollector(request, progress);
+    try {
+      collector.findLogDirs();
+      for (Source source : collector.sources) {
+        collector.open(source);
+      }
+      return collector.write(archive);
+    } finally {
+      for (OpenedDirectory directory : collector.directories().toList()) {
+        directory.close();
+      }
+    }
+  }
+
+  private void findLogDirs() throws IOException {
+    Intake intake = Intake.of(List.of(request.directories()));
+    if (!intake.failures().isEmpty()) {
+      throw new IOException(String.join("; ", intake.failures()));
+    }
+    if (intake.brokers().size() != 1) {
+      throw new IOException("these are the directories of several brokers; collect each by itself");
+    }
+    Set<Path> logDirs = new LinkedHashSet<>();
+    Set<Integer> nodes = new HashSet<>();
+    for (Path path : intake.brokers().get(0)) {
+      logDirs.add(logDirOf(path));
+    }
+    for (Path path : logDirs) {
+      LogDirectory listing =
+          LogDirectory.list(path)
+              .filter(found -> found.hasMetaProperties() || !found.partitions().isEmpty())
+              .orElseThrow(() -> new IOException(path + ": is not a broker's log dir (log.dirs)"));
+      LogDirectory.nodeIdOf(path).ifPresent(nodes::add);
+      sources.add(new Source(listing, new ArrayList<>(), new ArrayList<>()));
+    }
+    if (nodes.size() > 1) {
+      throw new IOException(
+          "these are log dirs of nodes " + nodes + "; collect each broker by itself");
+    }
+    // The metadata names the topics for all other witnesses.
+    sources.sort(
+        Comparator.comparing(source -> source.listing.partitions(Treatments.METADATA).isEmpty()));
+    sources.get(0).notes.addAll(intake.notes());
+    if (!request.withSiblings() && !selection.takesAll()) {
+      sources
+          .get(0)
+          .notes
+          .add(
+              new NotExamined(
+                  null,
+                  "the transactions of other partitions",
+                  "left out by --no-siblings",
+                  false));
+    }
+  }
+
+  /** A partition directory stands for its log dir, and selects itself. */
+  private Path logDirOf(Path given) throws IOException {
+    DirectoryEntry entry = ReadOnlyFile.describe(given);
+    if (entry == null || !entry.isDirectory()) {
+      throw new IOException(
+          given
+              + (entry == null
+                  ? ": does not exist"
+                  : ": is a file; give the broker's log dir (log.dirs)"));
+    }
+    if (SlimCopies.holding(given).isPresent()) {
+      throw new IOException(given + ": is a slim copy already");
+    }
+    Path path = given.toAbsolutePath().normalize();
+    Optional<PartitionDirectoryName> name =
+        PartitionDirectory.list(path)
+            .filter(directory -> !directory.segments().isEmpty())
+            .flatMap(PartitionDirectory::name);
+    name.ifPresent(
+        own ->
+            selection =
+                new PartitionSelection(
+                    Stream.concat(
+                            selection.partitions().stream(), Stream.of(own.partition().toString()))
+                        .toList(),
+                    selection.topicGlobs()));
+    return name.isPresent() ? path.getParent() : path;
+  }
+
+  private void open(Source source) throws IOException {
+    Treatments treatments = new Treatments(selection, hashes);
+    for (PartitionDirectoryName name : source.listing.partitions()) {
+      boolean isAsked = selection.takes(name.partition());
+      if (isAsked || isWitness(source.listing, name)) {
+        boolean isCutDown = treatments.of(name.partition()).isCutDown();
+        Optional<OpenedDirectory> opened =
+            OpenedDirectory.of(
+                source.listing,
+                name,
+                kind -> !isCutDown || kind == LogFileName.Kind.PRODUCER_SNAPSHOT);
+        opened.ifPresent(source.directories::add);
+        if (opened.isPresent() && isAsked) {
+          note(opened.get(), source.notes);
+        }
+      }
+    }
+    source.directories.sort(
+        Comparator.comparing(
+            directory -> !directory.name().partition().equals(Treatments.METADATA)));
+  }
+
+  private boolean isWitness(LogDirectory logDir, PartitionDirectoryName name) throws IOException {
+    if (name.state() != PartitionDirectoryName.State.CURRENT) {
+      return false;
+    }
+    if (Treatments.isWitness(name.partition())) {
+      return true;
+    }
+    Optional<PartitionDirectory> directory =
+        request.withSiblings() ? logDir.partition(name) : Optional.empty();
+    return directory.isPresent() && Siblings.mayAsk(directory.get());
+  }
+
+  private static void note(OpenedDirectory directory, List<NotExamined> notes) throws IOException {
+    SlimCopies.requireWhole(directory.listing());
+    List<NotExamined> own = new ArrayList<>();
+    GivenFiles.note(null, directory.listing(), own);
+    own.forEach(
+        note ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    directory.name().name() + "/" + note.what(),
+                    note.why(),
+                    note.leavesVerdictOpen(),
+                    note.isRemark())));
+    if (!directory.isSteady()) {
+      notes.add(
+          new NotExamined(
+              null,
+              directory.name().name(),
+              "segments came or went while they were opened; collect it again",
+              true));
+    }
+  }
+
+  private CollectReport write(ArchiveSink archive) throws IOException {
+    BoundedBuffer buffer = new BoundedBuffer(request.bufferBytes());
+    List<CopyWriter> copies = new ArrayList<>();
+    for (Source source : sources) {
+      copies.add(
+          new CopyWriter(
+              archive,
+              (sources.size() > 1 ? "disk" + (copies.size() + 1) + "/" : "")
+                  + Objects.toString(source.listing.path().getFileName(), "data"),
+              atMs,
+              request.withSha256(),
+              buffer));
+    }
+    Treatments treatments = new Treatments(selection, hashes);
+    long logBytes = directories().mapToLong(OpenedDirectory::logBytes).sum();
+    progress.planned("ing", () -> logBytes + asked().mapToLong(OpenedDirectory::logBytes).sum());
+    for (int i = 0; i < sources.size(); i++) {
+      for (OpenedDirectory directory : sources.get(i).directories) {
+        long totalBytes = directory.logBytes();
+        copies
+            .get(i)
+            .partition(
+                directory,
+                treatments.of(directory.name().partition()),
+                bytes ->
+                    progress.advanced(directory.name().name() + ": collecting", bytes, totalBytes));
+        directory.close();
+      }
+      ownFiles(sources.get(i).listing, copies.get(i));
+    }
+    CheckReport check = finish(copies);
+    return new CollectReport(
+        (int) asked().count(),
+        logBytes,
+        copies.stream().mapToLong(CopyWriter::verbatimBytes).sum(),
+        Overview.errors(
+            Stream.concat(
+                    check.logDirs().stream().map(CheckedLogDir::findings),
+                    check.partitions().stream().map(CheckedPartition::findings))
+                .flatMap(List::stream)
+                .toList()),
+        sources.stream().flatMap(source -> source.notes.stream()).toList(),
+        check.failures());
+  }
+
+  /**
+   * Without bootstrap.checkpoint, which holds the credentials that a cluster was formatted with.
+   */
+  private static void ownFiles(LogDirectory logDir, CopyWriter copy) throws IOException {
+    for (DirectoryEntry entry : logDir.brokerFiles()) {
+      if (!entry.isDirectory()
+          && !entry.name().startsWith(LogDirectory.BOOTSTRAP_CHECKPOINT_FILE_NAME)) {
+        DirectoryEntry now = ReadOnlyFile.describe(entry.path());
+        LogFileName name = LogFileName.parse(entry.name());
+        try (ReadOnlyFile file = now == null ? null : new LogFile(name, now).open().orElse(null)) {
+          if (file != null) {
+            copy.small("", new OpenedDirectory.Opened(name, file, now.lastModifiedMs()));
+          }
+        }
+      }
+    }
+  }
+
+  /** Adds what only the originals can tell, and the manifests. */
+  private CheckReport finish(List<CopyWriter> copies) throws IOException {
+    List<Path> logDirs = sources.stream().map(source -> source.listing.path()).toList();
+    CheckReport check =
+        Checkup.run(
+            new CheckRequest(
+                List.of(logDirs),
+                selection.partitions(),
+                selection.topicGlobs(),
+                CheckLevel.NORMAL,
+                request.config(),
+                request.threads()),
+            progress);
+    byte[] quotedCheck =
+        SlimJson.write(
+            QuotedCheck.of(check), text -> TransactionalIds.replaced(text, hashes::name));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(
+            logDirs,
+            asked()
+                .map(directory -> directory.name().partition().topic())
+                .collect(Collectors.toSet()));
+    for (int i = 0; i < sources.size(); i++) {
+      Source source = sources.get(i);
+      CopyWriter copy = copies.get(i);
+      copy.own(SlimCopy.CHECK, quotedCheck);
+      copy.own(
+          SlimCopy.START,
+          SlimJson.write(
+              QuotedStart.of(source.listing, selection, metadata, request.config(), atMs),
+              UnaryOperator.identity()));
+      copy.finish(
+          new SlimManifest(
+              SlimManifest.VERSION,
+              source.listing.path().toString(),
+              atMs,
+              hashes.secretCheck(),
+              source.listing.isInUse(atMs),
+              selection,
+              source.notes.stream()
+                  .map(
+                      note ->
+                          new SlimManifest.Note(
+                              note.what(), note.why(), note.leavesVerdictOpen(), note.isRemark()))
+                  .toList(),
+              copy.files()));
+    }
+    return check;
+  }
+
+  private Stream<OpenedDirectory> directories() {
+    return sources.stream().flatMap(source -> source.directories.stream());
+  }
+
+  private Stream<OpenedDirectory> asked() {
+    return directories().filter(directory -> selection.takes(directory.name().partition()));
+  }
+}

@@ -1,0 +1,54 @@
+package org.logdiff.analysis.start;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.slim.SlimCopy;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * The start that {@code collect} has replayed on the broker, as a slim copy carries it.
+ *
+ * @param hazards of the log dir itself
+ * @param logs by the name of the directory; one that a running broker has changed meanwhile may be
+ *     missing
+ */
+public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
+  /** Replays it for some partitions and the metadata log. */
+  public static QuotedStart of(
+      LogDirectory listing,
+      PartitionSelection selection,
+      ClusterMetadataLog metadata,
+      GivenConfig given,
+      long atMs)
+      throws IOException {
+    LogDirStart logDir = new LogDirStart(listing, metadata);
+    Map<String, LoadedLog> logs = new TreeMap<>();
+    for (PartitionDirectoryName name : listing.partitions()) {
+      if (selection.takes(name.partition())
+          || name.partition().topic().equals(PartitionStart.METADATA_TOPIC)) {
+        PartitionStart.unlessChanged(
+                listing.path().resolve(name.name()),
+                () -> logDir.load(name, logDir.wasClean(), given, atMs))
+            .ifPresent(log -> logs.put(name.name(), log));
+      }
+    }
+    return new QuotedStart(logDir.hazards(), logs);
+  }
+
+  /** Empty if it is no slim copy. */
+  static Optional<QuotedStart> in(Path logDir) throws IOException {
+    Optional<SlimCopy> copy = SlimCopies.holding(logDir);
+    return copy.isEmpty()
+        ? Optional.empty()
+        : Optional.of(copy.get().quoted(SlimCopy.START, QuotedStart.class, logDir));
+  }
+}

@@ -1,0 +1,179 @@
+package org.logdiff.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.collect.CollectReport;
+import org.logdiff.analysis.collect.CollectRequest;
+import org.logdiff.analysis.collect.SlimCollector;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.TarZst;
+import org.logdiff.cli.key.Salt;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.text.Phrases;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a slim copy where the data is. */
+@Command(
+    name = "collect",
+    sortOptions = false,
+    description = {
+      "Makes a slim copy of one broker, to be compared elsewhere.",
+      "One archive with hashes in place of values, which the other commands take in place of the directory. It is no backup."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff collect DIR [--partition T-P]... [--topic GLOB]... [--to FILE]",
+      "                       [--redact FILE] [--no-siblings] [--sha256]",
+      "                       [--config K=V]... [--threads N] [--io-nice RATE]"
+    },
+    parameterListHeading = "%nDirectory:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The archive was written, whatever it holds.",
+      "2:Something that was asked for could not be done."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  ssh kafka1 logdiff collect /var/lib/kafka -p foo-0 >kafka1.tar.zst")
+final class CollectCommand extends ConsoleCommand {
+  private static final long LARGEST_BUFFER_BYTES = 256L << 20;
+
+  @Parameters(
+      paramLabel = "DIR",
+      description =
+          "The log dir of a broker, all of its log dirs joined by a comma, or one partition directory.")
+  private String directory;
+
+  @Mixin private PartitionOptions partitions;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FILE",
+      description = "Write the archive to FILE. Default: to standard output.")
+  private String to = "-";
+
+  @Option(
+      names = "--redact",
+      paramLabel = "FILE",
+      description =
+          "Hash keys too, with the secret in FILE, which all brokers must share; leave damaged bytes out.")
+  private String secret;
+
+  @Option(
+      names = "--no-siblings",
+      description =
+          "Do not read the other partitions that have transactions. Faster, but the outcome of a transaction may stay open.")
+  private boolean noSiblings;
+
+  @Option(
+      names = "--sha256",
+      description = "Note the SHA-256 of the original files, for which they are read once more.")
+  private boolean withSha256;
+
+  @Mixin private ConfigOption config;
+  @Mixin private ThreadsOption capacity;
+  @Mixin private ReadingOptions reading;
+  private CollectReport report;
+  private long archiveBytes;
+
+  CollectCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    CollectRequest request =
+        new CollectRequest(
+            paths(directory),
+            partitions.given(spec.commandLine()),
+            secret(),
+            !noSiblings,
+            withSha256,
+            config.given(spec.commandLine()),
+            capacity.threads(spec.commandLine()),
+            Math.min(LARGEST_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 4));
+    boolean isToFile = !to.equals("-");
+    if (!isToFile && console.outIsTerminal()) {
+      return refuse(
+          "will not write an archive to a terminal; add >FILE.tar.zst or --to FILE, and run ssh or kubectl exec without -t");
+    }
+    String objection =
+        isToFile
+            ? OutputFile.at(to).objection(EvidenceGuard.of(List.of(request.directories())))
+            : null;
+    if (objection != null) {
+      return refuse(objection);
+    }
+    try {
+      if (isToFile) {
+        OutputFile.at(to).write(out -> collect(request, out));
+      } else {
+        collect(request, console.lines());
+      }
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+    tell();
+    return (report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private void collect(CollectRequest request, Utf8Writer out) throws IOException {
+    TarZst archive = new TarZst(out.bytes(), console::wantsResults);
+    try (ProgressLine progress = console.progress()) {
+      report = SlimCollector.run(request, archive, progress);
+    }
+    archiveBytes = archive.finish();
+  }
+
+  private void tell() {
+    report
+        .notes()
+        .forEach(
+            note ->
+                console.advise(
+                    (note.isRemark() ? "read: " : "not collected: ")
+                        + note.what()
+                        + ": "
+                        + note.why()));
+    report.failures().forEach(console::complain);
+    console.advise(
+        "Slim copy of "
+            + Phrases.count(report.partitions(), "partition", "partitions")
+            + " with witnesses: "
+            + "%,d bytes from %,d".formatted(archiveBytes, report.originalBytes())
+            + " of logs. It is no backup.");
+    if (report.verbatimBytes() > 0) {
+      console.advise(
+          report.verbatimBytes()
+              + " bytes that are damaged or cannot be read are in it as they are, and may hold plain values. --redact leaves them out.");
+    }
+    if (report.errors() > 0) {
+      console.advise(
+          "The check has found "
+              + Phrases.count(report.errors(), "error", "errors")
+              + ": run logdiff check on the archive.");
+    }
+  }
+
+  private Optional<UnaryOperator<byte[]>> secret() {
+    try {
+      return secret == null ? Optional.empty() : Optional.of(Salt.read(Path.of(secret)).hash());
+    } catch (IOException e) {
+      throw problem("--redact " + secret + ": " + OutputFile.reason(e));
+    }
+  }
+}
