@@ -16,10 +16,10 @@
 
   <modules>
     <module>samples</module>
-    <module>oracles/kafka-3.9</module>
-    <module>oracles/kafka-4.0</module>
-    <module>oracles/kafka-4.2</module>
-    <module>oracles/kafka-4.4</module>
+    <module>verification/oracles/kafka-3.9</module>
+    <module>verification/oracles/kafka-4.0</module>
+    <module>verification/oracles/kafka-4.2</module>
+    <module>verification/oracles/kafka-4.4</module>
     <module>format</module>
     <module>analysis</module>
     <module>cli</module>
@@ -345,7 +345,15 @@
       <!-- Measuring costs nothing in the ordinary build: see bin/benchmark. -->
       <id>benchmark</id>
       <modules>
-        <module>benchmark</module>
+        <module>verification/benchmark</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Spark is some hundred megabytes of downloads: see docs/fleet.md. -->
+      <id>spark</id>
+      <modules>
+        <module>verification/spark-home</module>
+        <module>spark</module>
       </modules>
     </profile>
   </profiles>

@@ -59,12 +59,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Reads truth.json of the captured cases. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -30,4 +30,69 @@ public record CleaningRequest(
   public CleaningRequest {
     directories = List.copyOf(directories);
   }
+
+  /** Begins a request; what is not said is as on the command line. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Says a request part by part. */
+  public static final class Builder {
+    private List<Path> directories = List.of();
+    private Optional<String> partition = Optional.empty();
+    private long atMs = System.currentTimeMillis();
+    private int passes = 1;
+    private Optional<CleanerProfile> profile = Optional.empty();
+    private GivenConfig config = GivenConfig.NONE;
+    private int listed;
+    private OptionalLong explained = OptionalLong.empty();
+
+    private Builder() {}
+
+    /** The log dirs of the broker, or one partition directory. */
+    public Builder broker(Path... paths) {
+      directories = List.of(paths);
+      return this;
+    }
+
+    public Builder partition(String value) {
+      partition = Optional.of(value);
+      return this;
+    }
+
+    public Builder atMs(long value) {
+      atMs = value;
+      return this;
+    }
+
+    public Builder passes(int value) {
+      passes = value;
+      return this;
+    }
+
+    public Builder profile(CleanerProfile value) {
+      profile = Optional.of(value);
+      return this;
+    }
+
+    public Builder config(GivenConfig value) {
+      config = value;
+      return this;
+    }
+
+    public Builder listed(int value) {
+      listed = value;
+      return this;
+    }
+
+    public Builder explained(long value) {
+      explained = OptionalLong.of(value);
+      return this;
+    }
+
+    public CleaningRequest build() {
+      return new CleaningRequest(
+          directories, partition, atMs, passes, profile, config, listed, explained);
+    }
+  }
 }

@@ -1,33 +1,19 @@
 package org.logdiff.analysis;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import org.logdiff.analysis.align.ParallelWalk;
-import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.key.PagePool;
-import org.logdiff.analysis.reader.Readers;
-import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.request.RequestResolver;
-import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** The main job: compares the replicas of partitions. */
 public final class Comparison {
-  /** A page with more pictures is read by nobody. */
-  private static final int MOST_OUTLINES = 100;
-
-  private final ComparisonRequest request;
-  private final Progress progress;
-  private final long chunkBytes;
-  private final Sequel sequel;
 
   /** What is to be done with each partition while its replicas are still open. */
   interface Sequel {
@@ -38,12 +24,7 @@ public final class Comparison {
         throws IOException;
   }
 
-  private Comparison(ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
-    this.sequel = sequel;
-    this.request = request;
-    this.progress = progress;
-    this.chunkBytes = chunkBytes;
-  }
+  private Comparison() {}
 
   /** Compares what the request names. Bad input is in the report's failures, never an exception. */
   public static ComparisonReport run(ComparisonRequest request, Progress progress) {
@@ -52,83 +33,40 @@ public final class Comparison {
 
   /** As {@link #run(ComparisonRequest, Progress)}, cut into chunks of another size. */
   static ComparisonReport run(ComparisonRequest request, Progress progress, long chunkBytes) {
-    return new Comparison(request, progress, chunkBytes, Sequel.NONE).run();
+    return run(request, progress, chunkBytes, Sequel.NONE);
   }
 
   /** As above, with something to follow for each partition. */
   static ComparisonReport run(
       ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
-    return new Comparison(request, progress, chunkBytes, sequel).run();
-  }
-
-  private ComparisonReport run() {
-    RequestResolver resolver = new RequestResolver(request);
-    SortedMap<TopicPartition, List<ReplicaSource>> partitions = resolver.resolve();
-    List<String> failures = new ArrayList<>(resolver.failures());
-    Witnesses witnesses =
-        new Witnesses(
-            resolver.logDirs(),
-            partitions.keySet().stream().map(TopicPartition::topic).distinct().toList(),
-            request.config());
+    ClusterComparison cluster = new ClusterComparison(request);
     progress.planned(
         ": comparing",
         () ->
-            partitions.values().stream()
+            cluster.partitions().stream()
+                .map(cluster::directories)
                 .flatMap(List::stream)
                 .mapToLong(Comparison::sizeBytes)
                 .sum());
+    ClusterComparison.Outcomes outcomes =
+        cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
     List<PartitionReport> reports = new ArrayList<>();
-    List<NotExamined> notes = new ArrayList<>(resolver.notes());
-    for (PartitionJob job : done(partitions, witnesses, resolver)) {
-      failures.addAll(job.failures());
-      job.report().ifPresentOrElse(reports::add, () -> notes.addAll(job.notes()));
+    List<String> failures = new ArrayList<>(cluster.failures());
+    List<NotExamined> notes = new ArrayList<>(cluster.notes());
+    for (ClusterComparison.Outcome outcome : outcomes.partitions()) {
+      outcome.report().ifPresent(reports::add);
+      failures.addAll(outcome.failures());
+      notes.addAll(outcome.notes());
     }
-    if (partitions.isEmpty() && failures.isEmpty()) {
-      failures.add("the directories share no partition");
-    }
-    notes.addAll(witnesses.notes());
-    List<PartitionReport> withReaders =
-        sequel != Sequel.NONE
-            ? reports
-            : Readers.addedTo(
-                reports,
-                new GroupLogs(resolver.logDirs(), notes),
-                witnesses::eventsOf,
-                new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
+    failures.addAll(outcomes.failures());
+    notes.addAll(outcomes.notes());
     return new ComparisonReport(
-        ComparisonReport.verdict(reports, failures, notes), withReaders, failures, notes);
+        ComparisonReport.verdict(reports, failures, notes), reports, failures, notes);
   }
 
-  /** All partitions, in their order; several are compared at once, unless there is a sequel. */
-  private List<PartitionJob> done(
-      SortedMap<TopicPartition, List<ReplicaSource>> partitions,
-      Witnesses witnesses,
-      RequestResolver resolver) {
-    int atOnce =
-        sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
-    PartitionJob.Work work =
-        new PartitionJob.Work(
-            request,
-            progress,
-            chunkBytes,
-            new Capacity(request.threads(), new PagePool(request.memoryBytes()), atOnce),
-            witnesses,
-            resolver.logDirs(),
-            resolver.nodeIds(),
-            sequel);
-    List<PartitionJob> jobs = new ArrayList<>();
-    partitions.forEach(
-        (partition, sources) -> {
-          boolean isOutlined = request.outline() && jobs.size() < MOST_OUTLINES;
-          jobs.add(new PartitionJob(work, partition, sources, isOutlined));
-        });
-    WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
-    return jobs;
-  }
-
-  private static long sizeBytes(ReplicaSource source) {
+  private static long sizeBytes(Path replica) {
     try {
-      return PartitionDirectory.list(source.directory()).stream()
+      return PartitionDirectory.list(replica).stream()
           .flatMap(directory -> directory.segments().stream())
           .mapToLong(segment -> segment.log().sizeBytes())
           .sum();

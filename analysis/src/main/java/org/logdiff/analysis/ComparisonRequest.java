@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.config.GivenConfig;
 
@@ -107,4 +108,109 @@ public record ComparisonRequest(
 
   /** Suspicious keys of a partition that are worked out unless more are asked for. */
   public static final int DEFAULT_LISTED_FINDINGS = 50_000;
+
+  /**
+   * Begins a request; what is not said is as on the command line, but for the memory: a quarter of
+   * the heap's size.
+   */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Says a request part by part. */
+  public static final class Builder {
+    private final List<List<Path>> brokers = new ArrayList<>();
+    private final List<String> partitions = new ArrayList<>();
+    private final List<String> topicGlobs = new ArrayList<>();
+    private int threads = Runtime.getRuntime().availableProcessors();
+    private long memoryBytes = Runtime.getRuntime().maxMemory() / 4;
+    private int listedFindings = DEFAULT_LISTED_FINDINGS;
+    private boolean exhibitBytes;
+    private boolean manifest;
+    private boolean outline;
+    private boolean namesNodes;
+    private boolean ignoresIds;
+    private GivenConfig config = GivenConfig.NONE;
+
+    private Builder() {}
+
+    /** Adds a broker: its log dirs, or one partition directory. */
+    public Builder broker(Path... directories) {
+      brokers.add(List.of(directories));
+      return this;
+    }
+
+    /** Adds a partition, as {@code foo-0}. Without this and {@link #topic}, all are taken. */
+    public Builder partition(String name) {
+      partitions.add(name);
+      return this;
+    }
+
+    /** Adds the topics that a pattern with {@code *} and {@code ?} matches. */
+    public Builder topic(String glob) {
+      topicGlobs.add(glob);
+      return this;
+    }
+
+    public Builder threads(int value) {
+      threads = value;
+      return this;
+    }
+
+    public Builder memoryBytes(long value) {
+      memoryBytes = value;
+      return this;
+    }
+
+    public Builder listedFindings(int value) {
+      listedFindings = value;
+      return this;
+    }
+
+    public Builder exhibitBytes(boolean value) {
+      exhibitBytes = value;
+      return this;
+    }
+
+    public Builder manifest(boolean value) {
+      manifest = value;
+      return this;
+    }
+
+    public Builder outline(boolean value) {
+      outline = value;
+      return this;
+    }
+
+    public Builder namesNodes(boolean value) {
+      namesNodes = value;
+      return this;
+    }
+
+    public Builder ignoresIds(boolean value) {
+      ignoresIds = value;
+      return this;
+    }
+
+    public Builder config(GivenConfig value) {
+      config = value;
+      return this;
+    }
+
+    public ComparisonRequest build() {
+      return new ComparisonRequest(
+          brokers,
+          partitions,
+          topicGlobs,
+          threads,
+          memoryBytes,
+          listedFindings,
+          exhibitBytes,
+          manifest,
+          outline,
+          namesNodes,
+          config,
+          ignoresIds);
+    }
+  }
 }

@@ -45,8 +45,7 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
    * @param directories as of a {@link ComparisonRequest}; one is enough
    */
   public static HeldReplicas of(List<List<Path>> directories) {
-    RequestResolver resolver =
-        new RequestResolver(new ComparisonRequest(directories, List.of(), List.of(), 1, 0, 0));
+    RequestResolver resolver = new RequestResolver(directories);
     SortedMap<TopicPartition, List<ReplicaSource>> held = resolver.held();
     List<HeldReplica> replicas = new ArrayList<>();
     held.values().forEach(sources -> sources.forEach(source -> replicas.add(replica(source))));

@@ -31,8 +31,7 @@ public final class WholeTransactions {
       Optional<String> transactionalId,
       TransactionFilter filter,
       int listed) {
-    RequestResolver resolver =
-        new RequestResolver(new ComparisonRequest(directories, List.of(), List.of(), 1, 0, 0));
+    RequestResolver resolver = new RequestResolver(directories);
     resolver.held();
     List<String> failures = new ArrayList<>(resolver.failures());
     TransactionCoordinatorLog coordinator =

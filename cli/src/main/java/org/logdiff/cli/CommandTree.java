@@ -36,6 +36,7 @@ final class CommandTree {
     COMMANDS.put("clean", CleanCommand::new);
     COMMANDS.put("risk", RiskCommand::new);
     COMMANDS.put("collect", CollectCommand::new);
+    COMMANDS.put("fleet", FleetCommand::new);
     COMMANDS.put("verify-evidence", VerifyEvidenceCommand::new);
     COMMANDS.put("schema", SchemaCommand::new);
     COMMANDS.put("explain", ExplainCommand::new);

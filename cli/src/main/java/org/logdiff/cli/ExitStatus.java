@@ -11,6 +11,7 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.cli.fleet.FleetSummary;
 
 /** What the shell is told. Constants are in order of precedence: of several, the first counts. */
 public enum ExitStatus {
@@ -109,6 +110,13 @@ public enum ExitStatus {
           case SAFE -> CLEAN;
         };
     return report.failures().isEmpty() ? status : status.and(NOT_DONE);
+  }
+
+  /** The status of a fleet. */
+  public static ExitStatus of(FleetSummary summary) {
+    return of(summary.verdict())
+        .and(summary.gravestFirst().isEmpty() ? CLEAN : ERROR_FOUND)
+        .and(summary.failures().isEmpty() ? CLEAN : NOT_DONE);
   }
 
   private static ExitStatus of(Verdict verdict) {

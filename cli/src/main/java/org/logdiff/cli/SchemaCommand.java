@@ -24,7 +24,7 @@ final class SchemaCommand implements Callable<Integer> {
       defaultValue = "evidence",
       description =
           "evidence: of a comparison, the default; check: of check; inspection: of a line of"
-              + " inspect; transactions, producer: of txns; clean, risk, start: of these commands.")
+              + " inspect; transactions, producer: of txns; clean, risk, start, fleet: of these commands.")
   private String name;
 
   @Option(

@@ -110,8 +110,7 @@ class CollectCommandTest {
       strings = {"hanging-on-all", "lost-abort-marker-read-tv2-killed", "stuck-lso-tv2-killed"})
   void withASecretGroupsAndTransactionalIdsGo(String sample) throws IOException {
     Path broker = Samples.named(sample).broker("kafka2");
-    String decoded =
-        run("inspect", broker, "--show-keys", "--show-values", "--records", "--json", "-").out();
+    String decoded = run("inspect", broker + "/__*", "--show-keys", "--json", "-").out();
     List<String> names =
         Pattern.compile("\"(?:transactionalId|group|groupId)\":\"([^\"]+)\"")
             .matcher(decoded)

@@ -5,8 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.request.RequestResolver;
 
 /** No package of the three modules depends on itself through others. */
 class NoCirclesTest {
@@ -16,8 +14,6 @@ class NoCirclesTest {
         .matching("org.logdiff.(**)")
         .should()
         .beFreeOfCycles()
-        // The one exception: the request is exported, and stays in its package.
-        .ignoreDependency(RequestResolver.class, ComparisonRequest.class)
         .check(
             new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -165,5 +168,25 @@ class StartCommandTest {
         JsonRun.of(
             "start", Samples.named("healthy").broker("kafka1"), "--at", "2031-01-01T00:00:00Z");
     assertEquals(1_924_992_000_000L, started.path("atMs").asLong());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "log-dir-offline",
+        "abandoned-future",
+        "stray-directory",
+        "damaged-metadata",
+        "rebuilt-eligible-leader"
+      })
+  void tellsWhatWholeBrokersDid(String name) throws IOException {
+    Path sample = Path.of("samples", "starts", name);
+    Properties truth = new Properties();
+    truth.load(new StringReader(Files.readString(sample.resolve("truth.properties"))));
+    for (Path given : List.of(sample, SlimRuns.collect(List.of(sample), folder).get(0))) {
+      JsonNode started = JsonRun.of("start", given);
+      assertEquals(List.of(truth.get("finding")), started.findValuesAsText("id"));
+      assertEquals(truth.get("processStarts"), started.findValue("processStarts").asText());
+    }
   }
 }

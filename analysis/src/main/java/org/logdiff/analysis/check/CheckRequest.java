@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.config.GivenConfig;
 
@@ -25,5 +26,59 @@ public record CheckRequest(
     paths = paths.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** Begins a request; what is not said is as on the command line. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Says a request part by part. */
+  public static final class Builder {
+    private final List<List<Path>> brokers = new ArrayList<>();
+    private final List<String> partitions = new ArrayList<>();
+    private final List<String> topicGlobs = new ArrayList<>();
+    private CheckLevel level = CheckLevel.NORMAL;
+    private GivenConfig config = GivenConfig.NONE;
+    private int threads = Runtime.getRuntime().availableProcessors();
+
+    private Builder() {}
+
+    /** Adds a broker: its log dirs, or one partition directory. */
+    public Builder broker(Path... directories) {
+      brokers.add(List.of(directories));
+      return this;
+    }
+
+    /** Adds a partition, as {@code foo-0}. Without this and {@link #topic}, all are taken. */
+    public Builder partition(String name) {
+      partitions.add(name);
+      return this;
+    }
+
+    /** Adds the topics that a pattern with {@code *} and {@code ?} matches. */
+    public Builder topic(String glob) {
+      topicGlobs.add(glob);
+      return this;
+    }
+
+    public Builder level(CheckLevel value) {
+      level = value;
+      return this;
+    }
+
+    public Builder config(GivenConfig value) {
+      config = value;
+      return this;
+    }
+
+    public Builder threads(int value) {
+      threads = value;
+      return this;
+    }
+
+    public CheckRequest build() {
+      return new CheckRequest(brokers, partitions, topicGlobs, level, config, threads);
+    }
   }
 }

@@ -21,7 +21,7 @@ import org.logdiff.format.layout.LogFileName;
  * Finds the log dirs and partition directories in a folder that is neither: one level too high, as
  * {@code pod/data-0/kafka-log0}, or a folder with all brokers in it.
  */
-final class PlaceFinder {
+public final class PlaceFinder {
   /** As {@code evidence/cluster/pod/var/lib/kafka/data/kafka-log0}. */
   private static final int DEEPEST = 8;
 
@@ -134,7 +134,7 @@ final class PlaceFinder {
   }
 
   /** Of a file that nobody has named, only the name says that it is worth unpacking. */
-  static boolean isNamedArchive(String name) {
+  public static boolean isNamedArchive(String name) {
     return ARCHIVE.matcher(name).matches();
   }
 

@@ -93,7 +93,8 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
             .toList());
   }
 
-  private static int rank(PartitionReport partition) {
+  /** How grave its findings are; 0 is the gravest. */
+  public static int rank(PartitionReport partition) {
     return IntStream.range(0, CONSEQUENCES.size())
         .filter(
             i ->

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.slim.SlimCopies;
 
 /** Names for directories: the shortest tails by which they differ. */
 public final class DirectoryNames {
@@ -30,7 +31,13 @@ public final class DirectoryNames {
         names.set(i, NodeNames.of(brokers.get(i).get(0)).orElse(names.get(i)));
       }
     }
-    return names;
+    List<String> shorter =
+        names.stream()
+            .map(name -> name.replaceFirst("\\.tar\\.zst(/.*)?$", ""))
+            .distinct()
+            .toList();
+    boolean areSlim = brokers.stream().allMatch(own -> SlimCopies.holding(own.get(0)).isPresent());
+    return areSlim && shorter.size() == names.size() ? shorter : names;
   }
 
   private static Optional<Path> ownFolder(List<Path> own, List<List<Path>> brokers) {

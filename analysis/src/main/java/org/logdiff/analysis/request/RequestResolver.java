@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.select.Glob;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -38,7 +38,9 @@ public final class RequestResolver {
       Comparator.comparing(Broker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
           .thenComparing(Broker::name);
 
-  private final ComparisonRequest request;
+  private final PartitionSelection selection;
+  private final boolean namesNodes;
+  private final boolean ignoresIds;
   private final List<List<Path>> directories;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -48,9 +50,21 @@ public final class RequestResolver {
 
   private final Set<Integer> nodeIds = new HashSet<>();
 
-  public RequestResolver(ComparisonRequest request) {
-    this.request = request;
-    Intake intake = Intake.of(request.directories());
+  /** Of all partitions. */
+  public RequestResolver(List<List<Path>> given) {
+    this(given, PartitionSelection.ALL, false, false);
+  }
+
+  /** The parameters are those of a {@code ComparisonRequest}. */
+  public RequestResolver(
+      List<List<Path>> given,
+      PartitionSelection selection,
+      boolean namesNodes,
+      boolean ignoresIds) {
+    this.selection = selection;
+    this.namesNodes = namesNodes;
+    this.ignoresIds = ignoresIds;
+    Intake intake = Intake.of(given);
     directories = intake.brokers();
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
@@ -162,8 +176,7 @@ public final class RequestResolver {
 
   private List<Broker> readBrokers() {
     List<Path> first = directories.stream().map(list -> list.get(0)).toList();
-    List<String> names =
-        request.namesNodes() ? NodeNames.of(first) : DirectoryNames.ofBrokers(directories);
+    List<String> names = namesNodes ? NodeNames.of(first) : DirectoryNames.ofBrokers(directories);
     BrokerReader reader = new BrokerReader(notes, failures);
     List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
@@ -202,7 +215,7 @@ public final class RequestResolver {
   }
 
   private boolean isOfSeveralClusters(List<Broker> brokers) {
-    if (request.ignoresIds()) {
+    if (ignoresIds) {
       return false;
     }
     Map<String, List<String>> byCluster = new LinkedHashMap<>();
@@ -339,7 +352,7 @@ public final class RequestResolver {
   private SortedMap<TopicPartition, List<ReplicaSource>> select() {
     SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>();
     Set<TopicPartition> named = new LinkedHashSet<>();
-    for (String wanted : request.partitions()) {
+    for (String wanted : selection.partitions()) {
       Optional<TopicPartition> partition = TopicPartition.parse(wanted);
       if (partition.isEmpty() || !sources.containsKey(partition.get())) {
         List<String> nearest =
@@ -352,19 +365,19 @@ public final class RequestResolver {
         named.add(partition.get());
       }
     }
-    List<Pattern> globs = request.topicGlobs().stream().map(Glob::pattern).toList();
+    List<Pattern> globs = selection.topicGlobs().stream().map(Glob::pattern).toList();
     for (int i = 0; i < globs.size(); i++) {
       Pattern glob = globs.get(i);
       if (sources.keySet().stream().noneMatch(p -> glob.matcher(p.topic()).matches())) {
         Collection<String> topics =
             sources.keySet().stream().map(TopicPartition::topic).distinct().toList();
         failures.add(
-            request.topicGlobs().get(i)
+            selection.topicGlobs().get(i)
                 + ": no directory holds such a topic; the nearest are "
-                + String.join(", ", NearestNames.to(request.topicGlobs().get(i), topics)));
+                + String.join(", ", NearestNames.to(selection.topicGlobs().get(i), topics)));
       }
     }
-    boolean isAll = request.partitions().isEmpty() && request.topicGlobs().isEmpty();
+    boolean isAll = selection.partitions().isEmpty() && selection.topicGlobs().isEmpty();
     Predicate<TopicPartition> isWanted =
         partition ->
             isAll

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.batch.BatchChecksum;
+import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -19,6 +21,7 @@ final class BrokerBatches implements Closeable {
   private static final int SMALLEST_LENGTH = 14;
 
   private static final int LEGACY_TIMESTAMP_POSITION = 18;
+  private static final int CODEC_BITS = 0b111;
 
   private final ReadOnlyFile log;
   private final long end;
@@ -80,6 +83,55 @@ final class BrokerBatches implements Closeable {
     } catch (LoadFailure e) {
       return null;
     }
+  }
+
+  /**
+   * From 4.0 on a search asks for base offsets, and a compressed message of magic 0 or 1 is
+   * unpacked for that. A batch whose magic was flipped is taken for one.
+   */
+  void requireBaseOffset(Batch batch) throws IOException, LoadFailure {
+    if (batch.isLegacy()
+        && (block[load(batch.position() + UP_TO_MAGIC_BYTES, 1)] & CODEC_BITS) != 0
+        && !hasItsChecksum(batch)) {
+      throw unreadable(batch, "a compressed message of magic " + batch.header().magic());
+    }
+  }
+
+  /**
+   * {@code ProducerAppendInfo.append} reads the record of a control batch, without its checksum.
+   */
+  void requireEndMarker(Batch batch) throws IOException, LoadFailure {
+    RecordBatchHeader header = batch.header();
+    if (batch.isLegacy()
+        || !header.isControl()
+        || !header.hasProducerId()
+        || header.recordsCount() == 0
+        || hasItsChecksum(batch)) {
+      return;
+    }
+    RecordCursor record = new RecordCursor();
+    boolean isOne =
+        header.sizeBytes() >= RecordBatchHeader.SIZE_BYTES
+            && header.sizeBytes() <= block.length
+            && record.open(block, load(batch.position(), header.sizeBytes()))
+            && record.next()
+            && ControlRecord.of(record.record())
+                .flatMap(ControlRecord::coordinatorEpoch)
+                .isPresent();
+    if (!isOne) {
+      throw unreadable(batch, "an end marker");
+    }
+  }
+
+  private LoadFailure unreadable(Batch batch, String what) {
+    return new LoadFailure(
+        Hazard.Cause.UNREADABLE_BATCH,
+        log.path(),
+        "the damaged batch at position "
+            + batch.position()
+            + " is taken for "
+            + what
+            + ", and cannot be read as one");
   }
 
   private boolean hasItsChecksum(Batch batch) throws IOException {

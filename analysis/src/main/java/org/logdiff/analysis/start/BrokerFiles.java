@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
@@ -23,7 +24,10 @@ final class BrokerFiles {
   /** By the names that they have by then. */
   private final SortedMap<String, DirectoryEntry> files = new TreeMap<>();
 
-  BrokerFiles(Path directory) throws IOException, LoadFailure {
+  private final CleanerProfile version;
+
+  BrokerFiles(Path directory, CleanerProfile version) throws IOException, LoadFailure {
+    this.version = version;
     ReadOnlyFile.list(directory).stream()
         .filter(
             entry ->
@@ -110,6 +114,7 @@ final class BrokerFiles {
               + " because of this name; move the file away");
     }
     return new BrokerSegment(
+        version,
         base,
         log,
         files.get(LogFileName.of(LogFileName.Kind.OFFSET_INDEX, base) + suffix),

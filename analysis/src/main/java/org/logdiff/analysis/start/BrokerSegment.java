@@ -3,6 +3,7 @@ package org.logdiff.analysis.start;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.start.BrokerBatches.Batch;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -18,6 +19,7 @@ final class BrokerSegment {
   final DirectoryEntry log;
   private final DirectoryEntry timeIndex;
   private final DirectoryEntry storedIndex;
+  private final CleanerProfile version;
   private BrokerIndex index;
   private long sizeBytes;
   private boolean isRecovered;
@@ -29,9 +31,14 @@ final class BrokerSegment {
    * @param index null if there is none, as the time index
    */
   BrokerSegment(
-      long baseOffset, DirectoryEntry log, DirectoryEntry index, DirectoryEntry timeIndex) {
+      CleanerProfile version,
+      long baseOffset,
+      DirectoryEntry log,
+      DirectoryEntry index,
+      DirectoryEntry timeIndex) {
     this.baseOffset = baseOffset;
     this.log = log;
+    this.version = version;
     this.timeIndex = timeIndex;
     this.storedIndex = index;
     this.index = new BrokerIndex(index);
@@ -146,7 +153,8 @@ final class BrokerSegment {
   boolean isMisledByIndex() throws IOException {
     try {
       return !isRecovered
-          && new BrokerSegment(baseOffset, log, null, null).readNextOffset() == intactEndOffset();
+          && new BrokerSegment(version, baseOffset, log, null, null).readNextOffset()
+              == intactEndOffset();
     } catch (LoadFailure e) {
       return false;
     }
@@ -171,6 +179,7 @@ final class BrokerSegment {
       for (Batch next = last; next != null; next = batches.at(last.end())) {
         if (isForProducers) {
           requireNewTransaction(next, highest);
+          batches.requireEndMarker(next);
         }
         highest = Math.max(highest, next.lastOffset());
         last = next;
@@ -184,7 +193,13 @@ final class BrokerSegment {
     try (BrokerBatches batches = batches()) {
       Batch before = null;
       Batch batch = batches.at(index.positionOf(offset - baseOffset));
-      while (batch != null && batch.header().baseOffset() < offset) {
+      while (batch != null) {
+        if (version != CleanerProfile.V3_9) {
+          batches.requireBaseOffset(batch);
+        }
+        if (batch.header().baseOffset() >= offset) {
+          break;
+        }
         before = batch;
         batch = batches.at(batch.end());
       }

@@ -80,9 +80,10 @@ final class BrokerStart {
             .collect(
                 Collectors.groupingBy(LoadedLog::partition, TreeMap::new, Collectors.toList()));
     served.forEach(this::requireOne);
-    logs.stream()
-        .filter(log -> log.use() == LoadedLog.Use.FUTURE)
-        .forEach(future -> noteFuture(future, served.getOrDefault(future.partition(), List.of())));
+    for (LoadedLog future :
+        logs.stream().filter(log -> log.use() == LoadedLog.Use.FUTURE).toList()) {
+      takeOver(future, served);
+    }
     requireOneIdentity();
     asLeader(served, committed);
     findings.addAll(asFollower);
@@ -272,21 +273,40 @@ final class BrokerStart {
   }
 
   /** Source: {@code LogManager.recoverAbandonedFutureLogs}, Kafka 4.4.0. */
-  private void noteFuture(LoadedLog future, List<LoadedLog> current) {
+  private void takeOver(LoadedLog future, Map<TopicPartition, List<LoadedLog>> served) {
+    List<LoadedLog> current = served.getOrDefault(future.partition(), List.of());
     long end = current.stream().mapToLong(LoadedLog::logEndOffset).max().orElse(0);
     boolean isShorter = future.logEndOffset() < end;
-    notes.add(
-        new NotExamined(
-            name,
-            future.directory().toString(),
-            "it replaces the replica if the controller has already assigned the partition to this log dir, which is not replayed"
-                + (isShorter
-                    ? "; it ends at "
-                        + future.logEndOffset()
-                        + " instead of "
-                        + end
-                        + ", so let another broker lead"
-                    : ""),
-            isShorter));
+    String ends = "it ends at " + future.logEndOffset() + ", the replica at " + end;
+    Optional<KafkaUuid> assigned =
+        state(future.partition()).flatMap(last -> nodeId().flatMap(last::directoryOf));
+    if (assigned.isPresent()
+        && logDirs.stream()
+            .anyMatch(
+                logDir ->
+                    future.directory().startsWith(logDir.path())
+                        && logDir.meta().flatMap(MetaProperties::directoryId).equals(assigned))) {
+      LoadedLog promoted = future.usedAs(LoadedLog.Use.SERVED);
+      logs.replaceAll(log -> current.contains(log) ? log.usedAs(LoadedLog.Use.DELETED) : log);
+      logs.set(logs.indexOf(future), promoted);
+      served.put(future.partition(), List.of(promoted));
+      if (isShorter) {
+        tell(
+            new Hazard(
+                Hazard.Cause.SHORT_FUTURE_LOG,
+                future.directory(),
+                new OffsetRange(future.logEndOffset(), end - 1),
+                "the metadata assigns the partition to this log dir; " + ends),
+            future.directory().getFileName().toString());
+      }
+    } else if (isShorter && (assigned.isEmpty() || request.beside().isEmpty())) {
+      notes.add(
+          new NotExamined(
+              name,
+              future.directory().toString(),
+              "it replaces the replica if the controller has assigned the partition to this log dir since, which newer metadata tells (--beside); "
+                  + ends,
+              true));
+    }
   }
 }

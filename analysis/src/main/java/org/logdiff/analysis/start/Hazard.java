@@ -47,6 +47,7 @@ public record Hazard(Cause cause, Path path, OffsetRange offsets, String seen) {
     NO_TOPIC_ID(Result.RECORDS_LOST),
     OTHER_TOPIC_ID(Result.RECORDS_LOST),
     LEADS_WITH_SHORT_LOG(Result.RECORDS_LOST),
+    SHORT_FUTURE_LOG(Result.RECORDS_LOST),
     STRAY_HOLDS_RECORDS(Result.RECORDS_SET_ASIDE),
     FUTURE_TIMESTAMP(Result.KEPT_FOR_EVER),
     SEGMENT_IS_SPLIT(Result.NOT_REPLAYED),

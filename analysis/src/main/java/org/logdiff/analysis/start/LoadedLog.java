@@ -23,6 +23,11 @@ public record LoadedLog(
     hazards = List.copyOf(hazards);
   }
 
+  LoadedLog usedAs(Use other) {
+    return new LoadedLog(
+        partition, directory, other, logStartOffset, logEndOffset, segments, hazards);
+  }
+
   /** What the broker does with the directory. */
   public enum Use {
     SERVED,

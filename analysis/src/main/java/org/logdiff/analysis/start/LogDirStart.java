@@ -135,6 +135,11 @@ public final class LogDirStart {
 
   LoadedLog load(PartitionDirectoryName name, boolean wasClean, GivenConfig given, long atMs)
       throws IOException {
+    return load(name, wasClean, new PartitionStart(meta, metadata, given, atMs));
+  }
+
+  LoadedLog load(PartitionDirectoryName name, boolean wasClean, PartitionStart start)
+      throws IOException {
     if (quoted.isPresent()) {
       return quoted.get().logs().get(name.name());
     }
@@ -143,14 +148,13 @@ public final class LogDirStart {
       return new LoadedLog(
           name.partition(), directory, LoadedLog.Use.DELETED, -1, -1, List.of(), List.of());
     }
-    return new PartitionStart(meta, metadata, given, atMs)
-        .of(
-            directory,
-            name,
-            wasClean,
-            stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),
-            stored(OffsetCheckpoint.Kind.LOG_START).getOrDefault(name.partition(), 0L),
-            false);
+    return start.of(
+        directory,
+        name,
+        wasClean,
+        stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),
+        stored(OffsetCheckpoint.Kind.LOG_START).getOrDefault(name.partition(), 0L),
+        false);
   }
 
   static Optional<Hazard> ifForeign(Path directory) {

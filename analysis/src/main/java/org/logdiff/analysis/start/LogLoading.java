@@ -8,10 +8,12 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.index.TransactionIndex;
+import org.logdiff.format.index.UnrecognisedTxnIndexEntry;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -30,7 +32,8 @@ final class LogLoading {
       long recoveryPoint,
       long logStartOffset,
       long indexIntervalBytes,
-      boolean isKnownIntact) {}
+      boolean isKnownIntact,
+      CleanerProfile version) {}
 
   private final Given given;
   private final BrokerFiles files;
@@ -47,7 +50,7 @@ final class LogLoading {
     this.given = given;
     this.hazards = hazards;
     BrokerTexts.readLeaderEpochs(directory.resolve(LeaderEpochCheckpoint.FILE_NAME));
-    files = new BrokerFiles(directory);
+    files = new BrokerFiles(directory, given.version());
     snapshots = new BrokerSnapshots(files, segments);
     loadSegments();
     if (!given.wasClean()) {
@@ -116,26 +119,30 @@ final class LogLoading {
   }
 
   /** {@code TransactionIndex.sanityCheck}, the only index that is checked at all. */
-  private static boolean isSane(DirectoryEntry file, long baseOffset)
-      throws IOException, LoadFailure {
+  private boolean isSane(DirectoryEntry file, long baseOffset) throws IOException, LoadFailure {
     TransactionIndex index =
         file == null ? null : TransactionIndex.read(file.path()).value().orElse(null);
     if (index == null) {
       return true;
     }
+    // Before 4.4 only a version above 0 is refused.
+    List<UnrecognisedTxnIndexEntry> refused =
+        index.unrecognised().stream()
+            .filter(entry -> entry.version() > 0 || given.version() == CleanerProfile.V4_4)
+            .toList();
     long readable =
-        index.unrecognised().isEmpty()
+        refused.isEmpty()
             ? Long.MAX_VALUE
-            : index.unrecognised().get(0).position() / TransactionIndex.ENTRY_SIZE_BYTES;
+            : refused.get(0).position() / TransactionIndex.ENTRY_SIZE_BYTES;
     boolean isSane =
         index.entries().stream()
             .limit(readable)
             .allMatch(entry -> entry.lastOffset() >= baseOffset);
-    if (isSane && !index.unrecognised().isEmpty()) {
+    if (isSane && !refused.isEmpty()) {
       throw new LoadFailure(
           Hazard.Cause.UNREADABLE_INDEX,
           file.path(),
-          "an entry has version " + index.unrecognised().get(0).version());
+          "an entry has version " + refused.get(0).version());
     }
     return isSane;
   }

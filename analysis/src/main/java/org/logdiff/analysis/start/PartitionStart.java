@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.GivenConfig;
@@ -30,8 +31,25 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * @param atMs when it starts; milliseconds since 1970
  */
 public record PartitionStart(
-    Optional<MetaProperties> meta, ClusterMetadataLog metadata, GivenConfig given, long atMs) {
+    Optional<MetaProperties> meta,
+    ClusterMetadataLog metadata,
+    GivenConfig given,
+    long atMs,
+    CleanerProfile version) {
   static final String METADATA_TOPIC = "__cluster_metadata";
+
+  /** Of the version that the broker has registered with; else of the latest. */
+  PartitionStart(
+      Optional<MetaProperties> meta, ClusterMetadataLog metadata, GivenConfig given, long atMs) {
+    this(
+        meta,
+        metadata,
+        given,
+        atMs,
+        meta.flatMap(own -> metadata.metadataVersion(own.nodeId().orElse(-1)))
+            .map(CleanerProfile::ofMetadataVersion)
+            .orElse(CleanerProfile.V4_4));
+  }
 
   /**
    * What goes wrong with a replica that the caller has read whole; nothing if its log dir's own
@@ -111,7 +129,8 @@ public record PartitionStart(
                   recoveryPoint,
                   logStartOffset,
                   config.longValue(ConfigKey.INDEX_INTERVAL_BYTES),
-                  isKnownIntact),
+                  isKnownIntact,
+                  version),
               hazards);
       Optional<KafkaUuid> topicId =
           BrokerTexts.topicId(directory.resolve(PartitionMetadata.FILE_NAME));

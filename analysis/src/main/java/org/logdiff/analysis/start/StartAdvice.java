@@ -126,6 +126,11 @@ record StartAdvice(String happens, List<String> steps) {
                   + ", and the other replicas then truncate them",
               "Move the partition's directory back, if it was moved away. If it is in another log dir, give that one too.",
               "Else start a broker first that has these records, and see in kafka-topics.sh --describe that this one is in neither the ISR nor the ELR.");
+      case SHORT_FUTURE_LOG ->
+          new StartAdvice(
+              "this future directory replaces the replica, which is deleted with " + offsets,
+              "While the broker is stopped, move it out of the log dir; the replica then stays where it is: "
+                  + move(path));
       case STRAY_HOLDS_RECORDS ->
           new StartAdvice(
               "records were set aside as stray, and the directory in use lacks them",

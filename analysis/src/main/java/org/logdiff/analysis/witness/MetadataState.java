@@ -102,7 +102,8 @@ final class MetadataState {
                   partition.replicas(),
                   partition.isr(),
                   partition.leaderRecoveryState() == 1,
-                  partition.eligibleLeaderReplicas().orElse(List.of())));
+                  partition.eligibleLeaderReplicas().orElse(List.of()),
+                  partition.directories()));
     }
   }
 
@@ -129,7 +130,8 @@ final class MetadataState {
             change.leaderRecoveryState() < 0
                 ? before.isUnclean()
                 : change.leaderRecoveryState() == 1,
-            change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas())));
+            change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas()),
+            change.directories().orElse(before.directories())));
   }
 
   private void configure(MetadataBody.Config config, RecordPoint at) {

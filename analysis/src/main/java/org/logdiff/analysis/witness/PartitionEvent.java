@@ -1,6 +1,8 @@
 package org.logdiff.analysis.witness;
 
 import java.util.List;
+import java.util.Optional;
+import org.logdiff.format.KafkaUuid;
 
 /**
  * A partition after a change, as the controller noted it.
@@ -10,6 +12,7 @@ import java.util.List;
  * @param isr node ids of the in-sync replicas
  * @param isUnclean whether the leader was elected from outside the ISR and has not recovered yet
  * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
+ * @param directories the log dir of each replica, by id; empty before Kafka 3.7
  */
 public record PartitionEvent(
     Kind kind,
@@ -19,11 +22,27 @@ public record PartitionEvent(
     List<Integer> replicas,
     List<Integer> isr,
     boolean isUnclean,
-    List<Integer> eligibleLeaderReplicas) {
+    List<Integer> eligibleLeaderReplicas,
+    List<KafkaUuid> directories) {
   public PartitionEvent {
     replicas = List.copyOf(replicas);
     isr = List.copyOf(isr);
     eligibleLeaderReplicas = List.copyOf(eligibleLeaderReplicas);
+    directories = List.copyOf(directories);
+  }
+
+  /** Without directories. */
+  public PartitionEvent(
+      Kind kind,
+      RecordPoint at,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      boolean isUnclean,
+      List<Integer> eligibleLeaderReplicas) {
+    this(
+        kind, at, leader, leaderEpoch, replicas, isr, isUnclean, eligibleLeaderReplicas, List.of());
   }
 
   /** Without eligible leader replicas. */
@@ -54,5 +73,16 @@ public record PartitionEvent(
   /** Whether a node should hold a replica but is not in the ISR. */
   public boolean isOutOfSync(int nodeId) {
     return replicas.contains(nodeId) && !isr.contains(nodeId);
+  }
+
+  /**
+   * The log dir that a node's replica is assigned to. Empty if unknown, as with the ids that {@code
+   * DirectoryId} reserves.
+   */
+  public Optional<KafkaUuid> directoryOf(int nodeId) {
+    int at = replicas.indexOf(nodeId);
+    return at < 0 || directories.size() != replicas.size()
+        ? Optional.empty()
+        : Optional.of(directories.get(at)).filter(id -> id.mostSignificantBits() != 0);
   }
 }

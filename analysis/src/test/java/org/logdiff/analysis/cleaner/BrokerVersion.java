@@ -29,7 +29,7 @@ public enum BrokerVersion {
 
   private static final int IO_BUFFER_BYTES = 64 << 10;
 
-  final CleanerProfile profile;
+  public final CleanerProfile profile;
   private final String directory;
   private ClassLoader loader;
 
@@ -126,7 +126,8 @@ public enum BrokerVersion {
   }
 
   private URL[] urls() throws IOException {
-    Path target = Path.of("..", "oracles", directory, "target").toAbsolutePath().normalize();
+    Path target =
+        Path.of("..", "verification", "oracles", directory, "target").toAbsolutePath().normalize();
     List<URL> urls = new ArrayList<>();
     urls.add(url(target.resolve("classes")));
     String paths = Files.readString(target.resolve("classpath"));

@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -51,7 +52,7 @@ class RequestResolverTest {
   }
 
   private static RequestResolver resolver(Path... directories) {
-    return new RequestResolver(request(each(directories), List.of(), List.of()));
+    return resolverOf(request(each(directories), List.of(), List.of()));
   }
 
   private static ComparisonReport compare(Path... directories) {
@@ -180,8 +181,7 @@ class RequestResolverTest {
   @Test
   void onePartitionDirectoryGivenWithItsLogDir() {
     RequestResolver resolver =
-        new RequestResolver(
-            request(each(one, one.resolve("foo-0"), two), List.of("foo-0"), List.of()));
+        resolverOf(request(each(one, one.resolve("foo-0"), two), List.of("foo-0"), List.of()));
     assertEquals(2, resolver.resolve().get(TopicPartition.parse("foo-0").orElseThrow()).size());
     assertEquals(List.of(), resolver.failures());
   }
@@ -189,7 +189,7 @@ class RequestResolverTest {
   @Test
   void joinedButOfDifferentNodes() {
     RequestResolver resolver =
-        new RequestResolver(
+        resolverOf(
             request(List.of(List.of(one, two), List.of(three)), List.of("foo-0"), List.of()));
     assertTrue(resolver.resolve().isEmpty());
     String failure = resolver.failures().get(0);
@@ -307,7 +307,7 @@ class RequestResolverTest {
   @Test
   void anUnknownPartition() {
     RequestResolver resolver =
-        new RequestResolver(request(each(one, two), List.of("fooo-0", "foo-0"), List.of()));
+        resolverOf(request(each(one, two), List.of("fooo-0", "foo-0"), List.of()));
     SortedMap<TopicPartition, List<ReplicaSource>> resolved = resolver.resolve();
     assertEquals(1, resolver.failures().size());
     String failure = resolver.failures().get(0);
@@ -319,8 +319,7 @@ class RequestResolverTest {
 
   @Test
   void noNameOfAPartition() {
-    RequestResolver resolver =
-        new RequestResolver(request(each(one, two), List.of("foo"), List.of()));
+    RequestResolver resolver = resolverOf(request(each(one, two), List.of("foo"), List.of()));
     assertTrue(resolver.resolve().isEmpty());
     assertTrue(
         resolver
@@ -332,7 +331,7 @@ class RequestResolverTest {
   @Test
   void topicsByGlob() {
     RequestResolver resolver =
-        new RequestResolver(request(each(one, two), List.of(), List.of("f?o", "b*z")));
+        resolverOf(request(each(one, two), List.of(), List.of("f?o", "b*z")));
     SortedMap<TopicPartition, List<ReplicaSource>> resolved = resolver.resolve();
     assertEquals("[foo-0]", resolved.keySet().toString());
     assertEquals(1, resolver.failures().size());
@@ -342,8 +341,7 @@ class RequestResolverTest {
 
   @Test
   void aDotInAGlobIsADot() {
-    RequestResolver resolver =
-        new RequestResolver(request(each(one, two), List.of(), List.of("f.o")));
+    RequestResolver resolver = resolverOf(request(each(one, two), List.of(), List.of("f.o")));
     assertTrue(resolver.resolve().isEmpty());
     assertEquals(1, resolver.failures().size());
   }
@@ -354,8 +352,7 @@ class RequestResolverTest {
     Files.copy(
         one.resolve("foo-0").resolve("00000000000000000000.log"),
         one.resolve("solo-0").resolve("00000000000000000000.log"));
-    RequestResolver resolver =
-        new RequestResolver(request(each(one, two), List.of("solo-0"), List.of()));
+    RequestResolver resolver = resolverOf(request(each(one, two), List.of("solo-0"), List.of()));
     assertTrue(resolver.resolve().isEmpty());
     assertEquals(List.of("solo-0: only kafka1 holds it; nothing to compare"), resolver.failures());
   }
@@ -397,5 +394,13 @@ class RequestResolverTest {
       }
     }
     return to;
+  }
+
+  private static RequestResolver resolverOf(ComparisonRequest request) {
+    return new RequestResolver(
+        request.directories(),
+        new PartitionSelection(request.partitions(), request.topicGlobs()),
+        false,
+        false);
   }
 }

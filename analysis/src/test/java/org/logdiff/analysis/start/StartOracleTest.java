@@ -45,7 +45,7 @@ class StartOracleTest {
         long atMs =
             Instant.parse(seed % 4 == 0 ? "2026-12-30T00:00:00Z" : "2026-12-02T00:00:00Z")
                 .toEpochMilli();
-        Optional<String> predicted = predicted(logDir, atMs);
+        Optional<String> predicted = predicted(version, logDir, atMs);
         Map<?, ?> truth = started(version, logDir, changed.source, atMs);
         unpredicted += predicted.isEmpty() ? 1 : 0;
         outcomes.add(truth.get("broker"));
@@ -64,11 +64,21 @@ class StartOracleTest {
   }
 
   /** In the oracle's words; empty where the replay says that it cannot tell. */
-  private static Optional<String> predicted(Path logDir, long atMs) throws IOException {
+  private static Optional<String> predicted(BrokerVersion version, Path logDir, long atMs)
+      throws IOException {
     LogDirStart start =
         new LogDirStart(
             LogDirectory.list(logDir).orElseThrow(), ClusterMetadataLog.read(List.of(), Set.of()));
-    LoadedLog log = start.load(start.partitions().get(0), start.wasClean(), GivenConfig.NONE, atMs);
+    LoadedLog log =
+        start.load(
+            start.partitions().get(0),
+            start.wasClean(),
+            new PartitionStart(
+                start.meta(),
+                ClusterMetadataLog.read(List.of(), Set.of()),
+                GivenConfig.NONE,
+                atMs,
+                version.profile));
     List<Hazard.Result> results =
         Stream.concat(start.hazards().stream(), log.hazards().stream())
             .map(hazard -> hazard.cause().result())

@@ -171,7 +171,7 @@ class StableOffsetOracleTest {
   }
 
   private static SortedMap<TopicPartition, List<ReplicaSource>> resolve(List<Path> logDirs) {
-    return new RequestResolver(request(logDirs)).resolve();
+    return new RequestResolver(request(logDirs).directories()).resolve();
   }
 
   private static ComparisonRequest request(List<Path> logDirs) {

@@ -140,7 +140,8 @@ class ReplicaViewTruthTest {
   }
 
   private static Replica open(CapturedCase captured, ConsumedView consumed) throws IOException {
-    RequestResolver resolver = new RequestResolver(captured.request(captured.brokers()));
+    RequestResolver resolver =
+        new RequestResolver(captured.request(captured.brokers()).directories());
     SortedMap<TopicPartition, List<ReplicaSource>> sources = resolver.resolve();
     ReplicaSource source =
         sources.get(TopicPartition.parse(consumed.partition()).orElseThrow()).stream()

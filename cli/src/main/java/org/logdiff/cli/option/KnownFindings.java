@@ -46,7 +46,8 @@ public final class KnownFindings {
   /**
    * @param expired is told of each entry whose last day has passed
    */
-  static Set<String> read(Path file, LocalDate today, Consumer<String> expired) throws IOException {
+  public static Set<String> read(Path file, LocalDate today, Consumer<String> expired)
+      throws IOException {
     String text = InputText.read(file, LONGEST_FILE_BYTES);
     if (text.stripLeading().startsWith("{")) {
       return all(IN_DOCUMENT, text);

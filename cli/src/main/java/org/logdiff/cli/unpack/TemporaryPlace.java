@@ -29,6 +29,7 @@ final class TemporaryPlace {
   private long leftBytes;
   private long leftWithZeros = MOST_BYTES_WITH_ZEROS;
   private int files;
+  private boolean isReleased;
   private volatile boolean isClosed;
 
   /**
@@ -58,6 +59,12 @@ final class TemporaryPlace {
       root = Files.createTempDirectory(folder, "logdiff-").toRealPath();
       leftBytes = Files.getFileStore(root).getUsableSpace() / PART_OF_FREE;
       Runtime.getRuntime().addShutdownHook(new Thread(this::remove, "remove what was unpacked"));
+    }
+    if (isReleased) {
+      leftBytes = Files.getFileStore(root).getUsableSpace() / PART_OF_FREE;
+      leftWithZeros = MOST_BYTES_WITH_ZEROS;
+      files = 0;
+      isReleased = false;
     }
     return Files.createTempDirectory(root, "");
   }
@@ -156,6 +163,14 @@ final class TemporaryPlace {
     isClosed = true;
     if (root != null) {
       TemporaryFiles.remove(root);
+    }
+  }
+
+  /** Removes one of its directories, by any path in it; the limits then count anew. */
+  synchronized void release(Path path) {
+    if (root != null && path.startsWith(root)) {
+      TemporaryFiles.remove(root.resolve(root.relativize(path).getName(0)));
+      isReleased = true;
     }
   }
 }

@@ -17,6 +17,8 @@ import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.format.disk.Mounts;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
 import org.tukaani.xz.XZInputStream;
 
@@ -43,6 +45,9 @@ public final class Unpacker implements StandIns.Unpacking {
 
   @Override
   public Optional<StandIns.Unpacked> unpack(Path source) throws IOException {
+    if (Mounts.holds(source)) {
+      return unpackFetched(source);
+    }
     try (InputStream file = new BufferedInputStream(Files.newInputStream(source), PIECE_BYTES)) {
       byte[] start = peek(file);
       Packing packing = Packing.of(start);
@@ -52,6 +57,27 @@ public final class Unpacker implements StandIns.Unpacking {
       List<String> trouble = new ArrayList<>();
       Path unpacked = unpack(source, file, packing, trouble);
       return Optional.of(new StandIns.Unpacked(unpacked, trouble));
+    }
+  }
+
+  @Override
+  public void release(Path unpacked) {
+    place.release(unpacked);
+  }
+
+  private Optional<StandIns.Unpacked> unpackFetched(Path source) throws IOException {
+    Path fetched = place.directory().resolve("archive");
+    try {
+      try (ReadOnlyFile from = ReadOnlyFile.open(source);
+          TemporaryPlace.Sparse to = place.create(fetched)) {
+        byte[] piece = new byte[2 << 20];
+        for (long at = 0; at < from.sizeBytes(); at += piece.length) {
+          to.add(piece, from.read(piece, 0, piece.length, at));
+        }
+      }
+      return unpack(fetched);
+    } finally {
+      release(fetched);
     }
   }
 

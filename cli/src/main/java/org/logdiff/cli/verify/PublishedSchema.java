@@ -26,7 +26,9 @@ public enum PublishedSchema {
   /** What {@code start} writes. */
   START("logdiff-start-1.schema.json"),
   /** What {@code txns} writes across partitions. */
-  PRODUCER("logdiff-producer-1.schema.json");
+  PRODUCER("logdiff-producer-1.schema.json"),
+  /** A row of what {@code fleet} writes. */
+  FLEET("logdiff-fleet-1.schema.json");
 
   private final String fileName;
 

@@ -220,4 +220,17 @@ class PublishedSchemaTest {
             "-"));
     assertEquals(List.of(), closed(PublishedSchema.PRODUCER).validate(MAPPER.readTree(test.out())));
   }
+
+  @Test
+  void rowsOfAFleetFollowTheirSchema() throws IOException {
+    Samples.named("lost-tombstone").copyTo(temporary.resolve("fleet"));
+    Files.createDirectory(temporary.resolve("fleet/empty"));
+    run("fleet", temporary + "/fleet", "--out", temporary + "/out");
+    for (String cluster : List.of("lost-tombstone", "empty")) {
+      for (String row :
+          Files.readAllLines(temporary.resolve("out/clusters/" + cluster + ".jsonl"))) {
+        assertEquals(List.of(), closed(PublishedSchema.FLEET).validate(MAPPER.readTree(row)));
+      }
+    }
+  }
 }

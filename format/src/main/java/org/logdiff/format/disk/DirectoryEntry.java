@@ -22,4 +22,8 @@ public record DirectoryEntry(
   public String name() {
     return path.getFileName().toString();
   }
+
+  DirectoryEntry at(Path other) {
+    return new DirectoryEntry(other, isDirectory, sizeBytes, lastModifiedMs, fileKey, isBrokenLink);
+  }
 }

@@ -48,6 +48,9 @@ public final class ReadOnlyFile implements Closeable {
   /** What tells the file from a later one of its name; null if it is kept open. */
   private final Object fileKey;
 
+  /** Null unless it lies in one of the {@link Mounts}. */
+  private final Mounts.Content mounted;
+
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final long sizeBytes;
 
@@ -67,12 +70,27 @@ public final class ReadOnlyFile implements Closeable {
     this.pace = pace;
     this.blockBytes = blockBytes;
     sizeBytes = channel.size();
+    mounted = null;
     boolean isKept = OpenFiles.keep();
     this.channel = isKept ? channel : null;
     fileKey = isKept ? null : attributes(StandIns.real(path)).fileKey();
     if (!isKept) {
       channel.close();
     }
+  }
+
+  private ReadOnlyFile(Path path, Path real, Mounts.Store store) throws IOException {
+    DirectoryEntry entry = store.describe(real);
+    if (entry == null) {
+      throw new NoSuchFileException(path.toString());
+    }
+    this.path = path;
+    sizeBytes = entry.sizeBytes();
+    mounted = store.open(real);
+    channel = null;
+    fileKey = null;
+    pace = null;
+    blockBytes = 0;
   }
 
   /**
@@ -92,6 +110,9 @@ public final class ReadOnlyFile implements Closeable {
    */
   static ReadOnlyFile open(Path path, ReadingPace pace) throws IOException {
     Path real = StandIns.real(path);
+    if (Mounts.holds(real)) {
+      return new ReadOnlyFile(path, real, Mounts.storeOf(real));
+    }
     FileChannel channel = openChannel(real);
     try {
       ReadOnlyFile pastCache = pace == null ? null : openPastCache(path, real, pace);
@@ -174,8 +195,26 @@ public final class ReadOnlyFile implements Closeable {
    * One link that leads nowhere hides no other entry.
    */
   public static List<DirectoryEntry> list(Path directory) throws IOException {
-    List<DirectoryEntry> entries = new ArrayList<>();
+    return List.copyOf(StandIns.shown(directory, listAsItLies(directory)));
+  }
+
+  /** The same under the names that are there; nothing is unpacked for it. */
+  public static List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
     Path real = StandIns.real(directory);
+    List<DirectoryEntry> entries = new ArrayList<>();
+    if (Mounts.holds(real)) {
+      Mounts.storeOf(real)
+          .list(real)
+          .forEach(entry -> entries.add(entry.at(directory.resolve(entry.name()))));
+    } else {
+      list(directory, real, entries);
+    }
+    entries.sort((a, b) -> a.name().compareTo(b.name()));
+    return entries;
+  }
+
+  private static void list(Path directory, Path real, List<DirectoryEntry> entries)
+      throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(real)) {
       for (Path found : stream) {
         Path child = real == directory ? found : directory.resolve(found.getFileName());
@@ -187,8 +226,6 @@ public final class ReadOnlyFile implements Closeable {
     } catch (java.nio.file.DirectoryIteratorException e) {
       throw e.getCause();
     }
-    entries.sort((a, b) -> a.name().compareTo(b.name()));
-    return List.copyOf(StandIns.shown(directory, entries));
   }
 
   private static DirectoryEntry listed(Path child, Path real) throws IOException {
@@ -214,8 +251,13 @@ public final class ReadOnlyFile implements Closeable {
    * @throws IOException if it cannot be looked at, or is a symbolic link that leads nowhere
    */
   public static DirectoryEntry describe(Path path) throws IOException {
+    Path real = StandIns.real(path);
+    if (Mounts.holds(real)) {
+      DirectoryEntry entry = Mounts.storeOf(real).describe(real);
+      return entry == null ? null : entry.at(path);
+    }
     try {
-      return entry(path, attributes(StandIns.real(path)), false);
+      return entry(path, attributes(real), false);
     } catch (NoSuchFileException e) {
       return null;
     }
@@ -243,12 +285,14 @@ public final class ReadOnlyFile implements Closeable {
 
   /** Whether two paths lead to the same file or directory. */
   public static boolean isSame(Path a, Path b) throws IOException {
-    return Files.isSameFile(StandIns.real(a), StandIns.real(b));
+    return Mounts.holds(a) || Mounts.holds(b)
+        ? a.equals(b)
+        : Files.isSameFile(StandIns.real(a), StandIns.real(b));
   }
 
   /** The path with all links resolved. */
   public static Path realPath(Path path) throws IOException {
-    return StandIns.real(path).toRealPath();
+    return Mounts.holds(path) ? path : StandIns.real(path).toRealPath();
   }
 
   public Path path() {
@@ -277,6 +321,9 @@ public final class ReadOnlyFile implements Closeable {
    * The size in bytes now; another value than {@link #sizeBytes()} means that a broker is at work.
    */
   public long currentSizeBytes() throws IOException {
+    if (mounted != null) {
+      return sizeBytes;
+    }
     return channel == null ? attributes(StandIns.real(path)).size() : channel.size();
   }
 
@@ -310,6 +357,18 @@ public final class ReadOnlyFile implements Closeable {
   }
 
   private int readSome(ByteBuffer buffer, long position) throws IOException {
+    if (mounted != null) {
+      int n =
+          position >= sizeBytes
+              ? -1
+              : mounted.read(
+                  position,
+                  buffer.array(),
+                  buffer.position(),
+                  (int) Math.min(buffer.remaining(), sizeBytes - position));
+      buffer.position(buffer.position() + Math.max(0, n));
+      return n;
+    }
     return blockBytes == 0
         ? readAtPace(buffer, position)
         : pace.pastCache().read(this::readAtPace, blockBytes, buffer, position);
@@ -378,6 +437,9 @@ public final class ReadOnlyFile implements Closeable {
 
   @Override
   public void close() throws IOException {
+    if (mounted != null) {
+      mounted.close();
+    }
     if (!isClosed.getAndSet(true) && channel != null) {
       OpenFiles.release();
       channel.close();

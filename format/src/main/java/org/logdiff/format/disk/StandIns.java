@@ -57,6 +57,9 @@ public final class StandIns {
      * @throws IOException if nothing of it can be had; the message says why and what to do
      */
     Optional<Unpacked> unpack(Path source) throws IOException;
+
+    /** Told that nobody reads any more what it has unpacked. */
+    default void release(Path unpacked) {}
   }
 
   private static final Map<Path, StandIn> BY_SHOWN = new ConcurrentHashMap<>();
@@ -114,6 +117,17 @@ public final class StandIns {
   /** Why a compressed file is not read unpacked; empty if it is, or is none. */
   public static Optional<String> refusal(Path source) {
     return Optional.ofNullable(REFUSED.get(absolute(source)));
+  }
+
+  /** Forgets what lies in or below a directory, and releases what was unpacked of it. */
+  public static synchronized void forget(Path directory) {
+    Path root = absolute(directory);
+    BY_SHOWN.values().stream()
+        .filter(each -> each.shown().startsWith(root) && each.isUnpacked())
+        .forEach(each -> unpacking.release(each.real()));
+    for (Map<Path, ?> known : List.of(BY_SHOWN, BY_SOURCE, REFUSED)) {
+      known.keySet().removeIf(path -> path.startsWith(root));
+    }
   }
 
   /** Forgets all. What was unpacked is not removed. */

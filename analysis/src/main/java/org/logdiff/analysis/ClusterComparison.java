@@ -1,0 +1,159 @@
+package org.logdiff.analysis;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.logdiff.analysis.align.ParallelWalk;
+import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.analysis.evidence.ExhibitReader;
+import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.reader.Readers;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * A comparison in steps, for more partitions than one report should hold. The log dirs are listed,
+ * and the metadata and the coordinators' logs read, only once. For one thread at a time.
+ */
+public final class ClusterComparison {
+  /** A page with more pictures is read by nobody. */
+  private static final int MOST_OUTLINES = 100;
+
+  private final ComparisonRequest request;
+  private final PagePool memory;
+  private final RequestResolver resolver;
+  private final SortedMap<TopicPartition, List<ReplicaSource>> sources;
+  private final Witnesses witnesses;
+
+  /**
+   * What came of one partition.
+   *
+   * @param report empty if there was nothing to compare
+   * @param notes why not; a report has its own
+   */
+  public record Outcome(
+      TopicPartition partition,
+      Optional<PartitionReport> report,
+      List<String> failures,
+      List<NotExamined> notes) {}
+
+  /** What came of some partitions, and what went wrong with their witnesses. */
+  public record Outcomes(
+      List<Outcome> partitions, List<String> failures, List<NotExamined> notes) {}
+
+  /** Finds the partitions. Bad input is in the failures, never an exception. */
+  public ClusterComparison(ComparisonRequest request) {
+    this(request, new PagePool(request.memoryBytes()));
+  }
+
+  private ClusterComparison(ComparisonRequest request, PagePool memory) {
+    this.request = request;
+    this.memory = memory;
+    resolver =
+        new RequestResolver(
+            request.directories(),
+            new PartitionSelection(request.partitions(), request.topicGlobs()),
+            request.namesNodes(),
+            request.ignoresIds());
+    sources = resolver.resolve();
+    witnesses =
+        new Witnesses(
+            resolver.logDirs(),
+            sources.keySet().stream().map(TopicPartition::topic).distinct().toList(),
+            request.config());
+  }
+
+  /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
+  public ClusterComparison then(ComparisonRequest next) {
+    return new ClusterComparison(next, memory);
+  }
+
+  /** Those that at least two brokers hold, in order. */
+  public List<TopicPartition> partitions() {
+    return List.copyOf(sources.keySet());
+  }
+
+  /** Of one of these. */
+  public List<Path> directories(TopicPartition partition) {
+    return sources.get(partition).stream().map(ReplicaSource::directory).toList();
+  }
+
+  /** What cannot be done with what was given. */
+  public List<String> failures() {
+    return sources.isEmpty() && resolver.failures().isEmpty()
+        ? List.of("the directories share no partition")
+        : resolver.failures();
+  }
+
+  /** What of it is left aside. */
+  public List<NotExamined> notes() {
+    return resolver.notes();
+  }
+
+  /** Compares some of the {@link #partitions}, several at once. */
+  public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
+    return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Comparison.Sequel.NONE);
+  }
+
+  /** With a sequel they are compared one by one, and the groups are not asked. */
+  Outcomes compare(
+      List<TopicPartition> partitions,
+      Progress progress,
+      long chunkBytes,
+      Comparison.Sequel sequel) {
+    boolean isPlain = sequel == Comparison.Sequel.NONE;
+    int atOnce = isPlain ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
+    PartitionJob.Work work =
+        new PartitionJob.Work(
+            request,
+            progress,
+            chunkBytes,
+            new Capacity(request.threads(), memory, atOnce),
+            witnesses,
+            resolver.logDirs(),
+            resolver.nodeIds(),
+            sequel);
+    List<PartitionJob> jobs = new ArrayList<>();
+    for (TopicPartition partition : partitions) {
+      jobs.add(
+          new PartitionJob(
+              work,
+              partition,
+              Objects.requireNonNull(sources.get(partition), "no longer on two brokers"),
+              request.outline() && jobs.size() < MOST_OUTLINES));
+    }
+    WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
+    List<String> failures = new ArrayList<>();
+    List<NotExamined> notes = new ArrayList<>(witnesses.notes());
+    List<PartitionReport> reports = jobs.stream().flatMap(job -> job.report().stream()).toList();
+    if (isPlain) {
+      reports =
+          Readers.addedTo(
+              reports,
+              new GroupLogs(resolver.logDirs(), notes),
+              witnesses::eventsOf,
+              new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
+    }
+    Iterator<PartitionReport> next = reports.iterator();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      PartitionJob job = jobs.get(i);
+      outcomes.add(
+          new Outcome(
+              partitions.get(i),
+              job.report().map(own -> next.next()),
+              job.failures(),
+              job.report().isPresent() ? List.of() : job.notes()));
+    }
+    return new Outcomes(outcomes, failures, notes);
+  }
+}

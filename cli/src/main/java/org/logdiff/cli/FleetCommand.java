@@ -1,0 +1,174 @@
+package org.logdiff.cli;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.fleet.Bundle;
+import org.logdiff.cli.fleet.ClusterPlanner;
+import org.logdiff.cli.fleet.FleetPlan;
+import org.logdiff.cli.fleet.FleetResults;
+import org.logdiff.cli.fleet.FleetSettings;
+import org.logdiff.cli.fleet.FleetSummary;
+import org.logdiff.cli.fleet.FleetWorker;
+import org.logdiff.cli.fleet.LocalResultFiles;
+import org.logdiff.cli.fleet.ResultFiles;
+import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.cli.option.FleetOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.text.FleetRenderer;
+import org.logdiff.cli.text.Phrases;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Compares the partitions of many clusters. */
+@Command(
+    name = "fleet",
+    sortOptions = false,
+    description = {
+      "Compares the partitions of many clusters.",
+      "Writes a row for each partition, and a summary. A second run passes over what is done, unless the files or the options have changed."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff fleet EVIDENCE --out DIR [--shard I/N] [--partition T-P]...",
+      "                     [--topic GLOB]... [--config K=V]... [--known FILE]",
+      "                     [--threads N] [--memory SIZE] [--io-nice RATE]",
+      "       logdiff fleet --merge --out DIR"
+    },
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The replicas agree. Of a shard: its rows are stored, whatever they say.",
+      "1:At least one finding of severity error.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but a verdict is undetermined."
+    })
+final class FleetCommand extends ConsoleCommand {
+  private static final Pattern SHARD = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "EVIDENCE",
+      description =
+          "A folder laid out as CLUSTER/BROKER: log dirs, or archives of logdiff collect.")
+  private Path evidence;
+
+  @Option(
+      names = "--out",
+      required = true,
+      paramLabel = "DIR",
+      description = "Where the results go; not below EVIDENCE.")
+  private Path out;
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      description = "Do only part I of N, counted from 0.")
+  private String shard;
+
+  @Option(names = "--merge", description = "Join the results of the shards in DIR.")
+  private boolean merges;
+
+  @Mixin private FleetOptions options;
+  @Mixin private CapacityOptions capacity;
+  @Mixin private ReadingOptions reading;
+
+  FleetCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    if (merges
+        ? spec.commandLine().getParseResult().matchedOptions().size() > 2
+        : evidence == null) {
+      throw problem(
+          merges
+              ? "--merge takes only --out; give the other options to the shards"
+              : "name the folder that holds CLUSTER/BROKER");
+    }
+    ResultFiles files = new LocalResultFiles(out.toAbsolutePath());
+    FleetResults results = new FleetResults(files);
+    try {
+      String objection =
+          EvidenceGuard.of(List.of(Stream.ofNullable(evidence).toList())).objection(out);
+      if (objection != null) {
+        return refuse("will not write to " + objection);
+      }
+      if (!merges) {
+        compare(evidence.toAbsolutePath().normalize(), results);
+      }
+      if (shard != null) {
+        return ExitStatus.CLEAN.code();
+      }
+      FleetSummary summary = results.merge();
+      FleetRenderer.publish(summary, files, console);
+      return ExitStatus.of(summary).code();
+    } catch (IOException e) {
+      return refuse(
+          (e instanceof FileSystemException failure ? failure.getFile() + ": " : "")
+              + OutputFile.reason(e));
+    }
+  }
+
+  private void compare(Path root, FleetResults results) throws IOException {
+    Matcher part = SHARD.matcher(Objects.requireNonNullElse(shard, "0/1"));
+    if (!part.matches() || Integer.parseInt(part.group(1)) >= Integer.parseInt(part.group(2))) {
+      throw problem("--shard: '" + shard + "' is no shard; four are 0/4, 1/4, 2/4 and 3/4");
+    }
+    FleetSettings settings =
+        options.settings(spec.commandLine(), Build.current().toString(), console::complain);
+    int threads = capacity.threads(spec.commandLine());
+    FleetPlan plan =
+        FleetPlan.of(
+            root,
+            clusters -> {
+              Queue<Bundle> bundles = new ConcurrentLinkedQueue<>();
+              WorkThreads.share(
+                  threads,
+                  clusters.size(),
+                  i ->
+                      bundles.addAll(
+                          ClusterPlanner.bundles(root.resolve(clusters.get(i)), settings)));
+              return List.copyOf(bundles);
+            });
+    results.begin(plan);
+    List<Bundle> own = plan.shard(Integer.parseInt(part.group(1)), Integer.parseInt(part.group(2)));
+    List<Bundle> left = results.notDone(own);
+    console.advise(
+        (shard == null ? "" : "Shard " + shard + ": ")
+            + Phrases.count(left.size(), "bundle", "bundles")
+            + " of partitions to compare, "
+            + (own.size() - left.size())
+            + " done already.");
+    try (ProgressLine progress = console.progress()) {
+      progress.planned("", () -> FleetPlan.weightOf(left));
+      Map<String, Long> done = new HashMap<>();
+      new FleetWorker(root, settings, threads, capacity.memoryBytes())
+          .compare(
+              left,
+              (bundle, result) -> {
+                results.store(bundle, result);
+                progress.advanced(
+                    bundle.cluster(), done.merge(bundle.cluster(), bundle.weight(), Long::sum), 0);
+              });
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package org.logdiff.cli.fleet;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.ClusterComparison;
+import org.logdiff.analysis.report.Brief;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Verdict;
+
+/** One partition of a fleet, as docs/schema/logdiff-fleet-1.schema.json describes it. */
+public record FleetRow(
+    String cluster,
+    String partition,
+    String verdict,
+    long bytes,
+    Integer gravity,
+    String consequence,
+    List<String> wrong,
+    List<String> right,
+    String now,
+    List<RowFinding> findings,
+    long findingsNotListed,
+    int findingsKnown,
+    List<String> notExamined,
+    List<String> failures) {
+  public static final String FAILED = "failed";
+  public static final String NOT_COMPARED = "not-compared";
+  public static final String UNDETERMINED = "undetermined";
+
+  /** A finding, without keys and proof: the plain command has those. */
+  public record RowFinding(
+      String id,
+      String fingerprint,
+      String severity,
+      String confidence,
+      String replica,
+      Long offset,
+      Long sinceMs,
+      String summary) {
+    static RowFinding of(Finding finding) {
+      return new RowFinding(
+          finding.kind().id(),
+          finding.fingerprint(),
+          word(finding.severity()),
+          word(finding.confidence()),
+          finding.replica(),
+          finding.offset(),
+          finding.timeline().stream().findFirst().map(TimelineEntry::fromMs).orElse(null),
+          finding.summary());
+    }
+  }
+
+  static FleetRow of(String cluster, ClusterComparison.Outcome outcome, Set<String> known) {
+    if (outcome.report().isEmpty()) {
+      return without(cluster, outcome.partition().toString(), outcome.notes(), outcome.failures());
+    }
+    PartitionReport report =
+        known.isEmpty() ? outcome.report().get() : outcome.report().get().without(known);
+    Optional<Brief> brief = Brief.of(report);
+    return new FleetRow(
+        cluster,
+        report.partition(),
+        outcome.failures().isEmpty() || report.verdict() == Verdict.INCONSISTENT
+            ? word(report.verdict())
+            : FAILED,
+        report.replicas().stream().mapToLong(ReplicaSummary::bytes).sum(),
+        brief.isEmpty() ? null : Overview.rank(report),
+        Overview.of(List.of(report)).consequence().orElse(null),
+        brief.map(Brief::wrong).orElse(List.of()),
+        brief.map(Brief::right).orElse(List.of()),
+        brief.map(Brief::now).orElse(null),
+        report.findings().stream().map(RowFinding::of).toList(),
+        report.findingsNotListed(),
+        report.findingsKnown(),
+        lines(report.notExamined()),
+        outcome.failures());
+  }
+
+  /**
+   * Where nothing was compared.
+   *
+   * @param partition null for the cluster as a whole
+   */
+  static FleetRow without(
+      String cluster, String partition, List<NotExamined> notes, List<String> failures) {
+    String verdict =
+        notes.stream().anyMatch(NotExamined::leavesVerdictOpen) ? UNDETERMINED : NOT_COMPARED;
+    return new FleetRow(
+        cluster,
+        partition,
+        failures.isEmpty() ? verdict : FAILED,
+        0,
+        null,
+        null,
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        0,
+        0,
+        lines(notes),
+        failures);
+  }
+
+  List<RowFinding> errors() {
+    return findings.stream()
+        .filter(finding -> finding.severity.equals(word(Severity.ERROR)))
+        .toList();
+  }
+
+  String name() {
+    return partition == null ? cluster : cluster + "/" + partition;
+  }
+
+  private static List<String> lines(List<NotExamined> notes) {
+    return notes.stream()
+        .map(
+            note ->
+                (note.replica() == null ? "" : note.replica() + ": ")
+                    + note.what()
+                    + ": "
+                    + note.why())
+        .toList();
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

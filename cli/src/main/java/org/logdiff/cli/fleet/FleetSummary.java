@@ -1,0 +1,140 @@
+package org.logdiff.cli.fleet;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Verdict;
+
+/** A fleet for somebody who reads one screen: which brokers, since when, what first. */
+public final class FleetSummary {
+  private final Map<String, Long> verdicts = new TreeMap<>();
+  private final Map<String, Long> findings = new TreeMap<>();
+  private final List<Urgent> urgent = new ArrayList<>();
+  private final Map<String, Broker> brokers = new TreeMap<>();
+  private final Map<String, List<String>> failures = new LinkedHashMap<>();
+  private final Map<String, List<String>> notes = new LinkedHashMap<>();
+  private int clusters;
+  private boolean isOpen;
+
+  /** A partition with errors. */
+  public record Urgent(String name, int gravity, int errors, String consequence, String now) {}
+
+  /**
+   * A broker that errors name.
+   *
+   * @param sinceMs when the first of them came about; {@link Long#MAX_VALUE} if nothing tells
+   */
+  public record Broker(String name, long errors, int partitions, long sinceMs) {
+    Broker plus(Broker more) {
+      return new Broker(
+          name,
+          errors + more.errors,
+          partitions + more.partitions,
+          Math.min(sinceMs, more.sinceMs));
+    }
+  }
+
+  FleetSummary(List<String> ignored) {
+    ignored.forEach(name -> list(notes, List.of("no cluster's folder or archive"), name));
+  }
+
+  void add(FleetRow cluster, List<FleetRow> partitions) {
+    clusters++;
+    remarks(cluster);
+    for (FleetRow row : partitions) {
+      remarks(row);
+      verdicts.merge(row.verdict(), 1L, Long::sum);
+      row.findings().forEach(finding -> findings.merge(finding.id(), 1L, Long::sum));
+      List<FleetRow.RowFinding> errors = row.errors();
+      if (!errors.isEmpty()) {
+        urgent.add(
+            new Urgent(
+                row.name(),
+                Objects.requireNonNullElse(row.gravity(), Integer.MAX_VALUE),
+                errors.size(),
+                Objects.requireNonNullElse(row.consequence(), errors.get(0).summary() + "."),
+                row.now()));
+      }
+      errors.stream()
+          .filter(error -> error.replica() != null)
+          .collect(Collectors.groupingBy(error -> row.cluster() + "/" + error.replica()))
+          .forEach(
+              (name, own) ->
+                  brokers.merge(
+                      name,
+                      new Broker(
+                          name,
+                          own.size(),
+                          1,
+                          own.stream()
+                              .map(FleetRow.RowFinding::sinceMs)
+                              .filter(Objects::nonNull)
+                              .reduce(Long.MAX_VALUE, Math::min)),
+                      Broker::plus));
+    }
+  }
+
+  private void remarks(FleetRow row) {
+    isOpen |= row.verdict().equals(FleetRow.UNDETERMINED);
+    list(failures, row.failures(), row.name());
+    list(notes, row.notExamined(), row.name());
+  }
+
+  private static void list(Map<String, List<String>> namesByLine, List<String> lines, String name) {
+    lines.forEach(line -> namesByLine.computeIfAbsent(line, key -> new ArrayList<>()).add(name));
+  }
+
+  public int clusters() {
+    return clusters;
+  }
+
+  /** How many partitions have each verdict. */
+  public Map<String, Long> verdicts() {
+    return verdicts;
+  }
+
+  /** How many there are of each id. */
+  public Map<String, Long> findings() {
+    return findings;
+  }
+
+  public List<Urgent> gravestFirst() {
+    return urgent.stream()
+        .sorted(
+            Comparator.comparingInt(Urgent::gravity)
+                .thenComparingInt(each -> -each.errors)
+                .thenComparing(Urgent::name))
+        .toList();
+  }
+
+  /** The one with most errors first. */
+  public List<Broker> brokers() {
+    return brokers.values().stream()
+        .sorted(Comparator.comparingLong(broker -> -broker.errors))
+        .toList();
+  }
+
+  /** Each failure with the clusters and partitions that have it. */
+  public Map<String, List<String>> failures() {
+    return verdicts.isEmpty() && failures.isEmpty()
+        ? Map.of("no partition is as --partition and --topic ask", List.of("all clusters"))
+        : failures;
+  }
+
+  /** Likewise, of what was not examined or not as it was given. */
+  public Map<String, List<String>> notes() {
+    return notes;
+  }
+
+  public Verdict verdict() {
+    if (verdicts.containsKey("inconsistent")) {
+      return Verdict.INCONSISTENT;
+    }
+    return isOpen || !failures().isEmpty() ? Verdict.UNDETERMINED : Verdict.CONSISTENT;
+  }
+}

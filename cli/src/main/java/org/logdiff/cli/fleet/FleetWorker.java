@@ -1,0 +1,120 @@
+package org.logdiff.cli.fleet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.ClusterComparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Compares bundles, and opens each cluster once. Nothing that goes wrong with one partition stops
+ * the others.
+ */
+public final class FleetWorker {
+  private final Path evidence;
+  private final FleetSettings settings;
+  private final Set<String> known;
+  private final int threads;
+  private final long memoryBytes;
+  private ClusterComparison cluster;
+
+  /** Takes each result as soon as it is whole. */
+  public interface Sink {
+    void take(Bundle bundle, BundleResult result) throws IOException;
+  }
+
+  public FleetWorker(Path evidence, FleetSettings settings, int threads, long memoryBytes) {
+    this.evidence = evidence;
+    this.settings = settings;
+    this.threads = threads;
+    this.memoryBytes = memoryBytes;
+    known = Set.copyOf(settings.known());
+  }
+
+  /**
+   * @throws IOException if the sink does
+   */
+  public void compare(List<Bundle> bundles, Sink sink) throws IOException {
+    for (List<Bundle> ofCluster : FleetPlan.byCluster(bundles)) {
+      Path folder = evidence.resolve(ofCluster.get(0).cluster());
+      ClusterLease.during(
+          folder,
+          () -> {
+            ComparisonRequest request =
+                settings.request(folder).threads(threads).memoryBytes(memoryBytes).build();
+            cluster = cluster == null ? new ClusterComparison(request) : cluster.then(request);
+            for (Bundle bundle : ofCluster) {
+              sink.take(bundle, compare(bundle));
+            }
+            return null;
+          });
+    }
+  }
+
+  private BundleResult compare(Bundle bundle) {
+    List<TopicPartition> partitions =
+        bundle.partitions().isEmpty()
+            ? cluster.partitions().stream().filter(settings.selection()::takes).toList()
+            : bundle.partitions().stream()
+                .map(name -> TopicPartition.parse(name).orElseThrow())
+                .toList();
+    BundleResult result =
+        new BundleResult(
+            new ArrayList<>(),
+            new ArrayList<>(cluster.notes()),
+            new ArrayList<>(cluster.failures()));
+    // That a cluster's folder holds its brokers goes without saying here.
+    result
+        .notes()
+        .removeIf(
+            note ->
+                note.isRemark()
+                    && !note.leavesVerdictOpen()
+                    && note.what().equals(evidence.resolve(bundle.cluster()).toString()));
+    for (int from = 0; from < partitions.size(); from += ClusterPlanner.MOST_PARTITIONS) {
+      compare(
+          bundle.cluster(),
+          partitions.subList(
+              from, Math.min(partitions.size(), from + ClusterPlanner.MOST_PARTITIONS)),
+          result);
+    }
+    return result;
+  }
+
+  private void compare(String name, List<TopicPartition> partitions, BundleResult into) {
+    try {
+      ClusterComparison.Outcomes outcomes = cluster.compare(partitions, Progress.NONE);
+      into.rows()
+          .addAll(
+              outcomes.partitions().stream()
+                  .map(outcome -> FleetRow.of(name, outcome, known))
+                  .toList());
+      into.notes().addAll(outcomes.notes());
+      into.failures().addAll(outcomes.failures());
+    } catch (RuntimeException | OutOfMemoryError e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      if (partitions.size() == 1) {
+        into.rows()
+            .add(
+                FleetRow.without(
+                    name,
+                    partitions.get(0).toString(),
+                    List.of(),
+                    List.of("could not be compared (" + e + "); run logdiff on it alone")));
+      } else {
+        compare(name, partitions.subList(0, partitions.size() / 2), into);
+        compare(name, partitions.subList(partitions.size() / 2, partitions.size()), into);
+      }
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      throw new java.util.concurrent.CancellationException(
+          "interrupted: some partitions were passed over");
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Many clusters: the plan, the work and the results, for any engine. See docs/fleet.md. */
+package org.logdiff.cli.fleet;
