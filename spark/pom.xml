@@ -69,6 +69,7 @@
                   <include>org.logdiff:*</include>
                   <include>com.dynatrace.hash4j:*</include>
                   <include>info.picocli:*</include>
+                  <include>org.jline:jline-terminal</include>
                   <include>org.apache.commons:commons-compress</include>
                   <include>org.apache.commons:commons-lang3</include>
                   <include>commons-io:*</include>

@@ -163,16 +163,19 @@ public final class FleetJob implements Callable<Integer> {
                     .toList());
     FleetResults results = new FleetResults(files);
     results.begin(plan);
-    int compared =
-        each(spark, tasksOf(plan), Integer.class, tasks::compare).stream()
-            .mapToInt(Integer::intValue)
-            .sum();
-    console.advise(
-        "Compared "
-            + compared
-            + " of "
-            + plan.bundles().size()
-            + " bundles of partitions; the others were done already.");
+    try {
+      each(spark, tasksOf(plan), Integer.class, tasks::compare);
+    } catch (Exception e) { // Scala throws SparkException without declaring it
+      // An executor may have died under the last try of a task that had used the others up.
+      console.complain(
+          "Spark has given up a task; what is left is tried once more: "
+              + e.toString().lines().findFirst().orElse(""));
+      each(
+          spark,
+          tasksOf(plan),
+          Integer.class,
+          tasks.withTries(Math.max(1, tasks.tries() / 2))::compare);
+    }
     FleetSummary summary = results.merge();
     spark
         .read()

@@ -63,6 +63,11 @@ record FleetTasks(
             .formatted(slots, needs >> 20, has >> 20);
   }
 
+  FleetTasks withTries(int fewer) {
+    return new FleetTasks(
+        evidence, out, hadoop, settings, fewer, taskCpus, largeThreads, memoryBytes);
+  }
+
   List<Bundle> plan(String cluster) throws IOException {
     List<Bundle> bundles = ClusterPlanner.bundles(begin().resolve(cluster), settings);
     failBeforeLastTry(troubleOfStore());
