@@ -163,6 +163,16 @@ class StartCommandTest {
   }
 
   @Test
+  void aLongPathInACommandIsNotBroken() throws IOException {
+    Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
+    Path foreign = Files.createDirectory(logDir.resolve("x".repeat(70)));
+    TestConsole test = new TestConsole();
+    Program.run(test.console, new String[] {"start", logDir.toString()});
+    String pasted = test.out().replaceAll("\\\\\n *", "");
+    assertTrue(pasted.contains(" mv " + foreign + " BACKUP_DIR/\n"), pasted);
+  }
+
+  @Test
   void takesTheTimeOfTheStart() throws IOException {
     JsonNode started =
         JsonRun.of(

@@ -2,6 +2,8 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
@@ -17,6 +19,10 @@ import org.logdiff.cli.console.Paint.Style;
  * to do; then how it is known.
  */
 final class FindingSection {
+  /** A step that ends in a command. A path broken after a slash would name the directory above. */
+  private static final Pattern WITH_COMMAND =
+      Pattern.compile("(?s)(.*?:) ((?:mv|cp -a) .* BACKUP_DIR/)");
+
   private final Page page;
   private final KeyLine keys;
   private final PictureDrawing pictures;
@@ -201,7 +207,14 @@ final class FindingSection {
     }
     int number = 1;
     for (String item : items) {
-      page.item(4, number++ + ". ", item);
+      String lead = number++ + ". ";
+      Matcher step = WITH_COMMAND.matcher(item);
+      if (step.matches()) {
+        page.item(4, lead, step.group(1));
+        page.command(4 + lead.length(), step.group(2));
+      } else {
+        page.item(4, lead, item);
+      }
     }
   }
 
