@@ -20,7 +20,7 @@ import picocli.CommandLine;
 /** {@code docs/commands.md} has a section for each command, with its options and no others. */
 class CommandsPageTest {
   private static final String COMMON = "For all commands";
-  private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*");
+  private static final Pattern OPTION = Pattern.compile("--[a-z][a-z0-9-]*");
   private static final CommandLine PROGRAM = CommandTree.of(new TestConsole().console, "help");
 
   static Stream<String> titles() {

@@ -34,6 +34,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
@@ -171,7 +172,12 @@ class StableOffsetOracleTest {
   }
 
   private static SortedMap<TopicPartition, List<ReplicaSource>> resolve(List<Path> logDirs) {
-    return new RequestResolver(request(logDirs).directories()).resolve();
+    return new RequestResolver(
+            request(logDirs).directories(),
+            new PartitionSelection(List.of("foo-0"), List.of()),
+            false,
+            false)
+        .resolve();
   }
 
   private static ComparisonRequest request(List<Path> logDirs) {
