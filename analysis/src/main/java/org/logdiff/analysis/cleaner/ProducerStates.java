@@ -3,6 +3,7 @@ package org.logdiff.analysis.cleaner;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -91,16 +92,10 @@ public final class ProducerStates {
   }
 
   private void load(long expirationMs, long loadedAtMs) {
-    fromOffset = replica.logStartOffset();
-    for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      if (snapshot.offset() > replica.logStartOffset()
-          && snapshot.offset() <= replica.logEndOffset()) {
-        fromOffset = snapshot.offset();
-        entries.clear();
-        snapshot.state().producerEntries().forEach(this::load);
-        entries.values().removeIf(entry -> entry.isExpired(loadedAtMs, expirationMs));
-      }
-    }
+    Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
+    fromOffset = snapshot.map(Replica.SnapshotAt::offset).orElse(replica.logStartOffset());
+    snapshot.ifPresent(loaded -> loaded.state().producerEntries().forEach(this::load));
+    entries.values().removeIf(entry -> entry.isExpired(loadedAtMs, expirationMs));
   }
 
   private void load(ProducerEntry stored) {

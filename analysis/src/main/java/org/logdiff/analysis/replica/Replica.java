@@ -102,4 +102,15 @@ public record Replica(
       segment.close();
     }
   }
+
+  /**
+   * The one that a broker loads: the newest above the log start and up to the log end. Source:
+   * {@code ProducerStateManager.truncateAndReload}, Kafka 4.4.0.
+   */
+  public Optional<SnapshotAt> snapshotAtStart() {
+    return snapshots.stream()
+        .filter(
+            snapshot -> snapshot.offset() > logStartOffset() && snapshot.offset() <= logEndOffset())
+        .reduce((older, newer) -> newer);
+  }
 }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -28,22 +29,17 @@ public final class InheritedTransactions {
   }
 
   public static InheritedTransactions of(Replica replica) {
+    Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
+    if (snapshot.isEmpty()) {
+      return none();
+    }
     Map<Long, ProducerEntry> open = new HashMap<>();
-    long newest = 0;
-    for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      if (snapshot.offset() > replica.logStartOffset()
-          && snapshot.offset() <= replica.logEndOffset()) {
-        newest = snapshot.offset();
-        open.clear();
-        for (ProducerEntry entry : snapshot.state().producerEntries()) {
-          if (entry.hasOpenTransaction()
-              && entry.currentTxnFirstOffset() < replica.logStartOffset()) {
-            open.put(entry.producerId(), entry);
-          }
-        }
+    for (ProducerEntry entry : snapshot.get().state().producerEntries()) {
+      if (entry.hasOpenTransaction() && entry.currentTxnFirstOffset() < replica.logStartOffset()) {
+        open.put(entry.producerId(), entry);
       }
     }
-    return new InheritedTransactions(newest, open);
+    return new InheritedTransactions(snapshot.get().offset(), open);
   }
 
   /** Takes out what an end marker of the log ends: the snapshot knows all that lies below it. */

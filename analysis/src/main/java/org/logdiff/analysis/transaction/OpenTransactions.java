@@ -19,21 +19,30 @@ final class OpenTransactions {
   private final Map<Long, Long> firstOffsets = new HashMap<>();
 
   OpenTransactions(Replica replica) {
-    logStartOffset = replica.logStartOffset();
-    inherited = InheritedTransactions.of(replica);
+    this(replica.logStartOffset(), InheritedTransactions.of(replica));
+  }
+
+  /**
+   * @param inherited is used up
+   */
+  OpenTransactions(long logStartOffset, InheritedTransactions inherited) {
+    this.logStartOffset = logStartOffset;
+    this.inherited = inherited;
   }
 
   void add(SegmentCursor batch, ProducerEvent.Kind kind) {
-    if (batch.producerId() < 0) {
-      return;
+    if (batch.producerId() >= 0 && (kind.isEnd() || batch.isTransactional())) {
+      add(batch.producerId(), kind, batch.baseOffset(), batch.lastOffset());
     }
+  }
+
+  /** Takes a batch of a transaction. */
+  void add(long producerId, ProducerEvent.Kind kind, long firstOffset, long lastOffset) {
     if (kind.isEnd()) {
-      firstOffsets.remove(batch.producerId());
-      inherited.end(batch.producerId(), batch.baseOffset());
-    } else if (kind == ProducerEvent.Kind.DATA
-        && batch.isTransactional()
-        && batch.lastOffset() >= logStartOffset) {
-      firstOffsets.putIfAbsent(batch.producerId(), batch.baseOffset());
+      firstOffsets.remove(producerId);
+      inherited.end(producerId, firstOffset);
+    } else if (kind == ProducerEvent.Kind.DATA && lastOffset >= logStartOffset) {
+      firstOffsets.putIfAbsent(producerId, firstOffset);
     }
   }
 

@@ -170,7 +170,7 @@ public final class ReplicaView {
     new Walk(visitor).run();
   }
 
-  /** One way through the log, with the eyes of both isolation levels. */
+  /** Works out, in one pass, what consumers of each isolation level would read. */
   private final class Walk {
     private final CommittedFetches fetches = new CommittedFetches(replica, stable, fetchBytes);
     private final SpanVisitor visitor;

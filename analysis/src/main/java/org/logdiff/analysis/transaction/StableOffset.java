@@ -1,12 +1,9 @@
 package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
@@ -49,21 +46,13 @@ public final class StableOffset {
       List<ProducerEvent> events,
       long logStartOffset,
       InheritedTransactions inherited) {
-    Map<Long, Long> open = new HashMap<>();
+    OpenTransactions open = new OpenTransactions(logStartOffset, inherited);
     for (ProducerEvent event : events) {
-      if ((event.mask() & 1 << replica) == 0) {
-        continue;
-      }
-      if (event.kind() == ProducerEvent.Kind.DATA && event.lastOffset() >= logStartOffset) {
-        open.putIfAbsent(event.producerId(), event.firstOffset());
-      } else if (event.kind().isEnd()) {
-        open.remove(event.producerId());
-        inherited.end(event.producerId(), event.firstOffset());
+      if ((event.mask() & 1 << replica) != 0) {
+        open.add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
       }
     }
-    return LongStream.concat(
-            inherited.oldest().stream(), open.values().stream().mapToLong(Long::longValue))
-        .min();
+    return open.oldest();
   }
 
   /**

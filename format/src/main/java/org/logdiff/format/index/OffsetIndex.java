@@ -2,12 +2,9 @@ package org.logdiff.format.index;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.RandomAccess;
-import org.logdiff.format.BigEndian;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
@@ -63,10 +60,12 @@ public final class OffsetIndex {
 
   private final byte[] bytes;
   private final EntrySlots slots;
+  private final StoredEntries<OffsetIndexEntry> entries;
 
   private OffsetIndex(byte[] bytes) {
     this.bytes = bytes;
     this.slots = EntrySlots.of(bytes, ENTRY_SIZE_BYTES);
+    this.entries = new StoredEntries<>(EntryFormat.OFFSET, bytes, slots.used());
   }
 
   /**
@@ -107,10 +106,7 @@ public final class OffsetIndex {
    * @param i 0 to {@link #entryCount()} - 1
    */
   public OffsetIndexEntry entry(int i) {
-    int at = Math.multiplyExact(checked(i), ENTRY_SIZE_BYTES);
-    return new OffsetIndexEntry(
-        BigEndian.getInt(bytes, at + RELATIVE_OFFSET_POSITION),
-        BigEndian.getInt(bytes, at + POSITION_POSITION));
+    return entries.get(i);
   }
 
   /**
@@ -121,7 +117,7 @@ public final class OffsetIndex {
   public List<FieldBytes> layout(int i) {
     return FieldBytes.of(
         bytes,
-        Math.multiplyExact(checked(i), ENTRY_SIZE_BYTES),
+        entries.position(i),
         List.of("relativeOffset", "position"),
         RELATIVE_OFFSET_POSITION,
         POSITION_POSITION,
@@ -130,7 +126,7 @@ public final class OffsetIndex {
 
   /** The entries in the file's order, a view. */
   public List<OffsetIndexEntry> entries() {
-    return new Entries();
+    return entries;
   }
 
   /** The last entry at or below a relative offset; meaningful if the file is intact. */
@@ -146,13 +142,6 @@ public final class OffsetIndex {
       }
     }
     return low == 0 ? Optional.empty() : Optional.of(entry(low - 1));
-  }
-
-  private int checked(int i) {
-    if (i < 0 || i >= entryCount()) {
-      throw new IndexOutOfBoundsException("entry " + i + " of " + entryCount());
-    }
-    return i;
   }
 
   private void check(Damages damages) {
@@ -199,17 +188,5 @@ public final class OffsetIndex {
         + ", preallocatedCount="
         + preallocatedCount()
         + "]";
-  }
-
-  private final class Entries extends AbstractList<OffsetIndexEntry> implements RandomAccess {
-    @Override
-    public OffsetIndexEntry get(int i) {
-      return entry(i);
-    }
-
-    @Override
-    public int size() {
-      return entryCount();
-    }
   }
 }

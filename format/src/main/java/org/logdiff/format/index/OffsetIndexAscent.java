@@ -39,7 +39,7 @@ public final class OffsetIndexAscent {
   }
 
   private boolean readNext() throws IOException {
-    entries = index.entries(nextRead, OffsetIndexLookup.PAGE_ENTRIES);
+    entries = index.entries(nextRead, IndexSearch.PAGE_ENTRIES);
     nextRead += entries.size();
     at = 0;
     return !entries.isEmpty();

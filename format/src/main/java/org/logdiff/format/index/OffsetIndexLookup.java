@@ -4,11 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.format.BigEndian;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * Looks up offsets in an offset index without reading it as a whole: binary search with positional
@@ -26,21 +23,10 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * <p>May be used by several threads.
  */
 public final class OffsetIndexLookup implements Closeable {
-  /** As many as a page of memory holds: to read them all takes no longer than to read one. */
-  static final int PAGE_ENTRIES = 512;
+  private final IndexSearch<OffsetIndexEntry> search;
 
-  private final ReadOnlyFile file;
-  private final int entryCount;
-  private final int slotCount;
-
-  private OffsetIndexLookup(ReadOnlyFile file) throws IOException {
-    this.file = file;
-    // Kafka maps index files, so they are below 2 GiB; what is larger is none.
-    this.slotCount =
-        file.sizeBytes() > Integer.MAX_VALUE
-            ? 0
-            : (int) (file.sizeBytes() / OffsetIndex.ENTRY_SIZE_BYTES);
-    this.entryCount = findEntryCount();
+  private OffsetIndexLookup(Path path) throws IOException {
+    search = new IndexSearch<>(path, EntryFormat.OFFSET);
   }
 
   /**
@@ -49,23 +35,17 @@ public final class OffsetIndexLookup implements Closeable {
    * @throws IOException if it does not exist or cannot be read
    */
   public static OffsetIndexLookup open(Path path) throws IOException {
-    ReadOnlyFile file = ReadOnlyFile.open(path);
-    try {
-      return new OffsetIndexLookup(file);
-    } catch (IOException e) {
-      file.close();
-      throw e;
-    }
+    return new OffsetIndexLookup(path);
   }
 
   /** Entries in use. */
   public int entryCount() {
-    return entryCount;
+    return search.slots().used();
   }
 
   /** Slots after the last entry, all zero in an intact file. */
   public int preallocatedCount() {
-    return slotCount - entryCount;
+    return search.slots().preallocated();
   }
 
   /**
@@ -74,10 +54,7 @@ public final class OffsetIndexLookup implements Closeable {
    * @param i 0 to {@link #entryCount()} - 1
    */
   public Optional<OffsetIndexEntry> entry(int i) throws IOException {
-    if (i < 0 || i >= entryCount) {
-      throw new IndexOutOfBoundsException("entry " + i + " of " + entryCount);
-    }
-    return slot(i);
+    return search.entry(i);
   }
 
   /**
@@ -87,14 +64,7 @@ public final class OffsetIndexLookup implements Closeable {
    * @param from 0 to {@link #entryCount()}
    */
   public List<OffsetIndexEntry> entries(int from, int most) throws IOException {
-    byte[] slots = read(from, Math.min(most, entryCount - from));
-    List<OffsetIndexEntry> entries = new ArrayList<>(slots.length / OffsetIndex.ENTRY_SIZE_BYTES);
-    for (int at = 0;
-        at + OffsetIndex.ENTRY_SIZE_BYTES <= slots.length;
-        at += OffsetIndex.ENTRY_SIZE_BYTES) {
-      entries.add(entry(slots, at));
-    }
-    return entries;
+    return new ArrayList<>(search.entries(from, most));
   }
 
   /**
@@ -102,7 +72,7 @@ public final class OffsetIndexLookup implements Closeable {
    * not in order.
    */
   public Optional<OffsetIndexEntry> floor(int relativeOffset) throws IOException {
-    return floor(relativeOffset, false);
+    return search.last(entry -> entry.relativeOffset() <= relativeOffset);
   }
 
   /**
@@ -110,93 +80,11 @@ public final class OffsetIndexLookup implements Closeable {
    * are not in order.
    */
   public Optional<OffsetIndexEntry> floorByPosition(long position) throws IOException {
-    return floor(position, true);
-  }
-
-  private Optional<OffsetIndexEntry> floor(long wanted, boolean isByPosition) throws IOException {
-    int low = 0;
-    int high = entryCount;
-    OffsetIndexEntry below = null;
-    OffsetIndexEntry above = null;
-    int first = 0;
-    byte[] page = null;
-    while (low < high) {
-      if (page == null && high - low <= PAGE_ENTRIES) {
-        first = low;
-        page = read(low, high - low);
-      }
-      int middle = (low + high) >>> 1;
-      Optional<OffsetIndexEntry> read = page == null ? slot(middle) : slot(page, middle - first);
-      if (read.isEmpty() || !isBetween(below, read.get(), above)) {
-        return Optional.empty();
-      }
-      if ((isByPosition ? read.get().position() : read.get().relativeOffset()) <= wanted) {
-        below = read.get();
-        low = middle + 1;
-      } else {
-        above = read.get();
-        high = middle;
-      }
-    }
-    return Optional.ofNullable(below);
+    return search.last(entry -> entry.position() <= position);
   }
 
   @Override
   public void close() throws IOException {
-    file.close();
-  }
-
-  private int findEntryCount() throws IOException {
-    int low = 0;
-    int high = slotCount;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      Optional<OffsetIndexEntry> read = slot(middle);
-      if (read.isPresent() && !isZero(read.get())) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
-
-  private Optional<OffsetIndexEntry> slot(int i) throws IOException {
-    return slot(read(i, 1), 0);
-  }
-
-  private static Optional<OffsetIndexEntry> slot(byte[] slots, int i) {
-    return (i + 1) * OffsetIndex.ENTRY_SIZE_BYTES <= slots.length
-        ? Optional.of(entry(slots, i * OffsetIndex.ENTRY_SIZE_BYTES))
-        : Optional.empty();
-  }
-
-  private static OffsetIndexEntry entry(byte[] slots, int at) {
-    return new OffsetIndexEntry(
-        BigEndian.getInt(slots, at + OffsetIndex.RELATIVE_OFFSET_POSITION),
-        BigEndian.getInt(slots, at + OffsetIndex.POSITION_POSITION));
-  }
-
-  /** Slots in a row as they are stored; less if the file has become shorter. */
-  private byte[] read(int from, int count) throws IOException {
-    byte[] slots = new byte[count * OffsetIndex.ENTRY_SIZE_BYTES];
-    int read = file.read(slots, 0, slots.length, (long) from * OffsetIndex.ENTRY_SIZE_BYTES);
-    return read == slots.length ? slots : Arrays.copyOf(slots, Math.max(0, read));
-  }
-
-  private static boolean isZero(OffsetIndexEntry entry) {
-    return entry.relativeOffset() == 0 && entry.position() == 0;
-  }
-
-  private static boolean isBetween(
-      OffsetIndexEntry below, OffsetIndexEntry entry, OffsetIndexEntry above) {
-    boolean isField = entry.relativeOffset() >= 0 && entry.position() >= 0;
-    return isField
-        && (below == null || ascends(below, entry))
-        && (above == null || ascends(entry, above));
-  }
-
-  private static boolean ascends(OffsetIndexEntry first, OffsetIndexEntry second) {
-    return first.relativeOffset() < second.relativeOffset() && first.position() < second.position();
+    search.close();
   }
 }

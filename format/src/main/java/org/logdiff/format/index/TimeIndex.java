@@ -2,12 +2,9 @@ package org.logdiff.format.index;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.RandomAccess;
-import org.logdiff.format.BigEndian;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
@@ -48,11 +45,13 @@ public final class TimeIndex {
 
   private final byte[] bytes;
   private final EntrySlots slots;
+  private final StoredEntries<TimeIndexEntry> entries;
 
   private TimeIndex(byte[] bytes) {
     this.bytes = bytes;
     EntrySlots byZeros = EntrySlots.of(bytes, ENTRY_SIZE_BYTES);
     this.slots = bytes.length == ENTRY_SIZE_BYTES ? new EntrySlots(1, 0) : byZeros;
+    this.entries = new StoredEntries<>(EntryFormat.TIME, bytes, slots.used());
   }
 
   /**
@@ -111,10 +110,7 @@ public final class TimeIndex {
    * @param i 0 to {@link #entryCount()} - 1
    */
   public TimeIndexEntry entry(int i) {
-    int at = Math.multiplyExact(checked(i), ENTRY_SIZE_BYTES);
-    return new TimeIndexEntry(
-        BigEndian.getLong(bytes, at + TIMESTAMP_POSITION),
-        BigEndian.getInt(bytes, at + RELATIVE_OFFSET_POSITION));
+    return entries.get(i);
   }
 
   /**
@@ -125,23 +121,16 @@ public final class TimeIndex {
   public List<FieldBytes> layout(int i) {
     return FieldBytes.of(
         bytes,
-        Math.multiplyExact(checked(i), ENTRY_SIZE_BYTES),
+        entries.position(i),
         List.of("timestamp", "relativeOffset"),
         TIMESTAMP_POSITION,
         RELATIVE_OFFSET_POSITION,
         ENTRY_SIZE_BYTES);
   }
 
-  private int checked(int i) {
-    if (i < 0 || i >= entryCount()) {
-      throw new IndexOutOfBoundsException("entry " + i + " of " + entryCount());
-    }
-    return i;
-  }
-
   /** The entries in the file's order, a view. */
   public List<TimeIndexEntry> entries() {
-    return new Entries();
+    return entries;
   }
 
   private void check(Damages damages) {
@@ -192,17 +181,5 @@ public final class TimeIndex {
         + ", preallocatedCount="
         + preallocatedCount()
         + "]";
-  }
-
-  private final class Entries extends AbstractList<TimeIndexEntry> implements RandomAccess {
-    @Override
-    public TimeIndexEntry get(int i) {
-      return entry(i);
-    }
-
-    @Override
-    public int size() {
-      return entryCount();
-    }
   }
 }
