@@ -173,6 +173,18 @@ class StartCommandTest {
   }
 
   @Test
+  void theCommandForAFutureDirectoryCanBePasted() {
+    String sample = "samples/starts/abandoned-future";
+    TestConsole test = new TestConsole();
+    Program.run(test.console, "start", sample);
+    String pasted = test.out().replaceAll("\\\\\n *", "");
+    assertTrue(
+        pasted.contains(
+            " mv " + sample + "/kafka2/foo-0." + "0".repeat(32) + "-future BACKUP_DIR/\n"),
+        pasted);
+  }
+
+  @Test
   void takesTheTimeOfTheStart() throws IOException {
     JsonNode started =
         JsonRun.of(

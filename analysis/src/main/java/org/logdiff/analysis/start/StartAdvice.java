@@ -129,7 +129,7 @@ record StartAdvice(String happens, List<String> steps) {
       case SHORT_FUTURE_LOG ->
           new StartAdvice(
               "this future directory replaces the replica, which is deleted with " + offsets,
-              "While the broker is stopped, move the -future directory out of the log dir, and leave the replica where it is; then run logdiff start again:  "
+              "While the broker is stopped, move the -future directory out of the log dir, and leave the replica where it is; then run logdiff start again: "
                   + move(path));
       case STRAY_HOLDS_RECORDS ->
           new StartAdvice(

@@ -113,7 +113,21 @@ public final class WholeStarts {
     seen(2, "start-loses-records", "deletes foo-0, and gives the empty future directory its name");
     stage.awaitIsr(1, 2, 3);
     stage.stop(2);
+    withoutTheFuture(first.resolve("foo-0"), current);
     broker.set(Map.of("log.dirs", first.toString()));
+  }
+
+  /** What the advice leaves: the replica alone, in another log dir than the metadata says. */
+  private void withoutTheFuture(Path assigned, Path other) throws Exception {
+    Files.move(assigned, other);
+    // A replica that is deleted and fetched again would lack this.
+    Path token = Files.createFile(other.resolve("token"));
+    stage.start(2);
+    stage.awaitIsr(1, 2, 3);
+    stage.stop(2);
+    Files.delete(token);
+    Files.move(other, assigned);
+    System.out.println("without the future directory the replica stays");
   }
 
   private void stray() throws Exception {
