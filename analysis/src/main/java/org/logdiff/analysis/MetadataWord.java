@@ -5,16 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.diagnosis.Leadership;
+import org.logdiff.analysis.evidence.ClusterWord;
+import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.witness.Absence;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.KafkaUuid;
 
 /** What {@code __cluster_metadata} says of one partition. */
 final class MetadataWord implements ClusterWord {
@@ -127,7 +128,8 @@ final class MetadataWord implements ClusterWord {
                               absence.rejoinedMs().isPresent()
                                   ? absence.rejoinedMs().getAsLong()
                                   : null,
-                              exhibits));
+                              exhibits,
+                              isNew(absence) || hasOtherDisk(absence)));
                     }));
     return absences;
   }
@@ -187,9 +189,23 @@ final class MetadataWord implements ClusterWord {
             : absence.isLeftBefore() ? " and still is" : " on";
     return "node "
         + absence.nodeId()
-        + (isNew(absence) ? " was a new replica, catching up " : " was out of the ISR ")
+        + (isNew(absence)
+            ? " was a new replica, catching up "
+            : hasOtherDisk(absence)
+                ? " was out of the ISR and got another log dir "
+                : " was out of the ISR ")
         + from
         + to
         + ", by the controller's clock";
+  }
+
+  private static boolean hasOtherDisk(org.logdiff.analysis.witness.Absence absence) {
+    Optional<KafkaUuid> before = absence.left().directoryOf(absence.nodeId());
+    return before.isPresent()
+        && absence
+            .rejoined()
+            .flatMap(event -> event.directoryOf(absence.nodeId()))
+            .filter(after -> !after.toString().equals(before.get().toString()))
+            .isPresent();
   }
 }

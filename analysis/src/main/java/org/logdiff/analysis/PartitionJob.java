@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.compare.ClusterWord;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
-import org.logdiff.analysis.compare.Remedies;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.ExaminedFiles;
 import org.logdiff.analysis.evidence.ExhibitReader;
+import org.logdiff.analysis.evidence.ScanRequest;
+import org.logdiff.analysis.finding.Remedies;
 import org.logdiff.analysis.outline.OutlineReader;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -151,19 +153,19 @@ final class PartitionJob {
     ReplicasNotGiven.note(cluster, replicas, work.givenNodes()).ifPresent(notes::add);
     try (PartitionComparison comparison =
         new PartitionComparison(
-            partition.toString(),
-            partition.topic(),
-            topicId,
-            replicas,
-            () -> witnesses.coordinatorOf(partition),
-            witnesses.siblings().wordFor(partition),
-            cluster,
-            new PartitionComparison.Options(
+            new ScanRequest(
+                partition.toString(),
+                partition.topic(),
+                topicId,
+                replicas,
+                () -> witnesses.coordinatorOf(partition),
+                witnesses.siblings().wordFor(partition),
+                cluster,
                 share.threads(),
                 share.memory(),
                 work.capacity().findingsThatFit(request.listedFindings()),
-                work.chunkBytes()),
-            work.progress()::advanced,
+                step -> progressOf(step, replicas)),
+            work.chunkBytes(),
             notes)) {
       PartitionReport compared =
           Remedies.withoutHarm(
@@ -203,13 +205,15 @@ final class PartitionJob {
   }
 
   private PartitionOutline outline(ExaminedPartition examined) throws IOException {
-    long total = examined.replicas().stream().mapToLong(Replica::sizeBytes).sum();
-    AtomicLong done = new AtomicLong();
     return new OutlineReader(examined.replicas(), examined.walk())
-        .read(
-            bytes ->
-                work.progress().advanced(partition + ": outline", done.addAndGet(bytes), total))
+        .read(progressOf("outline", examined.replicas()))
         .orElse(null);
+  }
+
+  private LongConsumer progressOf(String step, List<Replica> replicas) {
+    long total = replicas.stream().mapToLong(Replica::sizeBytes).sum();
+    AtomicLong done = new AtomicLong();
+    return bytes -> work.progress().advanced(partition + ": " + step, done.addAndGet(bytes), total);
   }
 
   /** By the configuration that the evidence shows last. */

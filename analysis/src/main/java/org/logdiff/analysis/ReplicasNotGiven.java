@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.compare.ClusterWord;
+import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
 

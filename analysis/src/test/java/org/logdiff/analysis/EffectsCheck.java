@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ConsumerView;
@@ -22,21 +20,6 @@ import org.logdiff.analysis.report.OffsetRange;
 
 /** What findings say that consumers see, held against what the model's consumers get. */
 final class EffectsCheck {
-  private static final Pattern SERVES = Pattern.compile("serves (.+) where (\\w+) serves (.+)");
-  private static final Pattern PINNED =
-      Pattern.compile(
-          "the last stable offset is stuck at (\\d+): consumers stop there, (\\d+) offsets? .*");
-  private static final Pattern HIDES =
-      Pattern.compile("hides the (value|tombstone) at (\\d+), (?:which was superseded.*|still .*)");
-
-  private static final Pattern SAME_WAY =
-      Pattern.compile("the (COMMIT|ABORT) at \\d+ ended the transaction there in the same way: .*");
-
-  private static final Pattern DATA = Pattern.compile("transaction at (\\d+)(?:\\.\\.(\\d+))?");
-
-  private static final Pattern NOT_YET =
-      Pattern.compile("once the last stable offset passes (\\d+): .*");
-
   private final Aftermath aftermath;
   private final Set<String> keys;
 
@@ -55,7 +38,7 @@ final class EffectsCheck {
     List<String> problems = new ArrayList<>();
     for (Finding finding : findings) {
       for (Effect effect : finding.effects()) {
-        for (String replica : effect.replica().split(", | and ")) {
+        for (String replica : effect.replicas()) {
           if (!isTrue(finding, effect, replica)) {
             problems.add("no consumer sees that: " + effect + " of " + finding.summary());
           }
@@ -66,45 +49,30 @@ final class EffectsCheck {
   }
 
   private boolean isTrue(Finding finding, Effect effect, String replica) {
-    String statement = effect.statement();
-    Matcher serves = SERVES.matcher(statement);
-    Matcher pinned = PINNED.matcher(statement);
-    Matcher hides = HIDES.matcher(statement);
-    if (serves.matches()) {
-      return keys.stream()
-          .anyMatch(
-              key ->
-                  isLast(effect, replica, key, serves.group(1))
-                      && isLast(effect, serves.group(2), key, serves.group(3)));
+    Effect.Seen seen = effect.seen();
+    if (seen == null) {
+      return finding.key() == null;
     }
-    if (pinned.matches()) {
-      ReplicaState state = state(replica);
-      long stable = Long.parseLong(pinned.group(1));
-      return (state.lastStableOffset() == stable || mayHaveForgotten(state))
-          && state.logEndOffset() - stable == Long.parseLong(pinned.group(2));
-    }
-    if (hides.matches()) {
-      long offset = Long.parseLong(hides.group(2));
-      return has(replica, IsolationLevel.READ_UNCOMMITTED, offset)
-          && !has(replica, IsolationLevel.READ_COMMITTED, offset);
-    }
-    Matcher notYet = NOT_YET.matcher(statement);
-    if (notYet.matches()) {
-      return state(replica).lastStableOffset() == Long.parseLong(notYet.group(1));
-    }
-    Matcher sameWay = SAME_WAY.matcher(statement);
-    if (sameWay.matches()) {
-      Outcome outcome = Outcome.valueOf(sameWay.group(1));
-      return isServed(finding, replica, outcome, outcome == Outcome.COMMIT);
-    }
-    return switch (statement) {
-      case "committed data of the transaction is hidden" ->
-          isServed(finding, replica, Outcome.COMMIT, false);
-      case "aborted data of the transaction is served as committed" ->
-          isServed(finding, replica, Outcome.ABORT, true);
-      case "data of the transaction is served as committed" -> isServed(finding, replica, true);
-      case "data of the transaction is hidden as aborted" -> isServed(finding, replica, false);
-      default -> finding.key() == null || isLast(effect, replica, key(finding), statement);
+    boolean isServed = seen.kind() == Effect.Kind.DATA_SERVED;
+    return switch (seen.kind()) {
+      case STUCK ->
+          state(replica).lastStableOffset() == seen.offset() || mayHaveForgotten(state(replica));
+      case RECORD_HIDDEN ->
+          has(replica, IsolationLevel.READ_UNCOMMITTED, seen.offset())
+              && !has(replica, IsolationLevel.READ_COMMITTED, seen.offset());
+      case DATA_SERVED, DATA_HIDDEN ->
+          seen.isCommitted() == null
+              ? isServed(finding, replica, isServed)
+              : isServed(
+                  finding, replica, seen.isCommitted() ? Outcome.COMMIT : Outcome.ABORT, isServed);
+      case NOTHING, VALUE, TOMBSTONE ->
+          (finding.key() == null ? keys : Set.of(key(finding)))
+              .stream()
+                  .anyMatch(
+                      key ->
+                          isLast(effect, replica, key)
+                              && (seen.elsewhere() == null
+                                  || isLast(seen.elsewhere(), seen.elsewhere().replica(), key)));
     };
   }
 
@@ -157,14 +125,10 @@ final class EffectsCheck {
                     r -> has(replica, IsolationLevel.READ_COMMITTED, r.offset()) == isServed));
   }
 
-  /** Where the data lies that the finding speaks of; anywhere if it does not say so. */
+  /** Where the data lies that the finding speaks of. */
   private static OffsetRange dataOf(Finding finding) {
-    Matcher data = DATA.matcher(finding.summary());
-    if (!data.find()) {
-      return new OffsetRange(0, Long.MAX_VALUE);
-    }
-    long first = Long.parseLong(data.group(1));
-    return new OffsetRange(first, data.group(2) == null ? first : Long.parseLong(data.group(2)));
+    List<OffsetRange> data = finding.fault().records();
+    return new OffsetRange(data.get(0).first(), data.get(data.size() - 1).last());
   }
 
   private boolean has(String replica, IsolationLevel isolation, long offset) {
@@ -173,26 +137,32 @@ final class EffectsCheck {
   }
 
   /** Whether that is the last of the key that consumers get, of both kinds if none is named. */
-  private boolean isLast(Effect effect, String replica, String key, String what) {
+  private boolean isLast(Effect effect, String replica, String key) {
     for (IsolationLevel isolation : IsolationLevel.values()) {
       boolean isMeant =
           effect.isolationLevel() == null
               || effect.isolationLevel().equalsIgnoreCase(isolation.name());
       boolean isKnown =
           isolation == IsolationLevel.READ_UNCOMMITTED || !mayHaveForgotten(state(replica));
-      if (isMeant && isKnown && !last(replica, isolation, key).equals(what)) {
+      if (isMeant
+          && isKnown
+          && !last(replica, isolation, key)
+              .equals(new Effect.Seen(effect.seen().kind(), effect.seen().offset()))) {
         return false;
       }
     }
     return true;
   }
 
-  private String last(String replica, IsolationLevel isolation, String key) {
+  private Effect.Seen last(String replica, IsolationLevel isolation, String key) {
     return ConsumerView.of(state(replica), isolation).stream()
         .filter(record -> key.equals(record.key()))
         .reduce((earlier, later) -> later)
-        .map(r -> (r.isTombstone() ? "the tombstone at " : "the value at ") + r.offset())
-        .orElse("nothing of the key");
+        .map(
+            r ->
+                new Effect.Seen(
+                    r.isTombstone() ? Effect.Kind.TOMBSTONE : Effect.Kind.VALUE, r.offset()))
+        .orElse(new Effect.Seen(Effect.Kind.NOTHING, -1));
   }
 
   private ReplicaState state(String replica) {

@@ -59,6 +59,11 @@ final class HarmCheck {
     truth.parted().forEach(replica -> wrong.add(name(replica)));
   }
 
+  /** For something that the history does not tell. */
+  void alsoWrong(String replica) {
+    wrong.add(replica);
+  }
+
   /** What the report does with a loss that the disks show: names all who lack something, or not. */
   String answer(ComparisonReport report) {
     Set<String> lacking = new TreeSet<>();
@@ -90,6 +95,15 @@ final class HarmCheck {
     report.partitions().forEach(partition -> addProblems(partition, problems));
     if (!problems.isEmpty()) {
       problems.add("in truth: " + truth);
+      report
+          .partitions()
+          .forEach(
+              partition ->
+                  problems.add(
+                      "said: "
+                          + ComparedHistory.findings(partition)
+                          + " "
+                          + partition.notExamined()));
     }
     return problems;
   }

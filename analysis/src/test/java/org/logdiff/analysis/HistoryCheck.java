@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.BatchEncoding;
@@ -24,16 +22,12 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Verdict;
 
 /** What the comparison says of a history's disks, held against what the model knows. */
 final class HistoryCheck {
-  /** How a reading names an end that a replica may have missed without a trace. */
-  private static final Pattern MISSED_END = Pattern.compile("producer (\\d+) below (\\d+)");
-
-  private static final Pattern VALUES =
-      Pattern.compile("values? at (\\d+(?:, \\d+)*)( and \\d+ more)?");
-
   private HistoryCheck() {}
 
   /** Writes the replicas as data directories and compares them. */
@@ -102,8 +96,10 @@ final class HistoryCheck {
     problems.addAll(new EffectsCheck(aftermath).problems(findings));
     problems.addAll(new TrustCheck(aftermath).problems(report.partitions().get(0)));
     boolean isPolicyOpen =
-        report.partitions().get(0).notExamined().stream()
-            .anyMatch(note -> note.what().startsWith("lacks records without a key"));
+        aftermath.replicas().stream().allMatch(replica -> replica.cleanerCheckpoint().isEmpty())
+            && aftermath.replicas().stream()
+                .flatMap(replica -> replica.records().stream())
+                .anyMatch(record -> record.key() == null);
     if (aftermath.truth().isHealthy()
         && report.verdict() != Verdict.CONSISTENT
         && !(isPolicyOpen && report.verdict() == Verdict.UNDETERMINED)) {
@@ -171,7 +167,7 @@ final class HistoryCheck {
    * cluster's metadata, which the model does not write, tells; the finding names the assumption.
    */
   private static boolean isNarrowedBySnapshot(Finding finding) {
-    return finding.assumptions().stream().anyMatch(text -> text.contains("was cut off when"));
+    return finding.hasAssumedPlace();
   }
 
   /**
@@ -253,19 +249,17 @@ final class HistoryCheck {
 
   /** Whether a reading tells of an end that there was, by its producer and the place. */
   private static boolean namesMissedEnd(Aftermath aftermath, Claim claim) {
-    String text = String.join(" ", claim.assumptions());
     return isOfMarker(claim.kind())
-        && (text.contains("or of another producer")
-            || MISSED_END
-                .matcher(text)
-                .results()
-                .anyMatch(
-                    named ->
-                        hasEnd(
+        && claim.faults().stream()
+            .filter(fault -> fault.event() == LifeEvent.MISLED_CLEANER && !fault.place().isEmpty())
+            .anyMatch(
+                fault ->
+                    fault.producerId() == null
+                        || hasEnd(
                             aftermath,
                             outcomeOf(claim.kind()),
-                            Long.parseLong(named.group(1)),
-                            Long.parseLong(named.group(2)))));
+                            fault.producerId(),
+                            fault.place().get(0).last()));
   }
 
   private static boolean hasEnd(
@@ -326,18 +320,21 @@ final class HistoryCheck {
 
   /** Whether a value of a key is among those that a reading about lost tombstones names. */
   private static boolean isOfKey(Aftermath aftermath, String key, Finding finding, Claim claim) {
-    Matcher named = VALUES.matcher(String.join(" ", claim.assumptions()));
+    List<Long> offsets =
+        claim.faults().stream()
+            .flatMap(fault -> fault.records().stream())
+            .map(OffsetRange::first)
+            .toList();
     if (key == null
         || finding.key() != null
         || claim.kind() != FindingKind.LOST_TOMBSTONE
-        || !named.find()
-        || named.group(2) != null) {
+        || offsets.isEmpty()) {
       return true;
     }
-    List<String> offsets = List.of(named.group(1).split(", "));
+
     return aftermath.replicas().stream()
         .flatMap(replica -> replica.records().stream())
-        .anyMatch(r -> key.equals(r.key()) && offsets.contains(Long.toString(r.offset())));
+        .anyMatch(r -> key.equals(r.key()) && offsets.contains(r.offset()));
   }
 
   private static boolean isMet(Loss loss, Finding finding, FindingKind kind) {

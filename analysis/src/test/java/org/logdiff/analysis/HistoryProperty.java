@@ -11,10 +11,12 @@ import org.logdiff.analysis.model.Histories;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.Life;
+import org.logdiff.analysis.model.OldCleanerBug;
 import org.logdiff.analysis.model.Plant;
 import org.logdiff.analysis.model.Planted;
 import org.logdiff.analysis.model.Planting;
 import org.logdiff.analysis.model.ReplicaState;
+import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /** What is to hold for random histories of a kind. */
@@ -37,6 +39,10 @@ enum HistoryProperty {
   DOES_NO_HARM_AFTER_CLEAN_ELECTIONS_WITH_CLUSTER_METADATA(afterCleanElections()),
   DOES_NO_HARM_IN_ALL_LIVES(HistoryOptions.small().withLives(Life.values())),
   DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA(HistoryOptions.small().withLives(Life.values())),
+  DOES_NO_HARM_ON_CHANGED_DISKS_WITH_CLUSTER_METADATA(
+      HistoryOptions.small().withLives(Life.MADE_ANEW)),
+  DOES_NO_HARM_AFTER_OLD_CLEANER_BUGS_WITH_CLUSTER_METADATA(
+      HistoryOptions.small().withLives(Life.MADE_ANEW)),
   IS_SILENT_ON_REPLICAS_MADE_ANEW_WITHOUT_LOSS(
       HistoryOptions.small()
           .withLives(Life.MADE_ANEW, Life.CLOCKS_OFF, Life.PROPERTIES_FILES)
@@ -102,6 +108,16 @@ enum HistoryProperty {
 
   /** What is planted is found in settled soil, and also where cleaners were still at work. */
   private HistoryOptions options(long seed) {
+    if (this == DOES_NO_HARM_AFTER_OLD_CLEANER_BUGS_WITH_CLUSTER_METADATA) {
+      return options
+          .withTransactions()
+          .withConfig(
+              options
+                  .config()
+                  .withSegmentBytes(400)
+                  .withKeysPerPass(3)
+                  .withBug(OldCleanerBug.values()[(int) (seed % OldCleanerBug.values().length)]));
+    }
     if (isJudgedByHarm()) {
       return seed % 2 == 0 ? options : options.withTransactions();
     }
@@ -116,7 +132,7 @@ enum HistoryProperty {
       counts.merge(planted.isPresent() ? "planted" : "not planted", 1, Integer::sum);
       planted.ifPresent(p -> problems.addAll(problems(p, answers)));
     } else {
-      problems.addAll(problems(history, counts));
+      problems.addAll(problems(history, seed, counts));
     }
     if (!problems.isEmpty()) {
       throw new AssertionError(String.join("\n", problems));
@@ -135,16 +151,26 @@ enum HistoryProperty {
     return problems;
   }
 
-  private List<String> problems(History history, SortedMap<String, Integer> counts) {
+  private List<String> problems(History history, long seed, SortedMap<String, Integer> counts) {
     Aftermath aftermath = replay(history);
+    DiskMishap mishap = new DiskMishap(seed);
     ComparisonReport report =
         hasClusterMetadata()
-            ? ComparedHistory.compare(aftermath, NotedHistory.noted(history))
+            ? ComparedHistory.compare(
+                aftermath,
+                logDirs -> {
+                  NotedHistory.noted(history).apply(logDirs);
+                  if (this == DOES_NO_HARM_ON_CHANGED_DISKS_WITH_CLUSTER_METADATA) {
+                    mishap.apply(logDirs);
+                  }
+                })
             : HistoryCheck.compare(aftermath);
     if (isJudgedByHarm()) {
       HarmCheck harm = new HarmCheck(aftermath);
+      mishap.replica().ifPresent(harm::alsoWrong);
+      struckByBugs(history, aftermath).forEach(harm::alsoWrong);
       counts.merge(harm.answer(report), 1, Integer::sum);
-      return harm.problems(report);
+      return harm.problems(report).stream().map(problem -> problem + mishap).toList();
     }
     counts.merge(aftermath.truth().isHealthy() ? "healthy" : "with losses", 1, Integer::sum);
     return HistoryCheck.problems(aftermath, report);
@@ -168,5 +194,29 @@ enum HistoryProperty {
       rotated[i] = nodes[(i + 1) % nodes.length];
     }
     return rotated;
+  }
+
+  /** The model's truth knows only what was never received. */
+  private static List<String> struckByBugs(History history, Aftermath aftermath) {
+    TopicConfig config = history.config();
+    if (config.bugs().isEmpty()) {
+      return List.of();
+    }
+    Aftermath fixed =
+        new History(
+                new TopicConfig(
+                    config.deleteRetentionMs(),
+                    config.minCompactionLagMs(),
+                    config.segmentBytes(),
+                    config.keysPerPass(),
+                    config.producerIdExpirationMs(),
+                    config.profile()),
+                history.replicas(),
+                history.events())
+            .replay();
+    return aftermath.replicas().stream()
+        .filter(replica -> !replica.segments().equals(fixed.replica(replica.nodeId()).segments()))
+        .map(replica -> "kafka" + replica.nodeId())
+        .toList();
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -155,5 +156,13 @@ class SlimCopyLawTest {
           .sorted()
           .toList();
     }
+  }
+
+  @Test
+  void ofCopiesThatAReleaseHasWritten() throws IOException {
+    List<String> fields = List.of("verdict", "fingerprint", "wrong", "right");
+    assertIterableEquals(
+        said(fields, Samples.named("lost-tombstone").brokers(), "-p", "foo-0"),
+        said(fields, Golden.RESOURCES.resolve("released/slim-1")));
   }
 }

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.check;
 
-import org.logdiff.analysis.compare.TailCase;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.scan.TailCase;
 
 /**
  * Checksums, lengths and fields of all batches hold, and no log is cut off. What damage at the very

@@ -3,7 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;

@@ -1,4 +1,2 @@
-/**
- * What has happened to a replica, by the traces in its files and in the metadata. Data, no text.
- */
+/** The stories that explain the evidence: see docs/semantics.md, section 5. */
 package org.logdiff.analysis.diagnosis;

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;

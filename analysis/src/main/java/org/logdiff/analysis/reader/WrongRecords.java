@@ -25,13 +25,12 @@ record WrongRecords(
     long surelyWrongFromMs) {
   /** Empty if the finding is about no such records, or if consumers are stuck before them. */
   static Optional<WrongRecords> of(Finding finding, ReplicaSummary replica) {
-    List<OffsetRange> drawn =
-        finding.picture() == null ? List.of() : finding.picture().offsetsBeforeSubject();
+    List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
     List<OffsetRange> batches =
         switch (finding.kind()) {
-          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> drawn;
+          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> records;
           case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
-              drawn.stream().filter(data -> data.first() < replica.lastStableOffset()).toList();
+              records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList();
           case UNEXPLAINED_LOSS -> finding.candidateOffsets();
           default -> List.of();
         };

@@ -43,7 +43,14 @@ public record Brief(
             .min(Comparator.comparingLong(TimelineEntry::fromMs))
             .orElse(null);
     return Optional.of(
-        new Brief(trust.wrong(), trust.right(), who(trust), since, now(partition, trust)));
+        new Brief(
+            trust.wrong(),
+            trust.right(),
+            who(trust),
+            since,
+            steps(partition).stream()
+                .map(step -> step.of(partition.partition()))
+                .collect(Collectors.joining("; "))));
   }
 
   private static String who(Trust trust) {
@@ -66,21 +73,40 @@ public record Brief(
         + (trust.right().isEmpty() ? trust.inWords() : "Right: " + Words.and(trust.right()));
   }
 
-  private static String now(PartitionReport partition, Trust trust) {
-    List<String> steps = new ArrayList<>();
+  /**
+   * One thing to do at once.
+   *
+   * @param takesPartition whether the words go on with a partition's name
+   */
+  record Urgent(String words, boolean takesPartition, boolean forbids) {
+    String of(String partition) {
+      return takesPartition ? words + partition : words;
+    }
+  }
+
+  static List<Urgent> steps(PartitionReport partition) {
+    Trust trust = Trust.of(partition);
+    List<Urgent> steps = new ArrayList<>();
     if (!trust.withOnlyCopy().isEmpty()) {
       steps.add(
-          "do not start "
-              + Words.or(trust.withOnlyCopy())
-              + " before you have copied its "
-              + partition.partition());
+          new Urgent(
+              "do not start " + Words.or(trust.withOnlyCopy()) + " before you have copied its ",
+              true,
+              true));
     }
     if (!trust.incomplete().isEmpty()) {
       steps.add(
-          "if this is a copy, compare the files' names and sizes with the original, and copy again");
+          new Urgent(
+              "if this is a copy, compare the files' names and sizes with the original, and copy again",
+              false,
+              false));
     }
     if (!trust.unsafeToStart().isEmpty()) {
-      steps.add("do not start or restart " + Words.or(trust.unsafeToStart()) + " with these files");
+      steps.add(
+          new Urgent(
+              "do not start or restart " + Words.or(trust.unsafeToStart()) + " with these files",
+              false,
+              true));
     }
     Map<Boolean, List<String>> byIsAway =
         trust.wrong().stream()
@@ -94,12 +120,12 @@ public record Brief(
                                         && BEFORE_RETURN.contains(finding.kind()))));
     if (!byIsAway.get(true).isEmpty()) {
       steps.add(
-          "do not start " + Words.or(byIsAway.get(true)) + " with its " + partition.partition());
+          new Urgent("do not start " + Words.or(byIsAway.get(true)) + " with its ", true, true));
     }
     if (!byIsAway.get(false).isEmpty() && trust.wrong().size() < partition.replicas().size()) {
-      steps.add("do not let " + Words.or(byIsAway.get(false)) + " lead " + partition.partition());
+      steps.add(new Urgent("do not let " + Words.or(byIsAway.get(false)) + " lead ", true, true));
     }
-    steps.add("keep copies of all replicas");
-    return String.join("; ", steps);
+    steps.add(new Urgent("keep full copies of all replicas", false, false));
+    return steps;
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
  * @param readings if several remain: all of them, the likelier first; else empty
  * @param picture null if there is nothing to draw
  * @param timeline when it happened, as far as is known: the clauses of one sentence, in order
+ * @param fault the likeliest story as data; null if it tells of no event in a replica's life
  */
 public record Finding(
     FindingKind kind,
@@ -40,7 +41,8 @@ public record Finding(
     List<Exhibit> exhibits,
     List<Reading> readings,
     Picture picture,
-    List<TimelineEntry> timeline) {
+    List<TimelineEntry> timeline,
+    Fault fault) {
   public Finding {
     candidateOffsets = List.copyOf(candidateOffsets);
     reasoning = List.copyOf(reasoning);
@@ -50,6 +52,56 @@ public record Finding(
     exhibits = List.copyOf(exhibits);
     readings = List.copyOf(readings);
     timeline = List.copyOf(timeline);
+  }
+
+  /** Without a fault. */
+  public Finding(
+      FindingKind kind,
+      String fingerprint,
+      Confidence confidence,
+      String replica,
+      Long offset,
+      List<OffsetRange> candidateOffsets,
+      KeyEvidence key,
+      Long producerId,
+      String summary,
+      List<Step> reasoning,
+      List<String> assumptions,
+      List<Effect> effects,
+      List<String> remedy,
+      List<Exhibit> exhibits,
+      List<Reading> readings,
+      Picture picture,
+      List<TimelineEntry> timeline) {
+    this(
+        kind,
+        fingerprint,
+        confidence,
+        replica,
+        offset,
+        candidateOffsets,
+        key,
+        producerId,
+        summary,
+        reasoning,
+        assumptions,
+        effects,
+        remedy,
+        exhibits,
+        readings,
+        picture,
+        timeline,
+        null);
+  }
+
+  /** The same finding by another event. */
+  public Finding by(LifeEvent event) {
+    return toBuilder().event(event).build();
+  }
+
+  /** Whether its offset or its candidates rest on an assumption. */
+  public boolean hasAssumedPlace() {
+    return fault != null && fault.isPlaceAssumed();
   }
 
   /** The same finding with another timeline and other exhibits. */
@@ -121,7 +173,10 @@ public record Finding(
         .exhibits(exhibits)
         .readings(readings)
         .picture(picture)
-        .timeline(timeline);
+        .timeline(timeline)
+        .event(fault == null ? null : fault.event())
+        .assumedPlace(hasAssumedPlace())
+        .records(fault == null ? List.of() : fault.records());
   }
 
   public Severity severity() {

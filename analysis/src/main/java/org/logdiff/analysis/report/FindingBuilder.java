@@ -23,6 +23,9 @@ public final class FindingBuilder {
   private List<Exhibit> exhibits = List.of();
   private List<Reading> readings = List.of();
   private Picture picture;
+  private LifeEvent event;
+  private boolean isPlaceAssumed;
+  private List<OffsetRange> records = List.of();
   private List<TimelineEntry> timeline = List.of();
 
   /**
@@ -34,6 +37,7 @@ public final class FindingBuilder {
     this.fingerprint = fingerprint;
     this.replica = replica;
     this.summary = summary;
+    event = LifeEvent.of(kind);
   }
 
   public FindingBuilder confidence(Confidence howSure) {
@@ -107,6 +111,28 @@ public final class FindingBuilder {
     return this;
   }
 
+  /** In place of the one that its kind says. */
+  public FindingBuilder event(LifeEvent other) {
+    event = other;
+    return this;
+  }
+
+  public FindingBuilder assumedPlace(boolean isAssumed) {
+    isPlaceAssumed = isAssumed;
+    return this;
+  }
+
+  /** Those that consumers get wrongly, or miss. */
+  public FindingBuilder records(List<OffsetRange> all) {
+    records = all;
+    return this;
+  }
+
+  /** The only such record. */
+  public FindingBuilder records(long only) {
+    return records(List.of(new OffsetRange(only, only)));
+  }
+
   public Finding build() {
     return new Finding(
         kind,
@@ -125,6 +151,9 @@ public final class FindingBuilder {
         exhibits,
         readings,
         picture,
-        timeline);
+        timeline,
+        event == null
+            ? null
+            : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records));
   }
 }

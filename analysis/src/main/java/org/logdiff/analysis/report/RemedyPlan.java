@@ -118,7 +118,8 @@ final class RemedyPlan {
                 "See what is set for the topic, and note it down:",
                 KafkaCommands.describeConfig(topic)),
             new Step("Keep all cleaners off the topic:", KafkaCommands.stopTheClock(topic)),
-            new Step("Keep copies of all replicas as they are, before you change anything else.")),
+            new Step(
+                "Keep full copies of all replicas as they are, before you change anything else.")),
         "While compaction is paused, the topic's logs grow.");
   }
 

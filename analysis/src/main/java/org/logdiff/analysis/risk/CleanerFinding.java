@@ -2,7 +2,7 @@ package org.logdiff.analysis.risk;
 
 import java.util.List;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;

@@ -11,7 +11,6 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.QuietScan;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.compare.PartitionComparison.StepProgress;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;

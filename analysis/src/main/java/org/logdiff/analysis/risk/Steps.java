@@ -3,7 +3,6 @@ package org.logdiff.analysis.risk;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.compare.PartitionComparison.StepProgress;
 import org.logdiff.analysis.replica.Replica;
 
 /** Names the passes over a partition, for those who watch. */

@@ -2,7 +2,7 @@ package org.logdiff.analysis.sibling;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;

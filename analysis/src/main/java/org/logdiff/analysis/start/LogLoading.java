@@ -125,10 +125,11 @@ final class LogLoading {
     if (index == null) {
       return true;
     }
-    // Before 4.4 only a version above 0 is refused.
+    // Before 4.4 AbortedTxn reads only the first byte of the version, and refuses one above 0.
     List<UnrecognisedTxnIndexEntry> refused =
         index.unrecognised().stream()
-            .filter(entry -> entry.version() > 0 || given.version() == CleanerProfile.V4_4)
+            .filter(
+                entry -> entry.version() >> Byte.SIZE > 0 || given.version() == CleanerProfile.V4_4)
             .toList();
     long readable =
         refused.isEmpty()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.compare.Fingerprint;
+import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;

@@ -50,7 +50,7 @@ public record Aftermath(
     return new Aftermath(
         replicas.stream().map(replica -> replica.withKeys(rename)).toList(),
         truth.withKeys(rename),
-        transactions,
+        transactions.stream().map(transaction -> transaction.withKeys(rename)).toList(),
         nowMs);
   }
 

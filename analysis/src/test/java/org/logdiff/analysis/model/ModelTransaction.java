@@ -3,6 +3,7 @@ package org.logdiff.analysis.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * A transaction as it truly was.
@@ -44,6 +45,16 @@ public record ModelTransaction(
         producerEpoch,
         batches.stream().map(batch -> batch.shifted(offsets)).toList(),
         endOffset.isPresent() ? OptionalLong.of(endOffset.getAsLong() + offsets) : endOffset,
+        outcome);
+  }
+
+  ModelTransaction withKeys(UnaryOperator<String> rename) {
+    return new ModelTransaction(
+        producer,
+        producerId,
+        producerEpoch,
+        batches.stream().map(batch -> batch.withKeys(rename)).toList(),
+        endOffset,
         outcome);
   }
 }

@@ -60,12 +60,16 @@ final class FindingArticle {
 
   static String where(Finding finding) {
     String on = finding.replica() == null ? "" : " on " + finding.replica();
+    return finding.hasAssumedPlace() ? on : on + place(finding);
+  }
+
+  private static String place(Finding finding) {
     if (finding.offset() != null) {
-      return on + " at offset " + finding.offset();
+      return " at offset " + finding.offset();
     }
     return finding.candidateOffsets().isEmpty()
-        ? on
-        : on + ", somewhere in " + Phrases.offsets(finding.candidateOffsets());
+        ? ""
+        : ", somewhere in " + Phrases.offsets(finding.candidateOffsets());
   }
 
   private void facts(Finding finding) throws IOException {
@@ -75,6 +79,9 @@ final class FindingArticle {
     }
     if (finding.producerId() != null) {
       fact("producer id", Long.toString(finding.producerId()));
+    }
+    if (finding.hasAssumedPlace()) {
+      fact("place", "probably" + place(finding));
     }
     fact("how sure", certainty(finding.confidence()));
     fact("fingerprint", finding.fingerprint());

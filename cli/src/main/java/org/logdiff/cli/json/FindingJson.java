@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
@@ -30,7 +31,8 @@ import org.logdiff.cli.key.KeyDisclosure;
   "effects",
   "remedy",
   "exhibits",
-  "picture"
+  "picture",
+  "fault"
 })
 record FindingJson(
     String id,
@@ -50,7 +52,8 @@ record FindingJson(
     List<EffectJson> effects,
     List<String> remedy,
     List<ExhibitJson> exhibits,
-    PictureJson picture) {
+    PictureJson picture,
+    FaultJson fault) {
   static FindingJson of(Finding finding, KeyDisclosure keys) {
     return new FindingJson(
         finding.kind().id(),
@@ -70,7 +73,8 @@ record FindingJson(
         finding.effects().stream().map(EffectJson::of).toList(),
         finding.remedy(),
         finding.exhibits().stream().map(ExhibitJson::of).toList(),
-        PictureJson.of(finding.picture()));
+        PictureJson.of(finding.picture()),
+        finding.fault() == null ? null : FaultJson.of(finding.fault()));
   }
 
   /** A step of the reasoning. */
@@ -95,10 +99,14 @@ record FindingJson(
   }
 
   /** One of several ways to read the evidence. */
-  @JsonPropertyOrder({"id", "replica", "assumptions"})
-  record ReadingJson(String id, String replica, List<String> assumptions) {
+  @JsonPropertyOrder({"id", "replica", "assumptions", "faults"})
+  record ReadingJson(String id, String replica, List<String> assumptions, List<FaultJson> faults) {
     static ReadingJson of(Reading reading) {
-      return new ReadingJson(reading.kind().id(), reading.replica(), reading.assumptions());
+      return new ReadingJson(
+          reading.kind().id(),
+          reading.replica(),
+          reading.assumptions(),
+          reading.faults().stream().map(FaultJson::of).toList());
     }
   }
 
@@ -135,6 +143,23 @@ record FindingJson(
           row.cells().stream().map(Names::of).toList(),
           row.what(),
           row.isSubject());
+    }
+  }
+
+  /** What has happened to the replica. */
+  record FaultJson(
+      String event,
+      Long producerId,
+      List<List<Long>> place,
+      boolean placeAssumed,
+      List<List<Long>> records) {
+    static FaultJson of(Fault fault) {
+      return new FaultJson(
+          Names.of(fault.event()).replace('_', '-'),
+          fault.producerId(),
+          fault.place().stream().map(Names::of).toList(),
+          fault.isPlaceAssumed(),
+          fault.records().stream().map(Names::of).toList());
     }
   }
 }

@@ -224,7 +224,14 @@ public final class Redaction {
         steps(finding.reasoning()),
         texts(finding.assumptions()),
         finding.effects().stream()
-            .map(e -> new Effect(of(e.replica()), e.isolationLevel(), of(e.statement())))
+            .map(
+                e ->
+                    new Effect(
+                        of(e.replica()),
+                        e.isolationLevel(),
+                        of(e.statement()),
+                        texts(e.replicas()),
+                        e.seen()))
             .toList(),
         texts(finding.remedy()),
         finding.exhibits().stream().map(this::of).toList(),
@@ -232,7 +239,10 @@ public final class Redaction {
             .map(
                 reading ->
                     new Reading(
-                        reading.kind(), of(reading.replica()), texts(reading.assumptions())))
+                        reading.kind(),
+                        of(reading.replica()),
+                        texts(reading.assumptions()),
+                        reading.faults()))
             .toList(),
         finding.picture() == null ? null : of(finding.picture()),
         finding.timeline().stream()
@@ -245,7 +255,8 @@ public final class Redaction {
                         entry.fromMs(),
                         entry.untilMs(),
                         entry.isAbsence()))
-            .toList());
+            .toList(),
+        finding.fault());
   }
 
   private List<Step> steps(List<Step> steps) {

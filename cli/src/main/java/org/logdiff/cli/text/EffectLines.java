@@ -1,8 +1,9 @@
 package org.logdiff.cli.text;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -12,8 +13,8 @@ import org.logdiff.analysis.report.Words;
 /** What consumers see because of a finding, as sentences. */
 public final class EffectLines {
   /** Statements that only name what consumers get of a key. */
-  private static final Pattern SEEN =
-      Pattern.compile("nothing of the key|the (value|tombstone) at \\d+");
+  private static final Set<Effect.Kind> OF_KEY =
+      EnumSet.of(Effect.Kind.NOTHING, Effect.Kind.VALUE, Effect.Kind.TOMBSTONE);
 
   private EffectLines() {}
 
@@ -33,7 +34,12 @@ public final class EffectLines {
                     finding,
                     alike.size() == 1
                         ? alike.get(0)
-                        : new Effect(alike.get(0).replica(), null, alike.get(0).statement())))
+                        : new Effect(
+                            alike.get(0).replica(),
+                            null,
+                            alike.get(0).statement(),
+                            alike.get(0).replicas(),
+                            alike.get(0).seen())))
         .toList();
   }
 
@@ -42,22 +48,25 @@ public final class EffectLines {
         effect.replica() == null ? "Whoever leads" : "If " + Words.or(effect.replicas()) + " leads";
     String level = effect.isolationLevel();
     String statement = effect.statement();
-    if (!SEEN.matcher(statement).matches()) {
+    Effect.Seen seen = effect.seen();
+    if (seen == null || !OF_KEY.contains(seen.kind()) || seen.elsewhere() != null) {
       return when
           + (level == null ? "" : ", with " + level)
           + ": "
-          + (statement.startsWith("serves ") || statement.startsWith("hides ") ? "it " : "")
+          + (seen != null && (seen.elsewhere() != null || seen.kind() == Effect.Kind.RECORD_HIDDEN)
+              ? "it "
+              : "")
           + statement;
     }
     boolean isDeleted =
         finding.kind() == FindingKind.LOST_TOMBSTONE
-            && statement.startsWith("the value")
+            && seen.kind() == Effect.Kind.VALUE
             && effect.replicas().stream().anyMatch(replica -> replica.equals(finding.replica()));
     return when
         + ", "
         + (level == null ? "" : level + " ")
         + "consumers "
-        + (statement.startsWith("nothing")
+        + (seen.kind() == Effect.Kind.NOTHING
             ? "do not see the key"
             : "see " + (isDeleted ? "the deleted key again: " : "") + statement);
   }

@@ -43,6 +43,9 @@ final class FindingSection {
     page.blank();
     page.heading(0, Phrases.style(finding.severity()), title(finding));
     page.paragraph(2, finding.summary());
+    if (finding.hasAssumedPlace()) {
+      page.item(2, "Place: ", "probably" + where(finding) + ", if the assumptions below hold");
+    }
     if (finding.key() != null) {
       page.item(2, "Key: ", keys.of(finding.key()));
     }
@@ -107,7 +110,7 @@ final class FindingSection {
         + ": "
         + finding.kind().id()
         + (finding.replica() == null ? "" : " on " + finding.replica())
-        + where(finding);
+        + (finding.hasAssumedPlace() ? "" : where(finding));
   }
 
   private static String where(Finding finding) {

@@ -56,6 +56,12 @@ final class TemporaryPlace {
         throw new IOException(
             "cannot be unpacked to " + objection + "; set TMPDIR to another folder");
       }
+      if (!Files.isWritable(folder)) {
+        throw new IOException(
+            "cannot be unpacked, since "
+                + folder
+                + " cannot be written to; set TMPDIR to another folder");
+      }
       root = Files.createTempDirectory(folder, "logdiff-").toRealPath();
       leftBytes = Files.getFileStore(root).getUsableSpace() / PART_OF_FREE;
       Runtime.getRuntime().addShutdownHook(new Thread(this::remove, "remove what was unpacked"));

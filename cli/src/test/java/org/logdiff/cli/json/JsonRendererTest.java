@@ -28,6 +28,8 @@ import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 
 class JsonRendererTest {
+  private static final String AWAY =
+      "{\"event\":\"away\",\"producerId\":null,\"place\":[],\"placeAssumed\":false,\"records\":[]}";
   private static final RunJson RUN =
       new RunJson(
           "2026-11-30T21:00:00Z", "2026-11-30T21:00:01Z", "support", null, "17.0.15", "Linux 6.1");
@@ -68,7 +70,7 @@ class JsonRendererTest {
     assertFields(
         finding,
         "id fingerprint severity confidence replica offset candidateOffsets key producerId summary"
-            + " reasoning timeline assumptions readings effects remedy exhibits picture");
+            + " reasoning timeline assumptions readings effects remedy exhibits picture fault");
     assertEquals("lost-tombstone", finding.get("id").textValue());
     assertEquals("3f2a90c1d0e4b7a6", finding.get("fingerprint").textValue());
     assertEquals("error", finding.get("severity").textValue());
@@ -79,9 +81,14 @@ class JsonRendererTest {
     assertEquals("{\"size\":1,\"hash\":\"" + HASH_OF_K + "\"}", finding.get("key").toString());
     assertEquals("1000", finding.get("producerId").toString());
     assertEquals(2, finding.get("assumptions").size());
+    String faults = "\"faults\":[" + AWAY + "]";
     assertEquals(
-        "[{\"id\":\"lost-tombstone\",\"replica\":null,\"assumptions\":[\"no retention ran\"]},"
-            + "{\"id\":\"lost-commit-marker\",\"replica\":\"kafka2\",\"assumptions\":[\"the tombstone went as aborted\"]}]",
+        "[{\"id\":\"lost-tombstone\",\"replica\":null,\"assumptions\":[\"no retention ran\"],"
+            + faults
+            + "},"
+            + "{\"id\":\"lost-commit-marker\",\"replica\":\"kafka2\",\"assumptions\":[\"the tombstone went as aborted\"],"
+            + faults
+            + "}]",
         finding.get("readings").toString());
     assertEquals(
         "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\",\"replicas\":[\"kafka2\"]},"
@@ -131,7 +138,9 @@ class JsonRendererTest {
             + "\"confidence\":\"derived\",\"replica\":null,\"offset\":null,\"candidateOffsets\":[],"
             + "\"key\":null,\"producerId\":null,\"summary\":\"Something is wrong.\","
             + "\"reasoning\":[],\"timeline\":[],\"assumptions\":[],\"readings\":[],\"effects\":[],\"remedy\":[],"
-            + "\"exhibits\":[],\"picture\":null}",
+            + "\"exhibits\":[],\"picture\":null,\"fault\":"
+            + AWAY
+            + "}",
         read.get("findings").get(0).toString());
     assertEquals(
         "[{\"replica\":null,\"what\":\"what\",\"why\":\"why\",\"leavesVerdictOpen\":true}]",

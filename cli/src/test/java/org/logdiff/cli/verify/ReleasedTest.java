@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +138,8 @@ class ReleasedTest {
   @MethodSource("org.logdiff.samples.Samples#all")
   void knownFindingsStayKnown(Sample sample) {
     assumeFalse(
-        sample.directory().endsWith("lost-abort-marker-read-tv2-killed"),
+        Stream.of("lost-abort-marker-read-tv2-killed", "unclean-tail-on-two")
+            .anyMatch(sample.directory()::endsWith),
         "no sample of the release");
     succeeding(
         sample.broker("kafka1").toString(),

@@ -17,6 +17,8 @@ final class Scenarios {
     all.add(new Behind());
     all.add(new NotCompacted());
     all.add(new UncleanElection());
+    all.add(new UncleanTail(true));
+    all.add(new UncleanTail(false));
     all.add(new DivergedTail());
     all.add(new HealthyAfterOutage());
     all.add(new RebuiltReplica());

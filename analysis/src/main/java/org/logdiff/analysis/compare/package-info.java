@@ -1,0 +1,2 @@
+/** Leads one partition from scan to evidence, diagnosis and findings. */
+package org.logdiff.analysis.compare;

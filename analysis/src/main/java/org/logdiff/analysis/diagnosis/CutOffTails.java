@@ -1,0 +1,198 @@
+package org.logdiff.analysis.diagnosis;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.OutcomeReading;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.scan.KeyRecord;
+import org.logdiff.analysis.scan.RecordGaps;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Whether a replica may lack a value because of a later one that is no part of the log any more. A
+ * leader that was elected uncleanly lacks the tail of the one before, which cuts it off when it is
+ * back; but its cleaner may have gone by that tail already, and what it removed does not come back
+ * (docs/semantics.md, 5.1 d).
+ */
+public final class CutOffTails {
+  /** What speaks for that, the weakest first. */
+  enum Sign {
+    /** It is ruled out for a replica that lacks the value. */
+    NONE,
+    /** A leader was elected since, and nobody knows how. */
+    POSSIBLE,
+    /** It explains the files as well as a lost tombstone does. */
+    AS_LIKELY,
+    /** A leader was elected uncleanly, and there is no place for a tombstone that was missed. */
+    ONLY_EXPLANATION
+  }
+
+  private record Cut(int replica, long offset) {}
+
+  private final PartitionContext context;
+  private final RecordGaps gaps;
+  private final Map<Cut, Long> lastSuperseded = new HashMap<>();
+
+  CutOffTails(PartitionContext context, RecordGaps gaps) {
+    this.context = context;
+    this.gaps = gaps;
+  }
+
+  /**
+   * @param losers the replicas that cover the value's offset and lack it
+   */
+  Sign sign(KeyRecord value, List<Integer> losers) throws IOException {
+    if (losers.isEmpty()) {
+      return Sign.NONE;
+    }
+    long offset = value.offset();
+    int epoch =
+        holders(value)
+            .map(r -> context.replicas().get(r).leaderEpochs().epochAt(offset).orElse(-1))
+            .max()
+            .orElse(-1);
+    List<PartitionEvent> elections =
+        context.cluster().leadership().uncleanElectionsAfter(epoch).stream()
+            .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
+            .toList();
+    if (elections.isEmpty()) {
+      return context.knowsElectionsAfter(epoch) ? Sign.NONE : withoutMetadata(value, losers, epoch);
+    }
+    int first = elections.get(0).leaderEpoch();
+    long cut = context.startOfEpoch(first);
+    if (losers.stream().anyMatch(loser -> context.receivedAllSinceEpoch(loser, first))
+        || !mayHaveCleanedBeyond(losers, offset, cut)) {
+      return Sign.NONE;
+    }
+    boolean hasAllAboveCut =
+        holders(value)
+            .anyMatch(r -> context.receivedAllSinceEpoch(r, first) && !context.isBehind(r));
+    return hasGap(offset, hasAllAboveCut ? cut : Long.MAX_VALUE)
+        ? Sign.AS_LIKELY
+        : Sign.ONLY_EXPLANATION;
+  }
+
+  /**
+   * Offsets of values of unproven transactions that a known unclean election can have cost all who
+   * lack them. That they are gone says nothing of the outcome.
+   */
+  Set<Long> explained(List<KeyEvaluation> keys) throws IOException {
+    Set<Long> offsets = new HashSet<>();
+    if (context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()) {
+      return offsets;
+    }
+    for (KeyEvaluation key : keys) {
+      for (KeyRecord value : key.history.records()) {
+        TransactionPart part = key.partOf(value);
+        if (!value.isTombstone()
+            && key.unprovenParts().contains(part)
+            && sign(value, key.witnesses(value.offset(), OutcomeReading.NONE.with(part, true)))
+                    .compareTo(Sign.AS_LIKELY)
+                >= 0) {
+          offsets.add(value.offset());
+        }
+      }
+    }
+    return offsets;
+  }
+
+  /**
+   * Any election may have been unclean. Message formats before magic 2 show no elections at all.
+   */
+  private Sign withoutMetadata(KeyRecord value, List<Integer> losers, int epoch)
+      throws IOException {
+    long offset = value.offset();
+    long cut = context.startOfEpoch(epoch + 1);
+    if (epoch >= 0 && (cut == Long.MAX_VALUE || !mayHaveCleanedBeyond(losers, offset, cut))) {
+      return Sign.NONE;
+    }
+    boolean isAsLikely =
+        (losers.size() < holders(value).count()
+                && holders(value).noneMatch(r -> showsAbsence(r, offset)))
+            || losers.stream()
+                .allMatch(loser -> seemsTruncated(context.replicas().get(loser), offset));
+    return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
+  }
+
+  /**
+   * A truncation leaves a producer snapshot where the later epoch begins, as a restart does, and
+   * sets the cleaner's checkpoint back. Source: {@code UnifiedLog.truncateTo}, {@code
+   * LogManager.truncateTo}, Kafka 4.4.0.
+   */
+  private static boolean seemsTruncated(Replica replica, long aboveOffset) {
+    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= aboveOffset
+        || replica.snapshots().stream()
+            .map(Replica.SnapshotAt::offset)
+            .filter(
+                at -> at > aboveOffset && at < replica.logEndOffset() && !replica.isSegmentBase(at))
+            .anyMatch(at -> replica.leaderEpochs().nextStartAbove(at - 1) == at);
+  }
+
+  /**
+   * It is behind, or it was stopped or started where nobody has a record: a tombstone can have been
+   * there.
+   */
+  private boolean showsAbsence(int r, long aboveOffset) {
+    Replica replica = context.replicas().get(r);
+    return context.isBehind(r)
+        || replica.snapshots().stream()
+            .map(Replica.SnapshotAt::offset)
+            .anyMatch(
+                at -> at > aboveOffset && !replica.isSegmentBase(at) && hasGap(at - 1, at + 1));
+  }
+
+  private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
+      throws IOException {
+    for (int loser : losers) {
+      Cut cut = new Cut(loser, cutOffset);
+      if (!lastSuperseded.containsKey(cut)) {
+        lastSuperseded.put(
+            cut, RepeatedKeys.lastSuperseded(context.replicas().get(loser), cutOffset));
+      }
+      if (lastSuperseded.get(cut) > offset) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasGap(long aboveOffset, long belowOffset) {
+    long end = context.ranges().stream().mapToLong(ReplicaRange::end).max().orElse(0);
+    return !gaps.within(aboveOffset + 1, Math.min(belowOffset, end) - 1, 1).isEmpty();
+  }
+
+  private IntStream holders(KeyRecord value) {
+    return IntStream.range(0, context.replicas().size()).filter(value::isOn);
+  }
+
+  /**
+   * Whether the value itself may lie in the tail of those that have it. A replica that has copied a
+   * cleaned log knows only from its first batch on that an epoch has begun, so the logs may part
+   * earlier than it says.
+   */
+  boolean mayBeOfTail(Difference difference) throws IOException {
+    if (!difference.holders().allMatch(r -> context.ranges().get(r).partsAtEnd())) {
+      return false;
+    }
+    long parting = context.ranges().get(difference.holder()).end();
+    for (int loser : difference.losers()) {
+      if (new BatchLocator()
+          .firstAbove(context.replicas().get(loser), difference.offset())
+          .filter(batch -> batch.header().baseOffset() < parting)
+          .isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,51 @@
+package org.logdiff.analysis.diagnosis;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.evidence.PartitionEvidence;
+
+/**
+ * What has happened to the transactions and the suspicious keys of a partition.
+ *
+ * @param outcomes of the transactions that nothing proves
+ * @param values one for each replica that the sieve has something to say of, key by key
+ */
+public record Diagnosis(
+    OutcomeDecisions outcomes, List<LostEnds.LostEnd> ends, List<Explanation> values) {
+  /** Empty if nothing is suspicious. */
+  public static Optional<Diagnosis> of(PartitionEvidence evidence) throws IOException {
+    if (evidence.details().isEmpty()) {
+      return Optional.empty();
+    }
+    PartitionEvidence.Details details = evidence.details().get();
+    CutOffTails tails = new CutOffTails(evidence.context(), details.gaps());
+    OutcomeDecisions outcomes =
+        new OutcomeDecisions(
+            details.keys(),
+            evidence.transactions(),
+            evidence.context(),
+            tails.explained(details.keys()));
+    LostEnds lostEnds =
+        new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
+    // An offset held a marker or a tombstone, never both: each narrows the other's places.
+    List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
+    for (LostEnds.LostEnd end : ends) {
+      if (end.place().candidates().only().isPresent()) {
+        details.gaps().addMarker(end.place().offset());
+      } else if (end.place().offset() != null) {
+        details.gaps().assumeMarker(end.place().offset());
+      }
+    }
+    List<Explanation> values = new StorySearch(evidence, outcomes, tails).explanations();
+    OffsetRanges tombstones =
+        OffsetRanges.of(
+            values.stream().flatMap(value -> value.provenTombstone().stream()).toList());
+    return Optional.of(
+        new Diagnosis(
+            outcomes,
+            ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
+            values));
+  }
+}

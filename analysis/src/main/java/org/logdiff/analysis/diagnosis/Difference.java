@@ -1,0 +1,50 @@
+package org.logdiff.analysis.diagnosis;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.OutcomeReading;
+import org.logdiff.analysis.key.KeyCase;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.scan.KeyRecord;
+
+/**
+ * A value that needs a story: one replica has it, and others that cover its offset lack it.
+ *
+ * @param judgement of the sieve
+ * @param holder number of the replica that has it
+ * @param losers of those that lack it; not empty
+ */
+public record Difference(
+    KeyEvaluation key, KeyJudgement judgement, int holder, List<Integer> losers) {
+  static Difference of(KeyEvaluation key, KeyJudgement judgement, OutcomeReading reading) {
+    if (judgement.row() == KeyCase.G) {
+      return new Difference(key, judgement, judgement.witness(), List.of(judgement.replica()));
+    }
+    List<Integer> witnesses = key.witnesses(judgement.offset(), reading);
+    return new Difference(
+        key,
+        judgement,
+        judgement.replica(),
+        witnesses.isEmpty() ? List.of(judgement.witness()) : witnesses);
+  }
+
+  public long offset() {
+    return judgement.offset();
+  }
+
+  public KeyRecord value() {
+    return key.history.at(offset());
+  }
+
+  /** All that have it. */
+  public IntStream holders() {
+    return IntStream.range(0, Integer.SIZE).filter(value()::isOn);
+  }
+
+  /** The same, with one of the losers as the replica that shows the key deleted. */
+  Difference witnessedBy(int loser) {
+    return new Difference(
+        key, new KeyJudgement(KeyCase.D, holder, loser, offset(), -1), holder, losers);
+  }
+}

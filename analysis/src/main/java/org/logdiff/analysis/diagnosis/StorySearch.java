@@ -1,0 +1,232 @@
+package org.logdiff.analysis.diagnosis;
+
+import static org.logdiff.analysis.diagnosis.Story.Support.ORDINARY;
+import static org.logdiff.analysis.diagnosis.Story.Support.POSSIBLE;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.report.FindingKind;
+
+/**
+ * Tries every event of the table on each difference, and keeps the stories that no trace rules out
+ * (docs/semantics.md, section 5).
+ */
+final class StorySearch {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final PartitionEvidence.Details details;
+  private final List<Difference> differences = new ArrayList<>();
+  private final MissedTombstones tombstones;
+  private final MissedCommits commits;
+  private final MissedAborts aborts;
+  private final CutOffTails tails;
+  private final OutcomeReadings outcomes;
+
+  StorySearch(PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails)
+      throws IOException {
+    context = evidence.context();
+    transactions = evidence.transactions();
+    details = evidence.details().orElseThrow();
+    for (KeyEvaluation key : details.keys()) {
+      CertainJudgements.of(key, decisions)
+          .forEach(
+              judgement -> differences.add(Difference.of(key, judgement, decisions.reading())));
+    }
+    tombstones = new MissedTombstones(context, details, decisions, differences);
+    commits = new MissedCommits(context, transactions, details.vanished());
+    aborts = new MissedAborts(context, transactions, decisions);
+    this.tails = tails;
+    outcomes = new OutcomeReadings(context, transactions, decisions);
+  }
+
+  List<Explanation> explanations() throws IOException {
+    List<Explanation> all = new ArrayList<>();
+    for (Difference difference : differences) {
+      all.add(explain(difference));
+    }
+    return new MissingStretches(context).weigh(all, this::explain);
+  }
+
+  private Explanation explain(Difference difference) throws IOException {
+    int inSync =
+        difference
+            .holders()
+            .filter(
+                r ->
+                    context.receivedAllSince(r, difference.offset())
+                        && transactions.hasLostWithin(r, difference.offset()))
+            .findFirst()
+            .orElse(-1);
+    List<Story> stories =
+        switch (difference.judgement().row()) {
+          case Q -> only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
+          case E_AT_RISK -> only(difference, new Story.TombstoneAtRisk());
+          case G ->
+              ofLostValue(
+                  difference, tails.sign(difference.value(), difference.losers()), inSync >= 0);
+          case C, D ->
+              ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
+        };
+    return new Explanation(difference, stories, inSync);
+  }
+
+  /** The losers have no value of the key at all. */
+  private List<Story> ofVanishedKey(Difference difference, boolean isHolderInSync)
+      throws IOException {
+    Optional<Story.TombstoneSeen> seen = tombstones.inLogs(difference);
+    if (seen.isPresent()) {
+      return ofSeenTombstone(difference, seen.get());
+    }
+    CutOffTails.Sign cut =
+        difference.judgement().row() == KeyCase.D
+            ? tails.sign(difference.value(), difference.losers())
+            : CutOffTails.Sign.NONE;
+    if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {
+      return ofLostValue(difference, cut, true);
+    }
+    // A segment that awaits deletion may hold the very tail that was cut off.
+    seen =
+        cut == CutOffTails.Sign.AS_LIKELY
+            ? Optional.empty()
+            : tombstones.inDeletedSegments(difference);
+    if (seen.isPresent()) {
+      return ofSeenTombstone(difference, seen.get());
+    }
+    List<Story> stories = new ArrayList<>(commits.traced(difference));
+    Story.Cause missed = tombstones.gone(difference).orElse(null);
+    if (missed instanceof Story.TombstoneGone gone) {
+      stories.add(new Story(difference.holder(), ORDINARY, gone));
+      stories.addAll(outcomes.of(difference.key(), difference.judgement(), gone.kind()));
+      stories.addAll(commits.beside(difference, gone));
+      stories.addAll(aborts.ofOpenTransaction(difference, gone.place()));
+      if (gone.witnessHas() >= 0 && gone.witnessHas() < difference.offset()) {
+        stories.add(new Story(gone.witness(), POSSIBLE, new Story.Lost()));
+      }
+    } else if (stories.isEmpty()) {
+      return missed == null ? ofLostValue(difference, cut, false) : only(difference, missed);
+    }
+    stories.addAll(aborts.inPlaceOfDeletion(difference));
+    if (cut != CutOffTails.Sign.NONE) {
+      difference
+          .losers()
+          .forEach(
+              loser ->
+                  stories.add(
+                      new Story(
+                          loser,
+                          cut == CutOffTails.Sign.AS_LIKELY ? ORDINARY : POSSIBLE,
+                          new Story.TailCutOff())));
+    }
+    return stories;
+  }
+
+  /** A tombstone that counts rules out that the key lives. */
+  private List<Story> ofSeenTombstone(Difference difference, Story.TombstoneSeen seen) {
+    List<Story> stories = new ArrayList<>(commits.traced(difference));
+    stories.add(new Story(difference.holder(), ORDINARY, seen));
+    if (seen.inDeleted() == null) {
+      Optional<Story> taken = commits.ofTombstone(difference, seen.offset());
+      stories.addAll(
+          taken
+              .map(List::of)
+              .orElseGet(
+                  () ->
+                      outcomes.of(
+                          difference.key(),
+                          new KeyJudgement(
+                              KeyCase.C,
+                              difference.holder(),
+                              seen.witness(),
+                              difference.offset(),
+                              seen.offset()),
+                          FindingKind.LOST_TOMBSTONE)));
+    }
+    return stories;
+  }
+
+  /**
+   * No tombstone that the losers have received can explain it.
+   *
+   * @param isAlive whether a witness rules out every deletion
+   */
+  private List<Story> ofLostValue(Difference difference, CutOffTails.Sign cut, boolean isAlive)
+      throws IOException {
+    if (tails.mayBeOfTail(difference)) {
+      return only(difference, Story.Harmless.IN_TAIL);
+    }
+    long offset = difference.offset();
+    boolean isGone = difference.judgement().row() == KeyCase.D;
+    List<Story> stories = new ArrayList<>();
+    for (int loser : difference.losers()) {
+      boolean isShown =
+          isAlive
+              || difference.losers().size() == 1
+              || loser == difference.key().witnessOf(difference.judgement())
+              || !transactions.hidesTombstone(offset);
+      if (isShown && !context.ranges().get(loser).mayHide(offset, offset)) {
+        if (cut.compareTo(CutOffTails.Sign.AS_LIKELY) >= 0 && isGone) {
+          stories.add(new Story(loser, ORDINARY, new Story.TailCutOff()));
+        }
+        aborts
+            .on(difference, loser)
+            .ifPresent(
+                missed ->
+                    stories.add(
+                        new Story(
+                            loser,
+                            isAlive && isGone && !missed.aborts().isEmpty() ? ORDINARY : POSSIBLE,
+                            missed)));
+        stories.add(new Story(loser, ORDINARY, new Story.Lost()));
+      }
+    }
+    if (stories.isEmpty()) {
+      return only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
+    }
+    if (!isAlive && isGone) {
+      stories.addAll(ofLongerLogs(difference, stories));
+    }
+    if (!isAlive || !isGone) {
+      stories.addAll(
+          outcomes.of(difference.key(), difference.judgement(), FindingKind.UNEXPLAINED_LOSS));
+    }
+    if (!isAlive
+        && !details
+            .gaps()
+            .within(
+                offset + 1, context.replicas().get(stories.get(0).replica()).logEndOffset() - 1, 1)
+            .isEmpty()) {
+      stories.add(new Story(difference.holder(), POSSIBLE, new Story.TombstoneMissedByAll()));
+    }
+    return stories;
+  }
+
+  /**
+   * A loser whose log goes on further may have lost the value too, or have received a tombstone
+   * that the holder lacks.
+   */
+  private List<Story> ofLongerLogs(Difference difference, List<Story> told) {
+    List<Story> stories = new ArrayList<>();
+    for (int loser : difference.losers()) {
+      if (told.stream().noneMatch(story -> story.replica() == loser)) {
+        stories.add(new Story(loser, POSSIBLE, new Story.Lost()));
+        tombstones
+            .gone(difference.witnessedBy(loser))
+            .filter(Story.TombstoneGone.class::isInstance)
+            .ifPresent(gone -> stories.add(new Story(difference.holder(), POSSIBLE, gone)));
+      }
+    }
+    return stories;
+  }
+
+  private static List<Story> only(Difference difference, Story.Cause cause) {
+    return List.of(new Story(difference.judgement().replica(), ORDINARY, cause));
+  }
+}

@@ -1,0 +1,319 @@
+package org.logdiff.analysis.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.align.ParallelWalk;
+import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.analysis.key.HashRange;
+import org.logdiff.analysis.key.KeyHash;
+import org.logdiff.analysis.key.KeyNotes;
+import org.logdiff.analysis.key.KeyTable;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.scan.BeyondStableScan;
+import org.logdiff.analysis.scan.DeletedSegments;
+import org.logdiff.analysis.scan.DetailScan;
+import org.logdiff.analysis.scan.DifferenceScan;
+import org.logdiff.analysis.scan.KeyHistory;
+import org.logdiff.analysis.scan.LonelyBatches;
+import org.logdiff.analysis.scan.MarkerKeys;
+import org.logdiff.analysis.scan.ProducerSequences;
+import org.logdiff.analysis.scan.RecordGaps;
+import org.logdiff.analysis.scan.SequenceScan;
+import org.logdiff.analysis.scan.Survey;
+import org.logdiff.analysis.scan.Suspect;
+import org.logdiff.analysis.scan.Suspects;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.DeletedBatches;
+import org.logdiff.analysis.transaction.EndMissedByIndex;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.VanishedTransactions;
+
+/**
+ * Gathers the evidence of a partition: a pass that finds what differs; if keys are touched, a pass
+ * for their final states; if any of these are suspicious, a pass for their histories. Owns the
+ * memory of what it gives until it is closed.
+ */
+public final class EvidenceScan implements AutoCloseable {
+  private final ScanRequest request;
+  private final List<Replica> replicas;
+  private final ParallelWalk walk;
+  private final List<NotExamined> notes;
+  private final KeyTable table;
+  private final KeyNotes notedKeys;
+  private Survey survey;
+  private List<ReplicaRange> ranges;
+  private DeletedSegments deletedSegments;
+  private PartitionTransactions transactions;
+  private SecondOpinion word;
+  private TransactionLedger ledger;
+  private List<EndMissedByIndex> missedByIndex;
+
+  /**
+   * @param notes takes what could not be examined
+   */
+  public EvidenceScan(ScanRequest request, ParallelWalk walk, List<NotExamined> notes) {
+    this.request = request;
+    this.replicas = request.replicas();
+    this.walk = walk;
+    this.notes = notes;
+    table = new KeyTable(request.memory());
+    notedKeys = new KeyNotes(table, request.memory());
+  }
+
+  /**
+   * @throws IOException if the medium fails or a file shrinks while it is read
+   */
+  public PartitionEvidence run() throws IOException {
+    try {
+      return gather();
+    } finally {
+      notedKeys.close();
+      table.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (survey != null) {
+      survey.events.close();
+    }
+    if (ledger != null) {
+      ledger.close();
+    }
+  }
+
+  private PartitionEvidence gather() throws IOException {
+    survey();
+    Lineage lineage = new Lineage(survey, request.cluster().leadership());
+    ranges = withMisplaced(lineage.ranges());
+    word =
+        new SecondOpinion(
+            survey.hasTransactions() ? request.coordinator().get() : CoordinatorWord.SILENT,
+            request.siblings());
+    long[] stable = readTransactions();
+    PartitionContext context =
+        new PartitionContext(
+            request.partition(),
+            request.topic(),
+            request.topicId(),
+            replicas,
+            ranges,
+            stable,
+            beyondStable(stable),
+            request.cluster());
+    deletedSegments = new DeletedSegments(replicas, survey.events, notes);
+    judgeTransactions();
+    Suspects suspects =
+        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions).sift();
+    MissingSegments missing = new MissingSegments(context, isSuspicious(suspects));
+    if (!missing.found().isEmpty()) {
+      narrowTo(missing.ranges());
+    }
+    Optional<PartitionEvidence.Details> details =
+        isSuspicious(suspects) ? Optional.of(details(suspects)) : Optional.empty();
+    return new PartitionEvidence(
+        context.with(ranges), survey, lineage, transactions, missing, suspects, details);
+  }
+
+  /** Makes the ledger; gives the replicas' last stable offsets. */
+  private long[] readTransactions() throws IOException {
+    long[] stable = new long[replicas.size()];
+    List<WorkThreads.Worker> longestFirst = new ArrayList<>();
+    longestFirst.add(() -> ledger = ledger(DeletedBatches.NONE));
+    longestFirst.add(() -> missedByIndex = missedByIndex());
+    for (int r = 0; r < stable.length; r++) {
+      int replica = r;
+      longestFirst.add(
+          () -> stable[replica] = StableOffset.of(replica, survey.events, replicas.get(replica)));
+    }
+    WorkThreads.share(
+        request.threads(), longestFirst.size(), piece -> longestFirst.get(piece).work());
+    return stable;
+  }
+
+  private void judgeTransactions() throws IOException {
+    transactions = transactions();
+    if (transactions.hasOpenQuestions()) {
+      DeletedBatches deleted = deletedSegments.batches();
+      boolean hasNews =
+          word.askAbout(transactions.losses().stream().map(MarkerLoss::part).toList());
+      if (hasNews || !deleted.isEmpty()) {
+        ledger.close();
+        ledger = ledger(deleted);
+        transactions = transactions();
+      }
+    }
+  }
+
+  private boolean isSuspicious(Suspects suspects) {
+    return !suspects.isEmpty() || !transactions.losses().isEmpty() || transactions.hasDisputes();
+  }
+
+  private List<EndMissedByIndex> missedByIndex() {
+    return EndMissedByIndex.find(
+        replicas.stream().map(Replica::abortedEntries).toList(),
+        ranges,
+        survey.events,
+        request.memory());
+  }
+
+  private TransactionLedger ledger(DeletedBatches deleted) {
+    return new TransactionLedger(
+        survey.events, ranges, survey.nobody, deleted, word::known, request.memory());
+  }
+
+  private PartitionTransactions transactions() throws IOException {
+    return new PartitionTransactions(ledger, ranges, replicas, missedByIndex, request.threads());
+  }
+
+  /** The first pass; once more if damage lies where chunks meet. */
+  private void survey() throws IOException {
+    while (true) {
+      table.restart(HashRange.ALL);
+      notedKeys.restart();
+      close();
+      survey = new Survey(replicas, request.memory());
+      walk.walk(
+          () -> new DifferenceScan(replicas, notedKeys),
+          scan -> {
+            survey.take(scan);
+            table.shrinkToFit();
+          },
+          request.progress().apply("comparing"));
+      if (!walk.joinAcrossDamage()) {
+        survey.finish();
+        return;
+      }
+    }
+  }
+
+  /** Per replica: what lies at or above its last stable offset; one more pass if any has that. */
+  private List<BeyondStable> beyondStable(long[] stable) throws IOException {
+    BeyondStableScan all = new BeyondStableScan(stable);
+    boolean isAny = false;
+    for (int r = 0; r < stable.length; r++) {
+      isAny |= stable[r] < replicas.get(r).logEndOffset();
+    }
+    if (isAny) {
+      walk.walkFrom(
+          stable,
+          () -> new BeyondStableScan(stable),
+          all::add,
+          request.progress().apply("counting beyond the last stable offset"));
+    }
+    return IntStream.range(0, stable.length).mapToObj(all::of).toList();
+  }
+
+  /** A batch whose base offset is damaged hides what lies between its two places. */
+  private List<ReplicaRange> withMisplaced(List<ReplicaRange> lineageRanges) {
+    if (survey.lonely.misplaced().isEmpty()) {
+      return lineageRanges;
+    }
+    List<ReplicaRange> hidden = new ArrayList<>(lineageRanges);
+    for (LonelyBatches.Misplaced misplaced : survey.lonely.misplaced()) {
+      OffsetRange range =
+          new OffsetRange(
+              Math.min(misplaced.offset(), misplaced.otherOffset()), misplaced.lastOffset());
+      hidden.replaceAll(each -> each.hiding(range));
+    }
+    return hidden;
+  }
+
+  private PartitionEvidence.Details details(Suspects suspects) throws IOException {
+    List<Suspect> sorted = suspects.sorted();
+    Set<KeyHash> hashes = suspects.hashes();
+    long lowest = suspects.lowestOffset();
+    RecordGaps gaps = new RecordGaps(lowest, sorted.size());
+    Map<KeyHash, KeyHistory> histories = new HashMap<>();
+    MarkerKeys markerKeys = new MarkerKeys();
+    walk.walk(
+        () -> new DetailScan(hashes, lowest, ranges),
+        scan -> {
+          gaps.take(scan);
+          markerKeys.addAll(scan.markerKeys);
+          scan.histories.forEach(
+              (hash, history) -> histories.computeIfAbsent(hash, KeyHistory::new).addAll(history));
+        },
+        request.progress().apply("histories of keys"));
+    gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
+    hideMisplacedRecords(sorted, histories);
+    if (word.askAbout(
+        evaluations(sorted, histories).stream()
+            .flatMap(key -> key.unprovenParts().stream())
+            .distinct()
+            .toList())) {
+      ledger.close();
+      ledger = ledger(deletedSegments.batches());
+      transactions = transactions();
+    }
+    transactions.setGaps(gaps);
+    transactions.setSequences(sequences(transactions.gapsWithinTakenForCommitted()));
+    return new PartitionEvidence.Details(
+        evaluations(sorted, histories),
+        gaps,
+        markerKeys,
+        deletedSegments,
+        VanishedTransactions.find(replicas, survey.events, word::ask, request.memory()),
+        this::sequences);
+  }
+
+  private void hideMisplacedRecords(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories)
+      throws IOException {
+    List<LonelyBatches.Misplaced> found =
+        sorted.stream()
+            .map(suspect -> histories.get(suspect.hash()))
+            .filter(Objects::nonNull)
+            .flatMap(history -> history.misplaced(ranges).stream())
+            .toList();
+    if (!found.isEmpty()) {
+      found.forEach(survey.lonely::addRewritten);
+      narrowTo(withMisplaced(ranges));
+    }
+  }
+
+  /** Judges the transactions again, within ranges that hide more. */
+  private void narrowTo(List<ReplicaRange> narrower) throws IOException {
+    ranges = narrower;
+    ledger.close();
+    ledger = ledger(DeletedBatches.NONE);
+    judgeTransactions();
+  }
+
+  /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
+  private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
+    ProducerSequences sequences = new ProducerSequences(replicas);
+    if (!gapsOf.isEmpty()) {
+      walk.walk(
+          () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
+    }
+    sequences.finish();
+    return sequences;
+  }
+
+  private List<KeyEvaluation> evaluations(
+      List<Suspect> sorted, Map<KeyHash, KeyHistory> histories) {
+    List<KeyEvaluation> keys = new ArrayList<>();
+    for (Suspect suspect : sorted) {
+      keys.add(
+          new KeyEvaluation(
+              histories.getOrDefault(suspect.hash(), new KeyHistory(suspect.hash())),
+              ranges,
+              transactions));
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,233 @@
+package org.logdiff.analysis.evidence;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.Words;
+
+/**
+ * What all findings of a partition speak about.
+ *
+ * @param partition as in {@code foo-0}
+ * @param topic as in {@code foo}
+ * @param topicId null if unknown
+ * @param ranges per replica: where its word counts
+ * @param lastStableOffsets per replica
+ * @param beyondStable per replica: what lies at or above its last stable offset
+ * @param cluster what the cluster's metadata says
+ */
+public record PartitionContext(
+    String partition,
+    String topic,
+    String topicId,
+    List<Replica> replicas,
+    List<ReplicaRange> ranges,
+    long[] lastStableOffsets,
+    List<BeyondStable> beyondStable,
+    ClusterWord cluster) {
+
+  /**
+   * By so much a replica can be late that is in sync: replica.lag.time.max.ms, 30 s by default, and
+   * half of that until the leader looks again.
+   */
+  private static final long MOST_LAG_MS = 45_000;
+
+  /**
+   * By so much a producer's clock can be ahead: message.timestamp.after.max.ms, an hour by default
+   * since Kafka 4.0.
+   */
+  private static final long MOST_AHEAD_MS = 3_600_000;
+
+  /**
+   * Whether the metadata says that a replica was away more than once. A last time that is not over
+   * counts only if the others have gone on without it.
+   */
+  public boolean wasCutOffMoreThanOnce(int replica) {
+    boolean isBehind = isBehind(replica);
+    return replicas
+            .get(replica)
+            .nodeId()
+            .map(
+                node ->
+                    cluster.absences(node).stream()
+                        .filter(absence -> absence.isOver() || isBehind)
+                        .count())
+            .orElse(0L)
+        > 1;
+  }
+
+  /**
+   * Whether a replica seems to have been in sync ever since a record was written, as {@link
+   * #absencesSince} has it: a producer's clock may be days off.
+   */
+  public boolean seemsInSyncSince(int replica, long timestampMs) {
+    return absencesSince(replica, timestampMs).filter(List::isEmpty).isPresent();
+  }
+
+  /**
+   * Whether a replica seems never to have been away for as long as brokers keep tombstones and end
+   * markers, which is delete.retention.ms. It proves nothing: a properties file may have set less,
+   * and the replica may have been made anew from another in that time.
+   */
+  public boolean seemsNeverAwayForLongSince(int replica, long timestampMs) {
+    long keptMs = cluster.shortestDeleteRetentionMs();
+    return absencesSince(replica, timestampMs)
+        .filter(absences -> absences.stream().allMatch(absence -> absence.isShorterThan(keptMs)))
+        .isPresent();
+  }
+
+  /**
+   * When a replica was out of the ISR since a record was written, or shortly before, as its
+   * producer's clock may have been ahead. A time that is not over counts only if the others have
+   * gone on without the replica.
+   *
+   * @param timestampMs the record's timestamp, milliseconds by its producer's clock; -1 for none
+   * @return empty if the metadata does not go back to that time
+   */
+  private Optional<List<ClusterWord.Absence>> absencesSince(int replica, long timestampMs) {
+    return replicas
+        .get(replica)
+        .nodeId()
+        .filter(node -> timestampMs >= 0 && cluster.isOfKRaftSince(timestampMs))
+        .map(
+            node ->
+                cluster.absences(node).stream()
+                    .filter(
+                        absence ->
+                            absence.isOver()
+                                ? absence.untilMs() + MOST_AHEAD_MS >= timestampMs
+                                : isBehind(replica))
+                    .toList());
+  }
+
+  /**
+   * Whether a replica was in the ISR ever since a record was written, by the epochs of its leaders:
+   * no cleaner passes what one in the ISR has not got, so it has received everything since. One
+   * that was away may have been made anew from a replica that had not, however soon it was back.
+   */
+  public boolean receivedAllSince(int replica, long offset) {
+    OptionalInt epoch = replicas.get(replica).leaderEpochs().epochAt(offset);
+    return epoch.isPresent() && receivedAllSinceEpoch(replica, epoch.getAsInt());
+  }
+
+  /** As {@link #receivedAllSince}, from the beginning of a leader epoch. */
+  public boolean receivedAllSinceEpoch(int replica, int leaderEpoch) {
+    ClusterWord.Presence presence =
+        replicas
+            .get(replica)
+            .nodeId()
+            .filter(node -> knowsElectionsAfter(leaderEpoch))
+            .map(node -> cluster.presenceSince(node, leaderEpoch))
+            .orElse(ClusterWord.Presence.UNKNOWN);
+    return presence == ClusterWord.Presence.ALWAYS
+        || (presence == ClusterWord.Presence.UNTIL_IT_LEFT && !isBehind(replica));
+  }
+
+  /** Whether the metadata reaches from a leader epoch to the latest that the logs know. */
+  public boolean knowsElectionsAfter(int leaderEpoch) {
+    int latest =
+        replicas.stream()
+            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
+            .max()
+            .orElse(0);
+    return cluster.leadership().isWhole()
+        && cluster.leadership().knowsElections(leaderEpoch, latest);
+  }
+
+  /**
+   * The offset with which the log of a leader epoch, or a later one, begins; MAX_VALUE if unknown.
+   * A follower that copied a cleaned log may lack epochs, so any replica's word counts.
+   */
+  public long startOfEpoch(int leaderEpoch) {
+    return replicas.stream()
+        .flatMap(replica -> replica.leaderEpochs().firstAfter(leaderEpoch - 1).stream())
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Whether all replicas are here that the partition has by the metadata. */
+  public boolean areAllGiven() {
+    List<Integer> given = replicas.stream().flatMap(replica -> replica.nodeId().stream()).toList();
+    return !cluster.assignedNodes().isEmpty() && given.containsAll(cluster.assignedNodes());
+  }
+
+  /** Whether the log that counts has gone on without a replica. */
+  public boolean isBehind(int replica) {
+    long end = ranges.get(replica).end();
+    return ranges.stream().anyMatch(other -> other.end() > end);
+  }
+
+  /**
+   * Whether the metadata shows a replica in sync from a time until long enough after another. It
+   * proves nothing: it rests on clocks, and the replica may have been made anew since.
+   */
+  public boolean seemsInSyncBetween(int replica, long fromMs, long toMs) {
+    return replicas
+        .get(replica)
+        .nodeId()
+        .filter(node -> cluster.isOfKRaftSince(fromMs))
+        .filter(
+            node ->
+                cluster.absences(node).stream()
+                    .noneMatch(
+                        absence ->
+                            absence.fromMs() <= toMs + MOST_LAG_MS
+                                && (!absence.isOver() || absence.untilMs() >= fromMs)))
+        .isPresent();
+  }
+
+  PartitionContext with(List<ReplicaRange> otherRanges) {
+    return new PartitionContext(
+        partition, topic, topicId, replicas, otherRanges, lastStableOffsets, beyondStable, cluster);
+  }
+
+  public String name(int replica) {
+    return replicas.get(replica).name();
+  }
+
+  /** Names of the replicas of a mask, as they stand in a sentence. */
+  public String names(int mask) {
+    return mask == 0 ? "" : Words.and(nameList(mask));
+  }
+
+  public List<String> nameList(int mask) {
+    return IntStream.range(0, replicas.size())
+        .filter(r -> (mask & 1 << r) != 0)
+        .mapToObj(this::name)
+        .toList();
+  }
+
+  /**
+   * Whether the metadata has a replica, of today or a former one, out of the ISR for as long as
+   * tombstones are kept.
+   */
+  public boolean wasAnyAwayForLong(int but) {
+    long keptMs = cluster.shortestDeleteRetentionMs();
+    Set<Integer> behind =
+        IntStream.range(0, replicas.size())
+            .filter(this::isBehind)
+            .boxed()
+            .flatMap(r -> replicas.get(r).nodeId().stream())
+            .collect(Collectors.toSet());
+    return cluster.leadership().events().stream()
+        .flatMap(event -> event.replicas().stream())
+        .distinct()
+        .filter(node -> !replicas.get(but).nodeId().equals(Optional.of(node)))
+        .anyMatch(
+            node ->
+                cluster.absences(node).stream()
+                    .anyMatch(
+                        absence ->
+                            absence.isOver()
+                                ? !absence.isShorterThan(keptMs)
+                                : behind.contains(node)));
+  }
+}

@@ -1,0 +1,494 @@
+package org.logdiff.analysis.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.align.Candidates;
+import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.scan.ProducerSequences;
+import org.logdiff.analysis.scan.RecordGaps;
+import org.logdiff.analysis.transaction.EndMissedByIndex;
+import org.logdiff.analysis.transaction.MarkerCase;
+import org.logdiff.analysis.transaction.MarkerCatchUp;
+import org.logdiff.analysis.transaction.MarkerJudge;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.MissedEnd;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerTransaction;
+import org.logdiff.analysis.transaction.RecentAnswers;
+import org.logdiff.analysis.transaction.TransactionEnd;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.listing.Outcome;
+
+/** The transactions of a partition, the ends that replicas lack, and what follows for keys. */
+public final class PartitionTransactions implements Outcomes {
+  private static final int CANDIDATES = 1000;
+
+  private final TransactionLedger ledger;
+  private final List<ReplicaRange> ranges;
+  private final List<MarkerLoss> losses;
+  private final Map<TransactionPart, Map<Integer, MarkerLoss>> lossOf = new HashMap<>();
+  private final RecentAnswers<TransactionPart, List<Integer>> disputantsOf =
+      new RecentAnswers<>(this::findDisputants);
+  private final List<EndMissedByIndex> missedByIndex;
+  private final MarkerCatchUp catchUp;
+  private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
+      new EnumMap<>(ProducerEvent.Kind.class);
+  private volatile boolean hasDisputes;
+  private volatile boolean hasUnproven;
+  private RecordGaps gaps;
+  private ProducerSequences sequences;
+
+  /**
+   * @param missedByIndex ends that replicas never received by their own transaction indexes
+   * @throws IOException if this thread is interrupted
+   */
+  PartitionTransactions(
+      TransactionLedger ledger,
+      List<ReplicaRange> ranges,
+      List<Replica> replicas,
+      List<EndMissedByIndex> missedByIndex,
+      int threads)
+      throws IOException {
+    this.ledger = ledger;
+    this.ranges = ranges;
+    this.catchUp = new MarkerCatchUp(ledger, ranges);
+    this.sequences = new ProducerSequences(replicas);
+    this.missedByIndex = missedByIndex;
+    this.losses =
+        new MarkerJudge(
+                ledger,
+                ranges,
+                replicas.stream().map(Replica::abortedEntries).toList(),
+                replicas.stream().map(Replica::leaderEpochs).toList())
+            .judge(threads);
+    for (MarkerLoss loss : losses) {
+      lossOf.computeIfAbsent(loss.part(), part -> new HashMap<>()).put(loss.replica(), loss);
+    }
+    ledger.forEach(threads, this::sift);
+  }
+
+  /** Looks once at each transaction for what is asked of all, or again and again. */
+  private void sift(int number, ProducerTransaction transaction) {
+    for (TransactionPart part : transaction.parts()) {
+      boolean isDisputed = !findDisputants(part).isEmpty();
+      if (isDisputed) {
+        hasDisputes = true;
+      }
+      if (part.outcome() == Outcome.UNPROVEN) {
+        hasUnproven = true;
+      }
+      if (transaction.parts().size() == 1) {
+        ledger.note(number, part.lastOffset(), sifted(part, isDisputed));
+      }
+    }
+  }
+
+  private Outcome sifted(TransactionPart part, boolean isDisputed) {
+    return isDisputed || lossOf.containsKey(part) ? Outcome.UNPROVEN : part.outcome();
+  }
+
+  /**
+   * The outcome by which keys are to be sifted: what is proven, unless some replica's own log says
+   * otherwise or lacks the end. Then both outcomes are looked at, so that each key of which
+   * consumers get different records is met.
+   */
+  @Override
+  public Outcome of(long producerId, long offset) {
+    Outcome noted = ledger.noted(producerId, offset);
+    return noted != null
+        ? noted
+        : ledger
+            .partOf(producerId, offset)
+            .map(part -> sifted(part, !disputants(part).isEmpty()))
+            .orElse(Outcome.UNPROVEN);
+  }
+
+  /**
+   * Replicas whose own log ends a producer's data at an offset with a COMMIT, or will.
+   *
+   * @return bit r set for each such replica r
+   */
+  int committingOn(long producerId, long offset) {
+    Optional<TransactionPart> part = ledger.partOf(producerId, offset);
+    int mask = 0;
+    for (int r = 0; part.isPresent() && r < ranges.size(); r++) {
+      boolean isCommit =
+          outcomeAfterCatchUp(r, part.get())
+              .filter(kind -> kind == ProducerEvent.Kind.COMMIT)
+              .isPresent();
+      mask |= isCommit ? 1 << r : 0;
+    }
+    return mask;
+  }
+
+  /** Whether an end is missing, or it is not proven how a transaction ended. */
+  boolean hasOpenQuestions() {
+    return !losses.isEmpty() || hasUnproven;
+  }
+
+  /** Whether some replica's own log gives a transaction another outcome than the proven one. */
+  boolean hasDisputes() {
+    return hasDisputes;
+  }
+
+  /** Replicas that have data of a part, and whose own log ends it in the other way. */
+  List<Integer> disputants(TransactionPart part) {
+    return disputantsOf.to(part);
+  }
+
+  private List<Integer> findDisputants(TransactionPart part) {
+    List<Integer> replicas = new ArrayList<>();
+    boolean isProven = part.outcome() == Outcome.COMMITTED || part.outcome() == Outcome.ABORTED;
+    for (int r = 0; isProven && r < ranges.size(); r++) {
+      boolean isOther =
+          (part.holders() & 1 << r) != 0
+              && outcomeAfterCatchUp(r, part)
+                  .map(kind -> kind == ProducerEvent.Kind.COMMIT)
+                  .filter(isCommit -> isCommit != (part.outcome() == Outcome.COMMITTED))
+                  .isPresent();
+      if (isOther) {
+        replicas.add(r);
+      }
+    }
+    return replicas;
+  }
+
+  /**
+   * How many replicas would have lost an end of a part, if it ended so: those that have its data
+   * and end it in the other way.
+   */
+  public int contradicting(TransactionPart part, boolean isCommit) {
+    int count = 0;
+    for (int r = 0; r < ranges.size(); r++) {
+      boolean isOther =
+          (part.holders() & 1 << r) != 0
+              && ownOutcome(r, part)
+                  .map(own -> (own == ProducerEvent.Kind.COMMIT) != isCommit)
+                  .orElse(false);
+      if (isOther && loss(part, r).isEmpty()) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** The next part of the same of which a replica has data. */
+  public Optional<TransactionPart> nextPartOn(int replica, TransactionPart part) {
+    return ledger.transactionOf(part).parts().stream()
+        .filter(other -> other.firstOffset() > part.lastOffset())
+        .filter(other -> (other.holders() & 1 << replica) != 0)
+        .findFirst();
+  }
+
+  /** The end of the transaction that a part belongs to; empty if nobody has it. */
+  public Optional<TransactionEnd> endOf(TransactionPart part) {
+    return ledger.transactionOf(part).end();
+  }
+
+  /** Set once the detail pass has found them. */
+  void setGaps(RecordGaps recordGaps) {
+    gaps = recordGaps;
+  }
+
+  /** Set once they were asked of {@link #gapsWithinTakenForCommitted}. */
+  void setSequences(ProducerSequences producerSequences) {
+    sequences = producerSequences;
+  }
+
+  /** Ends of which replicas' own transaction indexes say that they never received them. */
+  public List<EndMissedByIndex> missedByIndex() {
+    return missedByIndex;
+  }
+
+  /**
+   * A COMMIT above an offset that a replica never received, by its own transaction index: with its
+   * data, tombstones may have gone as aborted.
+   */
+  public Optional<EndMissedByIndex> commitMissedByIndex(int replica, long offset) {
+    return missedByIndex.stream()
+        .filter(missed -> missed.replica() == replica && missed.isCommit())
+        .filter(missed -> offset < missed.endOffset())
+        .findFirst();
+  }
+
+  public TransactionLedger ledger() {
+    return ledger;
+  }
+
+  public List<MarkerLoss> losses() {
+    return losses;
+  }
+
+  /** The end that a replica lacks for a part; empty if it lacks none for certain. */
+  public Optional<MarkerLoss> loss(TransactionPart part, int replica) {
+    return Optional.ofNullable(lossOf.getOrDefault(part, Map.of()).get(replica));
+  }
+
+  /**
+   * The end that a replica lacks for the whole of which this is a part, under the older protocol: a
+   * later part says it, and the same end decides this one as long as none hides between.
+   */
+  public Optional<MarkerLoss> lossOfWhole(TransactionPart part, int replica) {
+    return losses.stream()
+        .filter(loss -> loss.replica() == replica && loss.transaction().parts().contains(part))
+        .findFirst();
+  }
+
+  /** How a part ends on one replica by that replica's own log: the producer's next full marker. */
+  public Optional<ProducerEvent.Kind> ownOutcome(int replica, TransactionPart part) {
+    return ledger.decidingOn(replica, part).map(ProducerEvent::kind);
+  }
+
+  /**
+   * As {@link #ownOutcome}; for a replica that is behind, by the marker that is still to come, if
+   * the data is still there by then.
+   */
+  public Optional<ProducerEvent.Kind> outcomeAfterCatchUp(int replica, TransactionPart part) {
+    return ownOutcome(replica, part)
+        .or(
+            () ->
+                ledger
+                    .stillToDecideOn(replica, part)
+                    .filter(event -> catchUp.hasSource(replica, part, event.firstOffset() - 1))
+                    .map(ProducerEvent::kind));
+  }
+
+  /** Whether a replica that is behind may lose the data of a part with the catching up. */
+  public boolean mayBeHealed(int replica, TransactionPart part) {
+    return catchUp.mayBeHealed(replica, part, part.lastOffset());
+  }
+
+  /**
+   * Parts that are aborted, under a reading, and that a replica takes for committed, or took, since
+   * a marker that it lacks is not there to say otherwise.
+   */
+  List<TransactionPart> takenForCommitted(int replica, OutcomeReading reading) {
+    List<TransactionPart> taken = new ArrayList<>();
+    Set<TransactionPart> seen = new HashSet<>();
+    for (int transaction : openQuestionsOn(replica)) {
+      for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
+        boolean isAborted =
+            part.outcome() == Outcomes.Outcome.ABORTED
+                || (part.outcome() == Outcomes.Outcome.UNPROVEN && reading.isAborted(part));
+        if (isAborted && isOpenQuestion(replica, part) && seen.add(part)) {
+          taken.add(part);
+        }
+      }
+    }
+    return taken;
+  }
+
+  private final Map<Integer, int[]> openQuestions = new HashMap<>();
+
+  /** Numbers of the transactions with a part that is an open question on a replica. */
+  private int[] openQuestionsOn(int replica) {
+    return openQuestions.computeIfAbsent(
+        replica,
+        r ->
+            IntStream.range(0, ledger.transactions().size())
+                .filter(
+                    t ->
+                        ledger.transactions().get(t).parts().stream()
+                            .anyMatch(part -> isOpenQuestion(r, part)))
+                .toArray());
+  }
+
+  /** Whether a replica has data of a part and takes it for committed, which is not proven. */
+  private boolean isOpenQuestion(int replica, TransactionPart part) {
+    return (part.outcome() == Outcomes.Outcome.ABORTED
+            || part.outcome() == Outcomes.Outcome.UNPROVEN)
+        && (part.holders() & 1 << replica) != 0
+        && ownOutcome(replica, part).filter(k -> k == ProducerEvent.Kind.COMMIT).isPresent();
+  }
+
+  /**
+   * Whether a record of a part for some key can have been, above an offset, where now no replica
+   * has one: between the higher of the offset and the part's first offset, and its end, unless the
+   * producer's sequences run on across all that is missing there.
+   */
+  boolean hidesRecord(TransactionPart part, int replica, long offset) {
+    if (gaps == null) {
+      return true;
+    }
+    Candidates missing = missingWithin(part, replica, offset);
+    return missing.isCut() || !sequences.thatMayHold(part.producerId(), missing.ranges()).isEmpty();
+  }
+
+  private Candidates missingWithin(TransactionPart part, int replica, long offset) {
+    long from = Math.max(offset + 1, part.firstOffset());
+    long to =
+        loss(part, replica)
+            .map(MarkerLoss::lastCandidate)
+            .filter(last -> last >= 0)
+            .or(() -> lastEndCandidate(part))
+            .orElse(
+                part.nextOffset() == Long.MAX_VALUE
+                    ? ranges.get(replica).end()
+                    : part.nextOffset());
+    return gaps.within(from, to - 1, CANDIDATES);
+  }
+
+  /**
+   * By producer, the gaps in which a part that some replica takes for committed, and that may have
+   * been aborted, can have had further records: of these its sequences are to be asked.
+   */
+  Map<Long, OffsetRanges> gapsWithinTakenForCommitted() {
+    Map<Long, List<OffsetRange>> asked = new HashMap<>();
+    for (int r = 0; r < ranges.size(); r++) {
+      for (int transaction : openQuestionsOn(r)) {
+        for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
+          Candidates missing =
+              isOpenQuestion(r, part) ? missingWithin(part, r, -1) : Candidates.NONE;
+          if (!missing.isEmpty() && !missing.isCut()) {
+            asked
+                .computeIfAbsent(part.producerId(), id -> new ArrayList<>())
+                .addAll(missing.ranges());
+          }
+        }
+      }
+    }
+    Map<Long, OffsetRanges> gapsOf = new HashMap<>();
+    asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
+    return gapsOf;
+  }
+
+  /**
+   * Ends of a kind that a replica may have missed, one for each producer, of transactions that can
+   * have had a record above an offset: one that is listed, or one that no replica has any more.
+   *
+   * @param recordsOf offsets of the records of a producer that others still have
+   * @param most that are looked for
+   */
+  List<MissedEnd> missedEnds(
+      ProducerEvent.Kind kind,
+      int replica,
+      long offset,
+      LongFunction<List<Long>> recordsOf,
+      int most) {
+    Map<Long, MissedEnd> found = new LinkedHashMap<>();
+    for (MissedEnd missed : missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica)) {
+      if (missed.before() <= offset + 1 || found.size() == most) {
+        break;
+      }
+      if (!found.containsKey(missed.producerId())) {
+        possible(missed, offset, recordsOf)
+            .ifPresent(possible -> found.put(missed.producerId(), possible));
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  /** The end, if a record above an offset can have been in its transaction. */
+  private Optional<MissedEnd> possible(
+      MissedEnd missed, long offset, LongFunction<List<Long>> recordsOf) {
+    long after = Math.max(offset, missed.after());
+    boolean isThere =
+        recordsOf.apply(missed.producerId()).stream()
+            .anyMatch(at -> at > after && at < missed.before());
+    if (isThere) {
+      return Optional.of(missed);
+    }
+    // For a record, and the end of its transaction.
+    if (missed.isEndGone() && !ledger.gapsBetween(after, missed.before(), 2).haveRoomFor(2)) {
+      return Optional.empty();
+    }
+    boolean hasRoom = gaps == null || !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
+    return hasRoom ? Optional.of(missed.withRecordGone()) : Optional.empty();
+  }
+
+  /** Whether no replica shows what is at one of some offsets: any key can be there. */
+  boolean mayHoldUnknownRecord(OffsetRange offsets) {
+    return gaps == null || !gaps.within(offsets.first(), offsets.last(), 1).isEmpty();
+  }
+
+  /** Whether a tombstone above an offset can have been anywhere. */
+  public boolean hidesTombstone(long offset) {
+    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0);
+    return gaps == null || !gaps.within(offset + 1, highest - 1, 1).isEmpty();
+  }
+
+  /**
+   * How many offsets above one, within a replica's log, hold no record on any; at least so many.
+   */
+  public long missingAbove(long offset, int replica) {
+    return gaps == null
+        ? Long.MAX_VALUE
+        : gaps.within(offset + 1, ranges.get(replica).end() - 1, CANDIDATES).ranges().stream()
+            .mapToLong(OffsetRange::count)
+            .sum();
+  }
+
+  /**
+   * Whether a tombstone above an offset must have lain within a replica's log: there is a gap for
+   * it, and none past the log's end, where a replica that is behind has only not received it yet.
+   */
+  public boolean hasLostWithin(int replica, long offset) {
+    long end = ranges.get(replica).end();
+    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(end);
+    return gaps == null
+        || (!gaps.within(offset + 1, end - 1, 1).isEmpty()
+            && gaps.within(end, highest - 1, 1).isEmpty());
+  }
+
+  /** Whether a replica covers the data of a part and has none of it. */
+  public boolean isGoneSomewhere(TransactionPart part) {
+    for (int r = 0; r < ranges.size(); r++) {
+      if ((part.holders() & 1 << r) == 0
+          && ranges.get(r).covers(part.firstOffset())
+          && ranges.get(r).covers(part.lastOffset())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Where the end of a part can have been: gaps after its data, before what follows. */
+  public Candidates endCandidates(TransactionPart part, int most) {
+    long before =
+        part.nextOffset() == Long.MAX_VALUE
+            ? ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0)
+            : part.nextOffset();
+    return ledger.gapsBetween(part.lastOffset(), before, most);
+  }
+
+  /**
+   * As {@link #endCandidates}, but also after later parts of the same: under the older protocol one
+   * end may have been that of several parts.
+   */
+  public Candidates endCandidatesOfWhole(TransactionPart part, int most) {
+    ProducerTransaction transaction = ledger.transactionOf(part);
+    long next = transaction.end().map(TransactionEnd::offset).orElse(transaction.nextOffset());
+    long before =
+        next == Long.MAX_VALUE
+            ? ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0)
+            : next;
+    return ledger.gapsBetween(part.lastOffset(), before, most);
+  }
+
+  private Optional<Long> lastEndCandidate(TransactionPart part) {
+    List<OffsetRange> candidates = endCandidates(part, CANDIDATES).ranges();
+    return candidates.isEmpty()
+        ? Optional.empty()
+        : Optional.of(candidates.get(candidates.size() - 1).last());
+  }
+
+  /** Whether a loss is certain, and not only hidden by damage or still to come. */
+  public static boolean isCertain(MarkerLoss loss) {
+    return loss.row() != MarkerCase.Q && loss.row() != MarkerCase.L_AT_RISK;
+  }
+}

@@ -1,0 +1,77 @@
+package org.logdiff.analysis.finding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.MarkerCase;
+import org.logdiff.analysis.transaction.MarkerCatchUp;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.TransactionEnd;
+
+/** Why an end marker past a replica's log end is at risk or gone: row l of table 5.2. */
+final class BehindSteps {
+  private final PartitionContext context;
+  private final MarkerCatchUp catchUp;
+
+  BehindSteps(PartitionContext context, PartitionTransactions transactions) {
+    this.context = context;
+    this.catchUp = new MarkerCatchUp(transactions.ledger(), context.ranges());
+  }
+
+  List<Step> of(MarkerLoss loss) {
+    List<Step> steps = new ArrayList<>();
+    steps.add(loss.row() == MarkerCase.L_GONE ? gone(loss) : atRisk(loss));
+    long end = loss.candidates().ranges().get(0).first();
+    int leavingOpen = catchUp.leavingOpenBelowLogStart(loss.replica(), loss.part(), end);
+    if (leavingOpen != 0) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "the log start of "
+                  + context.names(leavingOpen)
+                  + " takes the data away, but ends no transaction: the last stable offset would"
+                  + " are stuck there",
+              "section 4"));
+    }
+    return steps;
+  }
+
+  private Step gone(MarkerLoss loss) {
+    return new Step(
+        Confidence.DERIVED,
+        "its end lay past "
+            + context.name(loss.replica())
+            + "'s log end ("
+            + context.replicas().get(loss.replica()).logEndOffset()
+            + "), and no replica has it any more: it can never be received",
+        "5.2 l");
+  }
+
+  private Step atRisk(MarkerLoss loss) {
+    String replica = context.name(loss.replica());
+    Optional<TransactionEnd> end = loss.transaction().end().filter(e -> e.fullMask() != 0);
+    return end.isPresent()
+        ? new Step(
+            Confidence.OBSERVED,
+            context.names(end.get().fullMask())
+                + (Integer.bitCount(end.get().fullMask()) == 1 ? " has" : " have")
+                + " its marker at "
+                + end.get().offset()
+                + ", past "
+                + replica
+                + "'s log end; another replica past it has removed it already",
+            "5.2 l")
+        : new Step(
+            Confidence.DERIVED,
+            "no replica has its end any more; "
+                + replica
+                + " can be healed only by one whose log start takes the data away, and that empties "
+                + replica
+                + " or has a later end marker of the producer",
+            "5.2 l");
+  }
+}

@@ -1,0 +1,318 @@
+package org.logdiff.analysis.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.align.Candidates;
+import org.logdiff.analysis.diagnosis.Story;
+import org.logdiff.analysis.diagnosis.TombstonePlace;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.scan.DeletedSegments;
+import org.logdiff.analysis.scan.KeyRecord;
+
+/** Findings about tombstones, with offsets, exhibits and reasons. */
+public final class KeyFindings {
+  /** Law T and V hold for cleaners in which these bugs are fixed. */
+  static final List<String> CLEANER_ASSUMPTIONS =
+      List.of("the cleaners that ran on these replicas follow Kafka's rules for tombstones");
+
+  private static final int NOTED_ONE_BY_ONE = 100;
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final List<NotExamined> notes;
+  private final boolean areMany;
+
+  KeyFindings(
+      PartitionContext context,
+      PartitionTransactions transactions,
+      List<NotExamined> notes,
+      int differences) {
+    this.context = context;
+    this.transactions = transactions;
+    this.notes = notes;
+    areMany = differences > NOTED_ONE_BY_ONE;
+  }
+
+  Finding observed(
+      KeyEvaluation key,
+      KeyJudgement judgement,
+      long tombstone,
+      int witness,
+      DeletedSegments.Found inDeleted)
+      throws IOException {
+    Replica replica = context.replicas().get(judgement.replica());
+    int holders = inDeleted == null ? key.history.at(tombstone).mask() : 0;
+    String where = inDeleted == null ? context.names(holders) : inDeleted.where();
+    boolean isLast = Integer.bitCount(holders) == 1 && context.replicas().size() > 2;
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            replica.name() + " has a value of the key at " + judgement.offset(),
+            null));
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            where
+                + (Integer.bitCount(holders) > 1 ? " have" : " has")
+                + " the key's tombstone at "
+                + tombstone,
+            null));
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            replica.name()
+                + " covers offset "
+                + tombstone
+                + " (its log ends at "
+                + replica.logEndOffset()
+                + ") and has nothing there",
+            null));
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "a cleaner never removes a tombstone while an older value of its key is there, so "
+                + replica.name()
+                + " never received it",
+            "law T, 5.1 c"));
+    if (isLast) {
+      steps.add(
+          new Step(
+              Confidence.OBSERVED,
+              where + " holds the last copy: when its delete horizon passes, the proof is gone",
+              null));
+    }
+    Exhibits exhibits = new Exhibits();
+    exhibits.batch(replica, judgement.offset(), "the value that should be deleted");
+    if (inDeleted == null) {
+      exhibits.batch(context.replicas().get(witness), tombstone, "the tombstone");
+    } else {
+      exhibits.add(inDeleted.exhibit());
+    }
+    exhibits.absence(replica, tombstone, "goes on here without the tombstone");
+    return new FindingBuilder(
+            FindingKind.LOST_TOMBSTONE,
+            Fingerprint.of(
+                FindingKind.LOST_TOMBSTONE, context, replica, key.history.hash, judgement.offset()),
+            replica.name(),
+            replica.name()
+                + " never received the tombstone at "
+                + tombstone
+                + "; the value at "
+                + judgement.offset()
+                + " is alive again there")
+        .at(tombstone)
+        .key(new KeyEvidence(key.history.key()))
+        .records(judgement.offset())
+        .producerId(key.producerAt(judgement.offset()))
+        .reasoning(steps)
+        .effects(effectsOfLostTombstone(key, replica))
+        .remedy(Remedies.lostTombstone(context, replica.name(), !context.names(holders).isEmpty()))
+        .exhibits(exhibits.toList())
+        .picture(
+            new Pictures(context)
+                .record(
+                    judgement.offset(),
+                    key.history.at(judgement.offset()).mask(),
+                    "value of the key",
+                    false)
+                .record(tombstone, holders, "tombstone of the key", true)
+                .next(tombstone)
+                .toPicture())
+        .timeline(inDeleted == null ? timeline(key.history.at(tombstone)) : List.of())
+        .build();
+  }
+
+  Finding inferred(KeyEvaluation key, KeyJudgement judgement, Story.TombstoneGone gone)
+      throws IOException {
+    Replica replica = context.replicas().get(judgement.replica());
+    Replica witness = context.replicas().get(gone.witness());
+    KeyRecord orphan = key.history.at(judgement.offset());
+    TombstonePlace place = gone.place();
+    CutCandidates.note(
+        notes,
+        new Candidates(place.candidates(), place.isCut()),
+        replica.name(),
+        areMany ? "the tombstones" : "the tombstone of the value at " + judgement.offset());
+    FindingKind kind = gone.kind();
+    boolean isLatent = kind != FindingKind.LOST_TOMBSTONE;
+    long olderTombstone = gone.witnessHas();
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            replica.name() + " has a value of the key at " + judgement.offset(),
+            null));
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            witness.name()
+                + " covers offset "
+                + judgement.offset()
+                + (olderTombstone < 0
+                    ? " and has no record of the key"
+                    : olderTombstone > judgement.offset()
+                        ? " and has the key's tombstone at "
+                            + olderTombstone
+                            + ", in a transaction whose outcome is not proven"
+                        : " and has only the key's tombstone at " + olderTombstone),
+            null));
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "the last value of a key is removed only because of a later tombstone, which "
+                + witness.name()
+                + (isLatent
+                    ? " has already removed; " + replica.name() + " has not received it yet"
+                    : " has removed since and " + replica.name() + " never received"),
+            isLatent ? "law V, 5.1 e" : "law V, 5.1 d"));
+    steps.addAll(place.steps());
+    List<String> assumptions = new ArrayList<>(CLEANER_ASSUMPTIONS);
+    assumptions.addAll(place.assumptions());
+    Exhibits exhibits = new Exhibits();
+    exhibits.batch(replica, judgement.offset(), "the value that should be deleted");
+    exhibits.absence(
+        witness,
+        judgement.offset(),
+        "the witness has nothing at " + judgement.offset() + " and goes on here");
+    if (place.cutOff() != null) {
+      exhibits.snapshot(
+          replica, place.cutOff(), "where the log ended when the replica was cut off");
+    }
+    Long offset = place.offset().isPresent() ? place.offset().getAsLong() : null;
+    Pictures picture =
+        new Pictures(context).record(judgement.offset(), orphan.mask(), "value of the key", false);
+    place.candidates().stream()
+        .limit(4)
+        .forEach(c -> picture.range(c, 0, "where the tombstone may have been", true));
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, context, replica, key.history.hash, judgement.offset()),
+            replica.name(),
+            isLatent
+                ? "the tombstone of the value at "
+                    + judgement.offset()
+                    + " is gone everywhere before "
+                    + replica.name()
+                    + " has received it; the replica will diverge the moment it returns"
+                : replica.name()
+                    + " never received a tombstone; the value at "
+                    + judgement.offset()
+                    + " is alive again there")
+        .confidence(Confidence.INFERRED)
+        .among(offset, place.candidates())
+        .key(new KeyEvidence(key.history.key()))
+        .records(judgement.offset())
+        .producerId(key.producerAt(judgement.offset()))
+        .reasoning(steps)
+        .assumptions(assumptions)
+        .effects(isLatent ? effects(key) : effectsOfLostTombstone(key, replica))
+        .remedy(
+            isLatent
+                ? Remedies.goneBeforeCatchUp(context, replica.name())
+                : Remedies.lostTombstone(context, replica.name(), false))
+        .exhibits(exhibits.toList())
+        .assumedPlace(!place.assumptions().isEmpty())
+        .picture(picture.next(place.candidates().get(0).last()).toPicture())
+        .timeline(
+            new Timeline(context)
+                .ofGone(
+                    "the tombstone",
+                    judgement.replica(),
+                    judgement.offset(),
+                    offset != null
+                        ? offset
+                        : place.candidates().get(place.candidates().size() - 1).last()))
+        .build();
+  }
+
+  Finding atRisk(KeyEvaluation key, KeyJudgement judgement) throws IOException {
+    Replica replica = context.replicas().get(judgement.replica());
+    Replica witness = context.replicas().get(judgement.witness());
+    long tombstone = judgement.tombstoneOffset();
+    return new FindingBuilder(
+            FindingKind.TOMBSTONE_AT_RISK,
+            Fingerprint.of(
+                FindingKind.TOMBSTONE_AT_RISK,
+                context,
+                replica,
+                key.history.hash,
+                judgement.offset()),
+            replica.name(),
+            replica.name()
+                + " still needs the tombstone at "
+                + tombstone
+                + ", and not every replica that could lead still has it")
+        .at(tombstone)
+        .key(new KeyEvidence(key.history.key()))
+        .records(judgement.offset())
+        .producerId(key.producerAt(judgement.offset()))
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    replica.name()
+                        + " ends at "
+                        + replica.logEndOffset()
+                        + " and has a value of the key at "
+                        + judgement.offset(),
+                    null),
+                new Step(
+                    Confidence.OBSERVED,
+                    witness.name()
+                        + " has the tombstone at "
+                        + tombstone
+                        + "; another replica past it"
+                        + " has removed it already",
+                    "5.1 e")))
+        .effects(effects(key))
+        .remedy(Remedies.atRisk(context, replica.name()))
+        .exhibits(
+            new Exhibits()
+                .batch(replica, judgement.offset(), "the value that is to be deleted")
+                .batch(witness, tombstone, "the tombstone")
+                .toList())
+        .picture(
+            new Pictures(context)
+                .record(
+                    judgement.offset(),
+                    key.history.at(judgement.offset()).mask(),
+                    "value of the key",
+                    false)
+                .record(tombstone, key.history.at(tombstone).mask(), "tombstone of the key", true)
+                .toPicture())
+        .timeline(timeline(key.history.at(tombstone)))
+        .build();
+  }
+
+  private List<TimelineEntry> timeline(KeyRecord tombstone) throws IOException {
+    return tombstone.timestamp() < 0
+        ? List.of()
+        : new Timeline(context)
+            .ofRecord("the tombstone", tombstone.offset(), tombstone.timestamp(), tombstone.mask());
+  }
+
+  private List<Effect> effectsOfLostTombstone(KeyEvaluation key, Replica late) {
+    List<Effect> effects = new ArrayList<>(effects(key));
+    CoordinatorEffects.ofLostTombstone(context.topic(), late.name()).ifPresent(effects::add);
+    return effects;
+  }
+
+  private List<Effect> effects(KeyEvaluation key) {
+    return new KeyView(key, context, transactions).effects();
+  }
+}

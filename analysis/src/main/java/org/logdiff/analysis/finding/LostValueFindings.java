@@ -1,0 +1,131 @@
+package org.logdiff.analysis.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.diagnosis.Story;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.Step;
+
+/** Findings that a replica lacks a value for no cleaner's reason, which another has. */
+public final class LostValueFindings {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+
+  LostValueFindings(PartitionContext context, PartitionTransactions transactions) {
+    this.context = context;
+    this.transactions = transactions;
+  }
+
+  Finding finding(ValueFindings.Case lost) throws IOException {
+    KeyEvaluation key = lost.difference().key();
+    Story.Cause cause = lost.story().cause();
+    boolean isCutOff = cause instanceof Story.TailCutOff;
+    Replica replica = context.replicas().get(lost.story().replica());
+    Replica witness = context.replicas().get(lost.difference().holder());
+    long offset = lost.difference().offset();
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED, witness.name() + " has a value of the key at " + offset, null));
+    steps.addAll(reasons(context, lost));
+    return new FindingBuilder(
+            FindingKind.UNEXPLAINED_LOSS,
+            Fingerprint.of(
+                FindingKind.UNEXPLAINED_LOSS, context, replica, key.history.hash, offset),
+            replica.name(),
+            replica.name()
+                + " lacks the record at "
+                + offset
+                + (isCutOff
+                    ? ": what had superseded it there was cut off"
+                    : ", and nothing explains why"))
+        .event(
+            isCutOff
+                ? LifeEvent.TAIL_CUT_OFF
+                : cause instanceof Story.SegmentNotCopied
+                    ? LifeEvent.INCOMPLETE_COPY
+                    : LifeEvent.UNKNOWN)
+        .records(offset)
+        .confidence(Confidence.DERIVED)
+        .at(offset)
+        .key(new KeyEvidence(key.history.key()))
+        .producerId(key.producerAt(offset))
+        .reasoning(steps)
+        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .effects(new KeyView(key, context, transactions).effects())
+        .remedy(Remedies.loss(context, replica.name()))
+        .exhibits(
+            new Exhibits()
+                .batch(witness, offset, "the record that is lost")
+                .absence(replica, offset, "goes on here without it")
+                .toList())
+        .picture(
+            new Pictures(context)
+                .record(offset, key.history.at(offset).mask(), "value of the key", true)
+                .next(offset)
+                .toPicture())
+        .build();
+  }
+
+  /** Why no deletion explains it. */
+  static List<Step> reasons(PartitionContext context, ValueFindings.Case lost) {
+    String name = context.name(lost.story().replica());
+    if (lost.story().cause() instanceof Story.SegmentNotCopied segment) {
+      return List.of(
+          new Step(
+              Confidence.OBSERVED,
+              name + " has no batch from there to " + (segment.goesOnAt() - 1),
+              null),
+          segment.lostBeside() >= 0
+              ? new Step(
+                  Confidence.DERIVED,
+                  "the record at "
+                      + segment.lostBeside()
+                      + " is missing for no cleaner's reason, so what else is missing there proves no deletion",
+                  "law V, 5.1 g")
+              : new Step(
+                  Confidence.INFERRED,
+                  "a segment ends there, and "
+                      + segment.keys()
+                      + " keys that others have are missing: one lost segment explains them all",
+                  "5.1 g"));
+    }
+    if (lost.explanation().inSync() >= 0) {
+      return List.of(
+          new Step(
+              Confidence.DERIVED,
+              context.name(lost.explanation().inSync())
+                  + " was in the ISR ever since that was written, by the cluster's metadata, and would have received a tombstone: nobody has deleted the key",
+              "law V, 5.1 d"));
+    }
+    if (lost.story().cause() instanceof Story.TailCutOff) {
+      return List.of(
+          new Step(
+              Confidence.DERIVED,
+              "there is no place for a tombstone that was missed, and another leader was elected since: "
+                  + name
+                  + " had removed the value because of a later one, which was then cut off with its tail",
+              "law V, 5.1 d"));
+    }
+    return List.of(
+        new Step(
+            Confidence.OBSERVED,
+            name
+                + " covers that offset, has no later record of the key, and no gap above it shows a deletion that others share",
+            null),
+        new Step(
+            Confidence.DERIVED,
+            "a cleaner removes a value only because of a later record of its key",
+            "law V, 5.1 g"));
+  }
+}

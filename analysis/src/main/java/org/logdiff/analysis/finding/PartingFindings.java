@@ -1,0 +1,260 @@
+package org.logdiff.analysis.finding;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.evidence.Leadership;
+import org.logdiff.analysis.evidence.Lineage;
+import org.logdiff.analysis.evidence.Offsets;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.TailFate;
+import org.logdiff.analysis.evidence.TailJudge;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Tells of logs that part, and of unclean elections that have left no parting (docs/semantics.md,
+ * 5.4).
+ */
+public final class PartingFindings {
+  private final PartitionContext context;
+  private final Leadership leadership;
+
+  PartingFindings(PartitionContext context) {
+    this.context = context;
+    this.leadership = context.cluster().leadership();
+  }
+
+  List<Finding> of(List<Lineage.Parting> partings) throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    for (Lineage.Parting parting : partings) {
+      findings.add(parting.fate() == null ? conflict(parting) : tail(parting));
+    }
+    if (partings.isEmpty()) {
+      leadership.uncleanElectionsAfter(-1).stream()
+          .filter(this::isOfAnotherLeader)
+          .map(this::election)
+          .forEach(findings::add);
+    }
+    return findings;
+  }
+
+  private Finding conflict(Lineage.Parting parting) throws IOException {
+    String both = context.name(parting.one()) + " and " + context.name(parting.other());
+    return builder(
+            FindingKind.CONFLICTING_RECORD,
+            parting,
+            both + " hold different records from " + parting.offset() + " on")
+        .reasoning(
+            List.of(
+                seen(parting),
+                new Step(
+                    Confidence.DERIVED,
+                    "nothing is concluded from what lies beyond the parting",
+                    "5.3 n")))
+        .effects(
+            List.of(
+                new Effect(
+                    both,
+                    null,
+                    "consumers get different records from "
+                        + parting.offset()
+                        + " on, by who leads")))
+        .remedy(Remedies.conflict(context))
+        .build();
+  }
+
+  private Finding tail(Lineage.Parting parting) throws IOException {
+    Replica holder = context.replicas().get(parting.one());
+    TailFate.Committed committed = parting.fate().committed();
+    String offsets =
+        Offsets.text(
+            new OffsetRange(
+                parting.offset(), Math.max(parting.offset(), holder.logEndOffset() - 1)));
+    String records =
+        switch (committed) {
+          case YES -> "committed records";
+          case NO -> "records that were never committed";
+          case PERHAPS -> "records that may have been committed";
+        };
+    List<Step> steps = new ArrayList<>(List.of(seen(parting), reason(parting, holder)));
+    if (parting.offset() == 0 && !parting.isUncommitted()) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "the log of "
+                  + context.name(parting.other())
+                  + " begins anew at 0: an empty replica has led, as after a disk was replaced",
+              "5.4"));
+    }
+    Finding finding =
+        builder(
+                parting.isUncommitted()
+                    ? FindingKind.DIVERGED_TAIL
+                    : FindingKind.CONFLICTING_RECORD,
+                parting,
+                "%s has %s, at %s, which the later leader lacks; they are truncated when its broker starts"
+                    .formatted(holder.name(), records, offsets))
+            .reasoning(steps)
+            .effects(
+                List.of(
+                    new Effect(
+                        context.name(parting.other()),
+                        null,
+                        "nothing of what " + holder.name() + " has at " + offsets)))
+            .remedy(
+                parting.isUncommitted()
+                    ? Remedies.uncommittedTail(holder)
+                    : Remedies.committedTail(holder, offsets, holder.cleanedTo().isPresent()))
+            .build();
+    return committed != TailFate.Committed.PERHAPS
+        ? finding
+        : finding.with(
+            List.of(
+                new Reading(
+                    FindingKind.CONFLICTING_RECORD,
+                    List.of("the records were committed after the high watermark was last stored")),
+                new Reading(
+                    FindingKind.DIVERGED_TAIL,
+                    List.of(
+                        "they were never committed, and only producers with acks=1 were answered"))));
+  }
+
+  private static Step reason(Lineage.Parting parting, Replica holder) {
+    String unclean = "the later leader was elected uncleanly; ";
+    String statement =
+        switch (parting.fate()) {
+          case BELOW_HIGH_WATERMARK ->
+              TailJudge.committedBelow(holder) > parting.offset()
+                  ? "by its checkpoints, the high watermark of "
+                      + holder.name()
+                      + " had reached "
+                      + TailJudge.committedBelow(holder)
+                  : "the high watermark had passed that offset on another replica that has these records";
+          case CLEAN_ELECTIONS ->
+              "all elections since were clean, and such a leader has everything that was committed";
+          case ALONE_IN_ISR ->
+              unclean
+                  + holder.name()
+                  + " knew that it was alone in the ISR, which satisfied min.insync.replicas, so it committed all that it wrote";
+          case MEMBER_LACKS_IT ->
+              unclean + "but a member of the ISR before it never had these records";
+          case ALL_MEMBERS_HOLD_IT ->
+              unclean
+                  + "all members of the ISR before it have these records, and they satisfied min.insync.replicas";
+          case ISR_TOO_SMALL ->
+              unclean
+                  + "but ever since it had left the ISR, that was below min.insync.replicas, and brokers from 3.7 on commit nothing then";
+          case ISR_UNKNOWN ->
+              unclean
+                  + "the files do not show whether enough replicas were in the ISR before, and whether all of them had these records";
+          case ELECTION_UNKNOWN ->
+              "no __cluster_metadata tells how the later leader was elected, and a stored high watermark is only a lower bound: it is written every 5 seconds";
+          case HIGH_WATERMARK_STORED_LATER ->
+              "by the times of the files, its high watermark was stored well after these records were written, and had not passed them";
+        };
+    return new Step(Confidence.DERIVED, statement, "5.4 row " + parting.fate().row());
+  }
+
+  private Step seen(Lineage.Parting parting) throws IOException {
+    return new Step(
+        Confidence.OBSERVED,
+        "from "
+            + parting.offset()
+            + " on "
+            + withEpoch(parting.one(), parting.offset())
+            + " and "
+            + withEpoch(parting.other(), parting.offset())
+            + " hold different logs",
+        "5.3 n");
+  }
+
+  private String withEpoch(int r, long offset) throws IOException {
+    Replica replica = context.replicas().get(r);
+    int epoch =
+        new BatchLocator()
+            .holding(replica, offset)
+            .map(batch -> batch.header().partitionLeaderEpoch())
+            .orElse(replica.leaderEpochs().epochAt(offset).orElse(-1));
+    return replica.name()
+        + " (leader epoch "
+        + (epoch < 0 ? "unknown" : Integer.toString(epoch))
+        + ")";
+  }
+
+  private FindingBuilder builder(FindingKind kind, Lineage.Parting parting, String summary)
+      throws IOException {
+    Replica one = context.replicas().get(parting.one());
+    Replica other = context.replicas().get(parting.other());
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(
+                kind, context, parting.isSideKnown() ? one : null, null, parting.offset()),
+            parting.isSideKnown() ? one.name() : null,
+            summary)
+        .at(parting.offset())
+        .exhibits(
+            new Exhibits()
+                .batch(one, parting.offset(), "what " + one.name() + " has there")
+                .batch(other, parting.offset(), "what " + other.name() + " has there")
+                .toList());
+  }
+
+  /**
+   * After all brokers were killed, the last leader's own return counts as unclean too ({@code
+   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0). That is a restart.
+   */
+  private boolean isOfAnotherLeader(PartitionEvent election) {
+    return leadership.ledBefore(election).stream()
+        .limit(1)
+        .noneMatch(before -> before.leader() == election.leader());
+  }
+
+  private Finding election(PartitionEvent election) {
+    String elected = "node " + election.leader() + " was elected uncleanly";
+    long start = context.startOfEpoch(election.leaderEpoch());
+    return new FindingBuilder(
+            FindingKind.UNCLEAN_ELECTION,
+            Fingerprint.of(
+                FindingKind.UNCLEAN_ELECTION, context, null, null, election.leaderEpoch()),
+            null,
+            elected
+                + "; committed records that it lacked"
+                + (start == Long.MAX_VALUE ? "" : ", from " + start + " on,")
+                + " are on none of these replicas")
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
+                        .formatted(election.at().offset(), election.leaderEpoch()),
+                    "5.4")))
+        .timeline(
+            List.of(
+                new TimelineEntry(
+                    Confidence.OBSERVED,
+                    elected
+                        + " at "
+                        + Instant.ofEpochMilli(election.timestampMs())
+                        + ", by the controller's clock",
+                    null,
+                    election.timestampMs())))
+        .remedy(
+            List.of(
+                "If a broker has been down since then, copy its directory before it starts.",
+                "Ask the producers what they wrote before that time, and write again what is missing."))
+        .exhibits(List.of(election.at().exhibit("the unclean election")))
+        .build();
+  }
+}

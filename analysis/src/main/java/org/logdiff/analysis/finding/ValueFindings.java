@@ -1,0 +1,163 @@
+package org.logdiff.analysis.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.diagnosis.Difference;
+import org.logdiff.analysis.diagnosis.Explanation;
+import org.logdiff.analysis.diagnosis.Story;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Reading;
+
+/** Makes a finding of each story that is told. Keys that one lost marker explains share one. */
+final class ValueFindings {
+  private static final Map<Story.Harmless, String> LEFT_OPEN =
+      Map.of(
+          Story.Harmless.COPIED_EARLIER,
+              "its tombstone may have come after this copy was made; copy all replicas again, at one time",
+          Story.Harmless.BEYOND_PARTING,
+              "its tombstone could only lie where the lineages have parted",
+          Story.Harmless.IN_TAIL,
+              "the others lack it, and the lineages may have parted before it: keep it with the tail",
+          Story.Harmless.HIDDEN_BY_DAMAGE,
+              "the record that decides may lie in what is damaged or was not copied");
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final List<NotExamined> notes;
+  private final Readings readings;
+
+  /** One story of one difference. */
+  record Case(Explanation explanation, Story story) {
+    Difference difference() {
+      return explanation.difference();
+    }
+  }
+
+  ValueFindings(
+      PartitionContext context, PartitionTransactions transactions, List<NotExamined> notes) {
+    this.context = context;
+    this.transactions = transactions;
+    this.notes = notes;
+    readings = new Readings(context);
+  }
+
+  List<Finding> of(List<Explanation> explanations) throws IOException {
+    Map<Long, List<Explanation>> disputes = new LinkedHashMap<>();
+    Map<Object, List<Case>> byCause = new LinkedHashMap<>();
+    for (Explanation explanation : explanations) {
+      if (explanation.isDisputed()) {
+        disputes
+            .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
+            .add(explanation);
+      } else if (explanation.best().cause() instanceof Story.Harmless why) {
+        note(explanation, why);
+      } else {
+        explanation
+            .told()
+            .forEach(
+                story ->
+                    byCause
+                        .computeIfAbsent(shared(story), cause -> new ArrayList<>())
+                        .add(new Case(explanation, story)));
+      }
+    }
+    List<Finding> findings = new ArrayList<>();
+    KeyFindings tombstones = new KeyFindings(context, transactions, notes, explanations.size());
+    for (List<Case> cases : byCause.values()) {
+      findings.add(finding(cases, tombstones));
+    }
+    for (List<Explanation> dispute : disputes.values()) {
+      findings.add(
+          new DisputedValues(context, transactions)
+              .finding(dispute.get(0).difference(), readings.ofAll(dispute)));
+    }
+    return findings;
+  }
+
+  /** Equal for the stories that make one finding. */
+  private static Object shared(Story story) {
+    Story.Cause cause = story.cause();
+    if (cause instanceof Story.AbortMissed missed) {
+      return List.of(story.replica(), missed.aborts().get(0).producerId());
+    }
+    if (cause instanceof Story.CommitInSnapshot open) {
+      return List.of(
+          story.replica(), open.transaction().producerId(), open.transaction().firstOffset());
+    }
+    return cause instanceof Story.CommitInIndex || cause instanceof Story.CommitBetweenIndexes
+        ? cause
+        : new Object();
+  }
+
+  private Finding finding(List<Case> cases, KeyFindings tombstones) throws IOException {
+    Case first = cases.get(0);
+    Story.Cause cause = first.story.cause();
+    KeyEvaluation key = first.difference().key();
+    KeyJudgement judgement = first.difference().judgement();
+    if (cause instanceof Story.TombstoneAtRisk) {
+      return tombstones.atRisk(key, judgement);
+    }
+    if (cause instanceof Story.CommitOfData data) {
+      long tombstone =
+          first.explanation.stories().stream()
+              .map(Story::cause)
+              .filter(Story.TombstoneSeen.class::isInstance)
+              .mapToLong(seen -> ((Story.TombstoneSeen) seen).offset())
+              .findFirst()
+              .orElseThrow();
+      return new TakenForAbortedFindings(context, transactions, notes)
+          .finding(
+              key,
+              new KeyJudgement(
+                  KeyCase.C,
+                  judgement.replica(),
+                  Integer.numberOfTrailingZeros(key.history.at(tombstone).mask()),
+                  judgement.offset(),
+                  tombstone),
+              data.taken());
+    }
+    List<Reading> all =
+        cases.stream()
+            .flatMap(each -> readings.of(each.explanation, each.story).stream())
+            .distinct()
+            .toList();
+    if (cause instanceof Story.TombstoneSeen seen) {
+      return tombstones
+          .observed(key, judgement, seen.offset(), seen.witness(), seen.inDeleted())
+          .with(all);
+    }
+    if (cause instanceof Story.TombstoneGone gone) {
+      return tombstones.inferred(key, judgement, gone).with(all);
+    }
+    if (cause instanceof Story.AbortMissed missed) {
+      return new MisledCleanerFindings(context, transactions)
+          .finding(cases, missed.aborts().get(0))
+          .with(all);
+    }
+    if (cause instanceof Story.Loss) {
+      return new LostValueFindings(context, transactions).finding(first).with(all);
+    }
+    return new VanishedFindings(context, transactions)
+        .finding(cause, cases.stream().map(Case::difference).toList(), all);
+  }
+
+  private void note(Explanation explanation, Story.Harmless why) {
+    if (LEFT_OPEN.containsKey(why)) {
+      notes.add(
+          new NotExamined(
+              context.name(explanation.best().replica()),
+              "the key of the record at " + explanation.difference().offset(),
+              LEFT_OPEN.get(why),
+              true));
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package org.logdiff.analysis.report;
+
+/** What can have happened to a replica: the table of events in docs/semantics.md, section 5. */
+public enum LifeEvent {
+  /** It was away while a tombstone or an end marker came and went elsewhere. */
+  AWAY,
+  /** It was copied from another replica, and lacks what that one lacked. */
+  MADE_ANEW,
+  /** Its log has, or had, a tail that is no part of the log that counts. */
+  TAIL_CUT_OFF,
+  /** It missed an end marker, and its cleaner then removed the wrong records. */
+  MISLED_CLEANER,
+  /** The others' log start has moved past what it holds. */
+  LOG_START_MOVED,
+  /** The copy that was examined lacks a segment, or is cut short. */
+  INCOMPLETE_COPY,
+  /** Bytes have changed on its disk. */
+  DAMAGE,
+  /** One of the cleaner's old bugs has removed a marker. */
+  CLEANER_BUG,
+  /** Records are gone, and none of the other events explains it. */
+  UNKNOWN;
+
+  /** What a kind says by itself; null for one that tells of no such event. */
+  static LifeEvent of(FindingKind kind) {
+    return switch (kind) {
+      case LOST_TOMBSTONE,
+          LOST_ABORT_MARKER,
+          LOST_COMMIT_MARKER,
+          LOST_END_MARKER,
+          TOMBSTONE_GONE_BEFORE_CATCH_UP,
+          MARKER_GONE_BEFORE_CATCH_UP,
+          TOMBSTONE_AT_RISK,
+          MARKER_AT_RISK ->
+          AWAY;
+      case CONFLICTING_RECORD, DIVERGED_TAIL -> TAIL_CUT_OFF;
+      case ONLY_COPY -> LOG_START_MOVED;
+      case MISSING_SEGMENT -> INCOMPLETE_COPY;
+      case DAMAGED_BATCH, TORN_TAIL -> DAMAGE;
+      case UNEXPLAINED_LOSS -> UNKNOWN;
+      default -> null;
+    };
+  }
+}

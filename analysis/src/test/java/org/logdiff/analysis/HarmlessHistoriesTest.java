@@ -1,0 +1,107 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.model.Aftermath;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.OldCleanerBug;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.format.batch.SegmentScanner;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/**
+ * Lives after which a sound replica is easily blamed, or a wrong one trusted. {@link
+ * HistoryCampaign} found and shortened them.
+ */
+class HarmlessHistoriesTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // A value that went with a tail says nothing of how its transaction ended.
+        "p1: protocol 1 | kill 1 | unclean 1 | back 2 | back 3 | p1: begin | p1: k2=v24 | p3: k3=v25 | p3: k3=v26 | k3=v27"
+            + " | rollnext 3 | p1: commit | away 3 | [k2=v32 k3=v33]lz4 | roll 2 | pass 2 | unclean 3 | back 1 | back 2"
+            + " | p1: begin | p1: k3=v34 | p3: k4=- | p1: abort | roll 1 | pass 1 | roll 2 | pass 2 | pass 3",
+        // One lacks the value for its tail, another for a tombstone that the holder has missed.
+        "k1=v8 | reassign 3 4 | reassign 1 3 | away 3 | [k1=v14 k7=-] | roll 2 | fullpass 2 | unclean 3 | [k3=v14 k6=- k2=v16]"
+            + " | back 2 | kill 2 | copy 4 below 25 | p2: [k4=- k1=- k7=v27] | roll 3 | pass 3 | wait 1000 | fullpass 3 | back 4",
+        // Both have lost it, and only the longer log has a place for a tombstone.
+        "j=1 | p3: commit | kill 1 | j=2 | roll 3 | pass 3 | unclean 1 | back 2 | back 3 | replace 1 from 3 | cut 1 | kill 2"
+            + " | k=1 | k=- | roll 3 | fullpass 3"
+      })
+  void afterAnUncleanElection(String text) {
+    assertHarmless(History.history(text), "nobody", logDirs -> {});
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        // The others' cleaners have rewritten the batch.
+        "[a=1 b=1 c=1] | kill 3 | [x=- x=- x=- x=- x=-] | a=2 | j=1 | clean 1 2; kafka3; 0; 4",
+        // It overlaps the batch before it, which looks like the damaged one.
+        "p1: k0=- | k1=- | p1: k3=v2 | p1: [k2=v3 k2=v4 k1=-] | k1=- | p3: begin | p3: k3=v7 | p3: abort | roll 1 | pass 1"
+            + " | wait 1000 | j=1 | roll 1 | pass 1 | rebuild 3 from 1 | p1: k2=v11 | p3: begin | p3: =v12 | replace 2 from 1"
+            + " | away 1 | kill 2 | k2=- | back 2; kafka2; 1; 1",
+        // It seems to be a tail, far beyond an election.
+        "k5=- | away 2 | k2=v5 | p1: k5=- | p3: k0=- | roll 1 | fullpass 1 | wait 1000 | fullpass 1 | rebuild 3 from 1"
+            + " | k1=- | p3: k0=- | kill 1 | j=1; kafka2; 0; 128"
+      })
+  void withAFlippedBaseOffset(String text, String replica, int batch, int bit) {
+    assertHarmless(
+        History.history(text),
+        replica,
+        logDirs -> {
+          Path log =
+              logDirs.get(0).resolveSibling(replica).resolve("foo-0/00000000000000000000.log");
+          byte[] bytes = Files.readAllBytes(log);
+          try (ReadOnlyFile file = ReadOnlyFile.open(log)) {
+            bytes[(int) SegmentScanner.scan(file, 0).get(batch).position() + Long.BYTES - 1] ^=
+                (byte) bit;
+          }
+          Files.write(log, bytes);
+        });
+  }
+
+  @Test
+  void aKeyIsNotDeletedAgainForATombstoneThatMayHaveBeenAborted() {
+    History history =
+        History.history(
+            "filler=v3 | p1: [k2=v15 k0=v16 k0=v17] | away 1 | p2: begin | p2: [k2=- k1=- k1=v20] | p2: abort"
+                + " | roll 2 | fullpass 2 | roll 3 | fullpass 3 | wait 1000 | pass 2 | pass 3 | back 1");
+    assertHarmless(
+        new History(
+            history
+                .config()
+                .withSegmentBytes(400)
+                .withKeysPerPass(3)
+                .withBug(OldCleanerBug.KAFKA_13727),
+            history.replicas(),
+            history.events()),
+        "nobody",
+        logDirs -> {});
+  }
+
+  private static void assertHarmless(
+      History history, String damaged, ComparedHistory.Change damage) {
+    Aftermath aftermath = history.replay();
+    HarmCheck harm = new HarmCheck(aftermath);
+    harm.alsoWrong(damaged);
+    ComparisonReport report =
+        ComparedHistory.compare(
+            aftermath,
+            logDirs -> {
+              NotedHistory.noted(history).apply(logDirs);
+              damage.apply(logDirs);
+            });
+    assertEquals(List.of(), harm.problems(report));
+    assertFalse(report.partitions().get(0).findings().isEmpty());
+  }
+}

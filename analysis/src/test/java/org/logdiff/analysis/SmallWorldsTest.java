@@ -1,0 +1,22 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The shortest of {@link SmallWorlds}. */
+class SmallWorldsTest {
+  @Test
+  void noLifeOfFourEventsGetsAHarmfulAnswer() {
+    SmallWorlds worlds = new SmallWorlds(2);
+    for (int events = 0; events < 4; events++) {
+      worlds.grow();
+    }
+    assertEquals(List.of(), worlds.failures);
+    assertTrue(
+        worlds.counts.containsKey("with losses, all replicas named, with one that is right"),
+        worlds.counts::toString);
+  }
+}
