@@ -10,6 +10,10 @@
   <name>logdiff analysis</name>
   <description>Judgement: transactions, alignment and comparison of replicas, findings</description>
 
+  <properties>
+    <javadoc.skip>false</javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.logdiff</groupId>

@@ -10,6 +10,10 @@
   <name>logdiff format</name>
   <description>Kafka's on-disk formats as immutable models</description>
 
+  <properties>
+    <javadoc.skip>false</javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.github.luben</groupId>
