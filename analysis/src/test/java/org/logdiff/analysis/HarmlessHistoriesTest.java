@@ -32,6 +32,8 @@ class HarmlessHistoriesTest {
         // One lacks the value for its tail, another for a tombstone that the holder has missed.
         "k1=v8 | reassign 3 4 | reassign 1 3 | away 3 | [k1=v14 k7=-] | roll 2 | fullpass 2 | unclean 3 | [k3=v14 k6=- k2=v16]"
             + " | back 2 | kill 2 | copy 4 below 25 | p2: [k4=- k1=- k7=v27] | roll 3 | pass 3 | wait 1000 | fullpass 3 | back 4",
+        // The holder of the older value has lost the later one.
+        "j=4 | away 2 | j=1 | cut 1 | j=5 | roll 3 | pass 3 | unclean 1 | k=9 | back 3 | cut 3 | unclean 3 | back 1 | back 2",
         // Both have lost it, and only the longer log has a place for a tombstone.
         "j=1 | p3: commit | kill 1 | j=2 | roll 3 | pass 3 | unclean 1 | back 2 | back 3 | replace 1 from 3 | cut 1 | kill 2"
             + " | k=1 | k=- | roll 3 | fullpass 3"

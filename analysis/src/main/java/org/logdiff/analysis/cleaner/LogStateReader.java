@@ -39,6 +39,7 @@ public final class LogStateReader {
    * Reads the state at a time.
    *
    * @throws IOException if the medium fails
+   * @hidden takes a type that is not exported
    */
   public static LogState read(Replica replica, CleanerConfig config, long nowMs)
       throws IOException {

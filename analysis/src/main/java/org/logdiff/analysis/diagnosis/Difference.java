@@ -6,6 +6,7 @@ import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.scan.KeyRecord;
 
 /**
@@ -46,5 +47,17 @@ public record Difference(
   Difference witnessedBy(int loser) {
     return new Difference(
         key, new KeyJudgement(KeyCase.D, holder, loser, offset(), -1), holder, losers);
+  }
+
+  /** Whether the holder has lost a later value of the key itself. */
+  boolean lacksLaterValue(ReplicaRange ofHolder) {
+    return key.history.records().stream()
+        .anyMatch(
+            record ->
+                record.offset() > offset()
+                    && !record.isTombstone()
+                    && !record.isTransactional()
+                    && !record.isOn(holder)
+                    && ofHolder.covers(record.offset()));
   }
 }

@@ -190,6 +190,9 @@ final class StorySearch {
     if (stories.isEmpty()) {
       return only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
     }
+    if (difference.lacksLaterValue(context.ranges().get(difference.holder()))) {
+      stories.add(new Story(difference.holder(), POSSIBLE, new Story.Lost()));
+    }
     if (!isAlive && isGone) {
       stories.addAll(ofLongerLogs(difference, stories));
     }

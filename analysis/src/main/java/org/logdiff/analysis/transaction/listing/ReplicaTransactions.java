@@ -31,6 +31,7 @@ public record ReplicaTransactions(
    * @param bytesRead told of bytes that were read, twice the log in all
    * @param notes takes what was not decoded
    * @throws IOException if the medium fails
+   * @hidden takes a type that is not exported
    */
   public static ReplicaTransactions of(
       Replica replica,
