@@ -186,7 +186,7 @@ final class HarmCheck {
   private boolean comesWithCatchUp(Consequence consequence) {
     long end = aftermath.replica(consequence.replica()).logEndOffset();
     return aftermath.replicas().stream()
-        .filter(replica -> !truth.parted().contains(replica.nodeId()))
+        .filter(replica -> replica.inSync() || !truth.parted().contains(replica.nodeId()))
         .flatMap(replica -> replica.records().stream())
         .anyMatch(record -> record.offset() >= end && consequence.key().equals(record.key()));
   }

@@ -3,12 +3,20 @@ package org.logdiff.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
@@ -22,6 +30,48 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * HistoryCampaign} found and shortened them.
  */
 class HarmlessHistoriesTest {
+  /** Paragraphs of a title, a property with the seed, and a history. */
+  static Stream<Arguments> shortestHistories() throws IOException {
+    try (InputStream in =
+        HarmlessHistoriesTest.class.getResourceAsStream("shortest-histories.txt")) {
+      return Pattern.compile("(.+)\\n(\\w+) (\\d+)\\n((?:.+\\n)+)")
+          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+          .results()
+          .map(
+              found ->
+                  Arguments.of(found.group(1), found.group(2), found.group(3), found.group(4)));
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("shortestHistories")
+  void holds(String title, HistoryProperty property, long seed, String history) {
+    assertEquals(List.of(), property.problemsOf(history, seed), title);
+  }
+
+  @Test
+  void aValueIsFoundBehindManyLaterRecordsOfItsKey() {
+    assertEquals(
+        List.of("lost-tombstone on kafka2 at 301"),
+        ComparedHistory.findings(
+            ComparedHistory.report(
+                "k=1 | kill 2 | " + "k=2 ".repeat(300) + "k=- j=1 | clean 1 | back 2")));
+  }
+
+  /** The tail has the key where the log that counts has another. */
+  @ParameterizedTest
+  @CsvSource({"1, 2, 3", "2, 3, 1", "3, 1, 2"})
+  void aTailHidesNoLostTombstoneOfTheOthers(int withTail, int late, int sound) {
+    String text =
+        "leader %1$d | k=1 | kill %2$d | k=- j=1 | clean | back %2$d | kill %2$d | kill %3$d | k=2 | unclean %3$d | i=1 | back %2$d"
+            .formatted(withTail, late, sound);
+    assertEquals(
+        Set.of(
+            "lost-tombstone on kafka" + late + " at 1",
+            "conflicting-record on kafka" + withTail + " at 3"),
+        Set.copyOf(ComparedHistory.findings(ComparedHistory.report(text))));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -106,6 +106,14 @@ enum HistoryProperty {
     return counts;
   }
 
+  /**
+   * What is wrong with the answer to a written history. The seed chooses the cleaner's bug, and
+   * what happens to a disk.
+   */
+  List<String> problemsOf(String history, long seed) {
+    return problems(History.history(options(seed).config(), history), seed, new TreeMap<>());
+  }
+
   /** What is planted is found in settled soil, and also where cleaners were still at work. */
   private HistoryOptions options(long seed) {
     if (this == DOES_NO_HARM_AFTER_OLD_CLEANER_BUGS_WITH_CLUSTER_METADATA) {

@@ -114,6 +114,31 @@ public final class Alignment {
     return mask;
   }
 
+  /**
+   * Of some replicas whose records at an offset were decoded each by itself, the first and those
+   * whose record says the same of the same key.
+   */
+  public int agreeingWithFirst(int mask) {
+    RecordCursor first = cursors[Integer.numberOfTrailingZeros(mask)].records();
+    int agreeing = Integer.lowestOneBit(mask);
+    for (int rest = mask & mask - 1; rest != 0; rest &= rest - 1) {
+      RecordCursor other = cursors[Integer.numberOfTrailingZeros(rest)].records();
+      if (first.hasValue() == other.hasValue()
+          && first.keyLength() == other.keyLength()
+          && (!first.hasKey()
+              || Arrays.equals(
+                  first.array(),
+                  first.keyAt(),
+                  first.keyAt() + first.keyLength(),
+                  other.array(),
+                  other.keyAt(),
+                  other.keyAt() + other.keyLength()))) {
+        agreeing |= Integer.lowestOneBit(rest);
+      }
+    }
+    return agreeing;
+  }
+
   /** The replicas that stand on a batch which spans an offset. */
   public int standingAt(long offset) {
     int mask = 0;

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.diagnosis;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,8 +10,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -49,9 +52,46 @@ public final class CutOffTails {
   }
 
   /**
+   * Where a tombstone is there that may have been committed, a cut is never the only explanation.
+   */
+  Sign sign(Difference difference) throws IOException {
+    if (difference.judgement().row() != KeyCase.C) {
+      return sign(difference.value(), difference.losers());
+    }
+    KeyRecord tombstone = difference.key().history.at(difference.judgement().tombstoneOffset());
+    Sign sign =
+        sign(
+            difference.value(),
+            difference.losers().stream().filter(loser -> !tombstone.isOn(loser)).toList());
+    return sign.compareTo(Sign.AS_LIKELY) >= 0 ? Sign.AS_LIKELY : Sign.NONE;
+  }
+
+  /** The losers, each by itself, that a cut can well have cost the value. */
+  List<Integer> likelyAmong(Difference difference) throws IOException {
+    List<Integer> likely = new ArrayList<>();
+    KeyRecord value = difference.value();
+    for (int loser : difference.losers()) {
+      boolean hasLater =
+          difference.key().history.records().stream()
+              .anyMatch(
+                  record ->
+                      record.isOn(loser)
+                          && record.offset() > value.offset()
+                          && !record.isTransactional());
+      if (!value.isOn(loser)
+          && !hasLater
+          && !context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
+          && sign(value, List.of(loser)).compareTo(Sign.AS_LIKELY) >= 0) {
+        likely.add(loser);
+      }
+    }
+    return likely;
+  }
+
+  /**
    * @param losers the replicas that cover the value's offset and lack it
    */
-  Sign sign(KeyRecord value, List<Integer> losers) throws IOException {
+  private Sign sign(KeyRecord value, List<Integer> losers) throws IOException {
     if (losers.isEmpty()) {
       return Sign.NONE;
     }
@@ -181,18 +221,39 @@ public final class CutOffTails {
    * earlier than it says.
    */
   boolean mayBeOfTail(Difference difference) throws IOException {
-    if (!difference.holders().allMatch(r -> context.ranges().get(r).partsAtEnd())) {
+    if (!difference.holders().allMatch(this::mayHaveTail)) {
       return false;
     }
     long parting = context.ranges().get(difference.holder()).end();
+    int lastEpoch =
+        context
+            .replicas()
+            .get(difference.holder())
+            .leaderEpochs()
+            .latest()
+            .orElse(Integer.MAX_VALUE);
     for (int loser : difference.losers()) {
       if (new BatchLocator()
-          .firstAbove(context.replicas().get(loser), difference.offset())
-          .filter(batch -> batch.header().baseOffset() < parting)
+          .firstEndingAtOrAbove(context.replicas().get(loser), difference.offset())
+          .filter(
+              batch ->
+                  batch.header().baseOffset() < parting
+                      && batch.header().partitionLeaderEpoch() <= lastEpoch)
           .isPresent()) {
         return false;
       }
     }
     return true;
+  }
+
+  /** It has one, or has not followed anybody since an unclean election. */
+  private boolean mayHaveTail(int r) {
+    Replica replica = context.replicas().get(r);
+    Leadership leadership = context.cluster().leadership();
+    return context.ranges().get(r).partsAtEnd()
+        || (!leadership.isInSync(replica)
+            && !leadership
+                .uncleanElectionsAfter(replica.leaderEpochs().latest().orElse(Integer.MAX_VALUE))
+                .isEmpty());
   }
 }

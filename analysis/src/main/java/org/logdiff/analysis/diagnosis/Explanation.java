@@ -33,7 +33,10 @@ public record Explanation(Difference difference, List<Story> stories, int inSync
     return likely().anyMatch(Story.Deletion.class::isInstance)
         && likely()
             .anyMatch(
-                cause -> cause instanceof Story.Loss && !(cause instanceof Story.SegmentNotCopied));
+                cause ->
+                    cause instanceof Story.OtherOutcome
+                        || (cause instanceof Story.Loss
+                            && !(cause instanceof Story.SegmentNotCopied)));
   }
 
   /**

@@ -2,6 +2,8 @@ package org.logdiff.analysis.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.evidence.KeyEvaluation;
@@ -57,6 +59,14 @@ public final class LostEnds {
                             decision.isByCoordinator()
                                 || !decisions.hasLostTombstone(loss.replica()))
                     .orElse(true)));
+  }
+
+  /** The replicas with a loss that {@link #counts}. */
+  static Set<Integer> lackingAny(PartitionTransactions transactions, OutcomeDecisions decisions) {
+    return transactions.losses().stream()
+        .filter(loss -> counts(loss, decisions))
+        .map(MarkerLoss::replica)
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
@@ -71,7 +72,8 @@ final class MissedAborts {
       return List.of();
     }
     List<Story> stories = new ArrayList<>();
-    if (judgement.row() == KeyCase.D && haveHoldersSeemedNear(difference)) {
+    if (judgement.row() == KeyCase.D
+        && (haveHoldersSeemedNear(difference) || wasLoserAwayForAnEnd(difference))) {
       difference
           .losers()
           .forEach(
@@ -124,6 +126,33 @@ final class MissedAborts {
             .map(loser -> new Story(loser, POSSIBLE, new Story.AbortMissed(List.of())))
             .toList()
         : List.of();
+  }
+
+  /**
+   * Whether a loser was away for long, without the holder, when an ABORT can have been written that
+   * nobody has any more. The other losers may be copies of that one.
+   */
+  boolean wasLoserAwayForAnEnd(Difference difference) {
+    if (difference.losers().stream()
+        .anyMatch(loser -> context.receivedAllSince(loser, difference.offset()))) {
+      return false;
+    }
+    long writtenMs = difference.value().timestamp();
+    for (int loser : difference.losers()) {
+      for (ClusterWord.Absence absence : context.longAbsencesWithout(loser, difference.holder())) {
+        // A value with a later time than the end after it has a clock that is ahead.
+        if (transactions.missedEnds(ProducerEvent.Kind.ABORT, loser).stream()
+            .takeWhile(end -> end.before() > difference.offset())
+            .filter(
+                end ->
+                    absence.fromMs() <= end.latestMs()
+                        && (writtenMs <= absence.fromMs() || writtenMs > end.latestMs()))
+            .anyMatch(end -> difference.key().canBeIn(end, difference.offset()))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** By clocks, which prove nothing: who was away shortly may have been made anew from another. */

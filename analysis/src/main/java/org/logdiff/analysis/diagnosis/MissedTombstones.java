@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
@@ -141,6 +142,12 @@ final class MissedTombstones {
     if (place.within().isEmpty() && (!hasSource || range.partsAtEnd())) {
       return Optional.of(hasSource ? Story.Harmless.BEYOND_PARTING : Story.Harmless.CATCHES_UP);
     }
+    if (!hasSource && !place.beyond().isEmpty()) {
+      return Optional.of(Story.Harmless.MAY_BE_AHEAD);
+    }
+    if (hasSource && isHiddenSomewhere(place.beyond())) {
+      return Optional.of(Story.Harmless.HIDDEN_BY_DAMAGE);
+    }
     FindingKind latent =
         catchUp.mayBeHealed(holder, offset)
             ? FindingKind.TOMBSTONE_AT_RISK
@@ -151,6 +158,14 @@ final class MissedTombstones {
             place,
             witness,
             KeyState.offset(key.states(taken)[witness])));
+  }
+
+  /** The tombstone may be there still, on the broker of a copy that is not whole. */
+  private boolean isHiddenSomewhere(Candidates places) {
+    return context.ranges().stream()
+        .anyMatch(
+            range ->
+                places.ranges().stream().anyMatch(gap -> range.mayHide(gap.first(), gap.last())));
   }
 
   private long highest(Difference difference) {

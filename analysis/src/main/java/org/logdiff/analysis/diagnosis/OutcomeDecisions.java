@@ -131,6 +131,16 @@ public final class OutcomeDecisions {
     };
   }
 
+  /** Whether nothing but the number of faults speaks against the outcome that was not taken. */
+  boolean mayHaveEndedOtherwise(TransactionPart part) {
+    boolean other = !reading.isCommitted(part);
+    return of(part).filter(Decision::isInDoubt).isPresent()
+        && (transactions.isGoneSomewhere(part) || isCertainlyLost(part))
+        && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
+        && againstIsr(part, other) < IMPOSSIBLE
+        && !leavesLossUnexplained(part, other);
+  }
+
   public List<Decision> all() {
     return List.copyOf(decisions.values());
   }
@@ -329,7 +339,12 @@ public final class OutcomeDecisions {
     boolean isOutweighed =
         Math.abs(committed - aborted) == 1
             && part.decision().filter(d -> d.isCommit() != isCommitByKeys).isPresent();
-    boolean isByKeys = isDisputable && committed != aborted && !isContradictory && !isOutweighed;
+    boolean isByKeys =
+        isDisputable
+            && !transactions.isKept(part)
+            && committed != aborted
+            && !isContradictory
+            && !isOutweighed;
     boolean isByCoordinator =
         !isByKeys && part.decision().isPresent() && (committed > 0 || isCertainlyLost(part));
     // What has not gone wrong yet decides nothing. But where there is no marker to go by, the

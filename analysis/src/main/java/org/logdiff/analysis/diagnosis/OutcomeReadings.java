@@ -97,7 +97,7 @@ public final class OutcomeReadings {
         .toList();
   }
 
-  private static FindingKind kindOf(KeyCase row) {
+  static FindingKind kindOf(KeyCase row) {
     return switch (row) {
       case C, D, Q -> FindingKind.LOST_TOMBSTONE;
       case E_AT_RISK -> FindingKind.TOMBSTONE_AT_RISK;
@@ -151,14 +151,16 @@ public final class OutcomeReadings {
 
   private List<String> outcomes(List<TransactionPart> parts, boolean isOtherwise) {
     return parts.stream()
-        .map(
-            part ->
-                "the transaction of producer "
-                    + part.producerId()
-                    + " at "
-                    + part.firstOffset()
-                    + (isOtherwise == isOtherwiseCommit(part) ? " was committed" : " was aborted"))
+        .map(part -> outcome(part, isOtherwise == isOtherwiseCommit(part)))
         .toList();
+  }
+
+  static String outcome(TransactionPart part, boolean isCommit) {
+    return "the transaction of producer "
+        + part.producerId()
+        + " at "
+        + part.firstOffset()
+        + (isCommit ? " was committed" : " was aborted");
   }
 
   /** Under the other outcome the replica lacks, or will lack, another tombstone. */

@@ -7,6 +7,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.scan.DeletedSegments;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MissedEnd;
+import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 
 /**
@@ -82,6 +83,15 @@ public record Story(int replica, Support support, Cause cause) {
    */
   public record AbortMissed(List<MissedEnd> aborts) implements Loss {}
 
+  /** Its cleaner went by a record at this offset, and kept it, though no COMMIT ends that. */
+  public record SupersededByKept(long offset) implements Loss {}
+
+  /**
+   * It lacked the COMMIT of the value's own transaction, and its cleaner removed the value as
+   * aborted.
+   */
+  public record CommitOfValueMissed(TransactionPart part) implements Loss {}
+
   /** Its cleaner went by a later record, which an unclean election then cut off. */
   public record TailCutOff() implements Loss {}
 
@@ -111,6 +121,9 @@ public record Story(int replica, Support support, Cause cause) {
     COPIED_EARLIER,
     BEYOND_PARTING,
     IN_TAIL,
+    OUTCOME_OPEN,
+    MAY_BE_AHEAD,
+    MAY_BE_CUT_OFF,
     HIDDEN_BY_DAMAGE
   }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
@@ -29,6 +30,9 @@ final class StorySearch {
   private final MissedAborts aborts;
   private final CutOffTails tails;
   private final OutcomeReadings outcomes;
+  private final RivalOutcomes rivals;
+  private final SharedFaults shared;
+  private final OpenOutcomes open;
 
   StorySearch(PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails)
       throws IOException {
@@ -45,6 +49,9 @@ final class StorySearch {
     aborts = new MissedAborts(context, transactions, decisions);
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
+    rivals = new RivalOutcomes(evidence, decisions);
+    shared = new SharedFaults(context, transactions, decisions);
+    open = new OpenOutcomes(transactions, decisions, tails, aborts);
   }
 
   List<Explanation> explanations() throws IOException {
@@ -52,7 +59,8 @@ final class StorySearch {
     for (Difference difference : differences) {
       all.add(explain(difference));
     }
-    return new MissingStretches(context).weigh(all, this::explain);
+    List<Explanation> certain = new MissingStretches(context).weigh(all, this::explain);
+    return Stream.concat(certain.stream(), open.doubts(details.keys(), certain).stream()).toList();
   }
 
   private Explanation explain(Difference difference) throws IOException {
@@ -62,6 +70,7 @@ final class StorySearch {
             .filter(
                 r ->
                     context.receivedAllSince(r, difference.offset())
+                        && !difference.key().mayBeHiddenAbove(r, difference.offset())
                         && transactions.hasLostWithin(r, difference.offset()))
             .findFirst()
             .orElse(-1);
@@ -69,13 +78,28 @@ final class StorySearch {
         switch (difference.judgement().row()) {
           case Q -> only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
           case E_AT_RISK -> only(difference, new Story.TombstoneAtRisk());
-          case G ->
-              ofLostValue(
-                  difference, tails.sign(difference.value(), difference.losers()), inSync >= 0);
+          case G -> ofLostValue(difference, tails.sign(difference), inSync >= 0);
           case C, D ->
               ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
         };
-    return new Explanation(difference, stories, inSync);
+    return new Explanation(difference, withDoubtedLosers(difference, stories), inSync);
+  }
+
+  /**
+   * Where it stays open whether the value should be there, one that lacks it after an unclean
+   * election is in doubt too.
+   */
+  private List<Story> withDoubtedLosers(Difference difference, List<Story> stories)
+      throws IOException {
+    if (!(stories.get(0).cause() instanceof Story.Harmless why)
+        || why == Story.Harmless.CATCHES_UP) {
+      return stories;
+    }
+    List<Story> all = new ArrayList<>(stories);
+    tails
+        .likelyAmong(difference)
+        .forEach(loser -> all.add(new Story(loser, POSSIBLE, Story.Harmless.MAY_BE_CUT_OFF)));
+    return all;
   }
 
   /** The losers have no value of the key at all. */
@@ -85,10 +109,7 @@ final class StorySearch {
     if (seen.isPresent()) {
       return ofSeenTombstone(difference, seen.get());
     }
-    CutOffTails.Sign cut =
-        difference.judgement().row() == KeyCase.D
-            ? tails.sign(difference.value(), difference.losers())
-            : CutOffTails.Sign.NONE;
+    CutOffTails.Sign cut = tails.sign(difference);
     if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {
       return ofLostValue(difference, cut, true);
     }
@@ -105,6 +126,8 @@ final class StorySearch {
     if (missed instanceof Story.TombstoneGone gone) {
       stories.add(new Story(difference.holder(), ORDINARY, gone));
       stories.addAll(outcomes.of(difference.key(), difference.judgement(), gone.kind()));
+      stories.addAll(rivals.of(difference));
+      stories.addAll(shared.of(difference));
       stories.addAll(commits.beside(difference, gone));
       stories.addAll(aborts.ofOpenTransaction(difference, gone.place()));
       if (gone.witnessHas() >= 0 && gone.witnessHas() < difference.offset()) {

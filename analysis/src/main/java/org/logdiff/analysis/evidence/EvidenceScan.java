@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.align.ParallelWalk;
@@ -235,18 +234,21 @@ public final class EvidenceScan implements AutoCloseable {
 
   private PartitionEvidence.Details details(Suspects suspects) throws IOException {
     List<Suspect> sorted = suspects.sorted();
-    Set<KeyHash> hashes = suspects.hashes();
+    Map<KeyHash, Suspect> byHash = suspects.byHash();
     long lowest = suspects.lowestOffset();
     RecordGaps gaps = new RecordGaps(lowest, sorted.size());
     Map<KeyHash, KeyHistory> histories = new HashMap<>();
     MarkerKeys markerKeys = new MarkerKeys();
     walk.walk(
-        () -> new DetailScan(hashes, lowest, ranges),
+        () -> new DetailScan(byHash, lowest, ranges),
         scan -> {
           gaps.take(scan);
           markerKeys.addAll(scan.markerKeys);
           scan.histories.forEach(
-              (hash, history) -> histories.computeIfAbsent(hash, KeyHistory::new).addAll(history));
+              (hash, history) ->
+                  histories
+                      .computeIfAbsent(hash, any -> new KeyHistory(byHash.get(hash)))
+                      .addAll(history));
         },
         request.progress().apply("histories of keys"));
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
@@ -280,7 +282,7 @@ public final class EvidenceScan implements AutoCloseable {
             .flatMap(history -> history.misplaced(ranges).stream())
             .toList();
     if (!found.isEmpty()) {
-      found.forEach(survey.lonely::addRewritten);
+      found.forEach(survey.lonely::add);
       narrowTo(withMisplaced(ranges));
     }
   }
@@ -310,7 +312,7 @@ public final class EvidenceScan implements AutoCloseable {
     for (Suspect suspect : sorted) {
       keys.add(
           new KeyEvaluation(
-              histories.getOrDefault(suspect.hash(), new KeyHistory(suspect.hash())),
+              histories.getOrDefault(suspect.hash(), new KeyHistory(suspect)),
               ranges,
               transactions));
     }

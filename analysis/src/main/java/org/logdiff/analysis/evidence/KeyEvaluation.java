@@ -165,19 +165,16 @@ public final class KeyEvaluation {
         ProducerEvent.Kind.ABORT,
         replica,
         offset,
-        producerId ->
-            history.records().stream()
-                .filter(record -> record.producerId() == producerId && !record.isOn(replica))
-                .filter(record -> !isCommitted(record))
-                .map(KeyRecord::offset)
-                .toList(),
+        history.records().stream()
+            .filter(record -> !record.isOn(replica) && !isCommitted(record))
+            .toList(),
         most);
   }
 
   /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
   public List<MissedEnd> missedCommits(int replica, long offset) {
     return transactions.missedEnds(
-        ProducerEvent.Kind.COMMIT, replica, offset, producerId -> List.of(), MISSED_ENDS);
+        ProducerEvent.Kind.COMMIT, replica, offset, List.of(), MISSED_ENDS);
   }
 
   /** The latest tombstone above a value that certainly counts, and that a replica lacks. */
@@ -238,5 +235,21 @@ public final class KeyEvaluation {
   @Override
   public String toString() {
     return history.records() + " " + Arrays.toString(states(OutcomeReading.NONE));
+  }
+
+  /** Whether damage can hide a later record of this key on a replica. */
+  public boolean mayBeHiddenAbove(int replica, long offset) {
+    return ranges.get(replica).mayHideAtOrAbove(offset + 1);
+  }
+
+  /** Whether the transaction of an end can have had a record of this key above an offset. */
+  public boolean canBeIn(MissedEnd end, long offset) {
+    return transactions.hasRoom(end, offset)
+        || history.records().stream()
+            .anyMatch(
+                record ->
+                    record.offset() > offset
+                        && !isCommitted(record)
+                        && end.canHaveEnded(record.producerId(), record.offset()));
   }
 }

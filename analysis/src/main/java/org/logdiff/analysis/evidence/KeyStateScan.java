@@ -113,6 +113,14 @@ public final class KeyStateScan implements AlignmentListener {
 
   @Override
   public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
+    for (int rest = mask; rest != 0; ) {
+      int agreeing = areEqualBytes ? rest : alignment.agreeingWithFirst(rest);
+      raise(offset, agreeing, areEqualBytes, alignment);
+      rest &= ~agreeing;
+    }
+  }
+
+  private void raise(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
     ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
     SegmentCursor batch = first.span();
     RecordCursor record = first.records();

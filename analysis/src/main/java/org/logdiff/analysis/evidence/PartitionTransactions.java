@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.scan.ProducerSequences;
 import org.logdiff.analysis.scan.RecordGaps;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
@@ -46,6 +46,8 @@ public final class PartitionTransactions implements Outcomes {
       new RecentAnswers<>(this::findDisputants);
   private final List<EndMissedByIndex> missedByIndex;
   private final MarkerCatchUp catchUp;
+  private final List<KeptData.Kept> kept;
+  private final Set<TransactionPart> keptParts = new HashSet<>();
   private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
       new EnumMap<>(ProducerEvent.Kind.class);
   private volatile boolean hasDisputes;
@@ -79,12 +81,18 @@ public final class PartitionTransactions implements Outcomes {
     for (MarkerLoss loss : losses) {
       lossOf.computeIfAbsent(loss.part(), part -> new HashMap<>()).put(loss.replica(), loss);
     }
-    ledger.forEach(threads, this::sift);
+    KeptData keptData = new KeptData(ledger, replicas);
+    ledger.forEach(threads, (number, transaction) -> sift(number, transaction, keptData));
+    kept = keptData.found();
+    kept.forEach(each -> keptParts.add(each.part()));
   }
 
   /** Looks once at each transaction for what is asked of all, or again and again. */
-  private void sift(int number, ProducerTransaction transaction) {
+  private void sift(int number, ProducerTransaction transaction, KeptData keptData) {
     for (TransactionPart part : transaction.parts()) {
+      if (part.outcome() != Outcome.COMMITTED || lossOf.containsKey(part)) {
+        keptData.lookAt(part);
+      }
       boolean isDisputed = !findDisputants(part).isEmpty();
       if (isDisputed) {
         hasDisputes = true;
@@ -175,16 +183,19 @@ public final class PartitionTransactions implements Outcomes {
   public int contradicting(TransactionPart part, boolean isCommit) {
     int count = 0;
     for (int r = 0; r < ranges.size(); r++) {
-      boolean isOther =
-          (part.holders() & 1 << r) != 0
-              && ownOutcome(r, part)
-                  .map(own -> (own == ProducerEvent.Kind.COMMIT) != isCommit)
-                  .orElse(false);
-      if (isOther && loss(part, r).isEmpty()) {
+      if (endsOtherwise(r, part, isCommit) && loss(part, r).isEmpty()) {
         count++;
       }
     }
     return count;
+  }
+
+  /** Whether a replica has data of a part, and its own log does not end it so. */
+  public boolean endsOtherwise(int replica, TransactionPart part, boolean isCommit) {
+    return (part.holders() & 1 << replica) != 0
+        && ownOutcome(replica, part)
+            .filter(own -> (own == ProducerEvent.Kind.COMMIT) != isCommit)
+            .isPresent();
   }
 
   /** The next part of the same of which a replica has data. */
@@ -224,6 +235,16 @@ public final class PartitionTransactions implements Outcomes {
         .filter(missed -> missed.replica() == replica && missed.isCommit())
         .filter(missed -> offset < missed.endOffset())
         .findFirst();
+  }
+
+  /** Data that a cleaner has kept against the laws. */
+  public List<KeptData.Kept> kept() {
+    return kept;
+  }
+
+  /** Whether a part is among {@link #kept}. */
+  public boolean isKept(TransactionPart part) {
+    return keptParts.contains(part);
   }
 
   public TransactionLedger ledger() {
@@ -371,44 +392,53 @@ public final class PartitionTransactions implements Outcomes {
    * Ends of a kind that a replica may have missed, one for each producer, of transactions that can
    * have had a record above an offset: one that is listed, or one that no replica has any more.
    *
-   * @param recordsOf offsets of the records of a producer that others still have
+   * @param records that others still have; their ends come first, since they take less for granted
    * @param most that are looked for
    */
   List<MissedEnd> missedEnds(
-      ProducerEvent.Kind kind,
-      int replica,
-      long offset,
-      LongFunction<List<Long>> recordsOf,
-      int most) {
+      ProducerEvent.Kind kind, int replica, long offset, List<KeyRecord> records, int most) {
+    List<MissedEnd> all = missedEnds(kind, replica);
     Map<Long, MissedEnd> found = new LinkedHashMap<>();
-    for (MissedEnd missed : missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica)) {
+    for (KeyRecord record : records) {
+      if (record.offset() > offset && found.size() < most) {
+        endAround(all, record).ifPresent(missed -> found.put(missed.producerId(), missed));
+      }
+    }
+    for (MissedEnd missed : all) {
       if (missed.before() <= offset + 1 || found.size() == most) {
         break;
       }
-      if (!found.containsKey(missed.producerId())) {
-        possible(missed, offset, recordsOf)
-            .ifPresent(possible -> found.put(missed.producerId(), possible));
+      if (!found.containsKey(missed.producerId()) && hasRoom(missed, offset)) {
+        found.put(missed.producerId(), missed.withRecordGone());
       }
     }
     return List.copyOf(found.values());
   }
 
-  /** The end, if a record above an offset can have been in its transaction. */
-  private Optional<MissedEnd> possible(
-      MissedEnd missed, long offset, LongFunction<List<Long>> recordsOf) {
+  /** All ends of a kind that a replica may have missed, the highest first. */
+  public List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
+    return missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica);
+  }
+
+  /** An end of whose transaction a record can be. */
+  private static Optional<MissedEnd> endAround(List<MissedEnd> highestFirst, KeyRecord record) {
+    return highestFirst.stream()
+        .takeWhile(missed -> missed.before() > record.offset())
+        .filter(missed -> missed.canHaveEnded(record.producerId(), record.offset()))
+        .findFirst();
+  }
+
+  /**
+   * Whether a record above an offset that nobody has any more can have been in an end's
+   * transaction.
+   */
+  boolean hasRoom(MissedEnd missed, long offset) {
     long after = Math.max(offset, missed.after());
-    boolean isThere =
-        recordsOf.apply(missed.producerId()).stream()
-            .anyMatch(at -> at > after && at < missed.before());
-    if (isThere) {
-      return Optional.of(missed);
-    }
     // For a record, and the end of its transaction.
     if (missed.isEndGone() && !ledger.gapsBetween(after, missed.before(), 2).haveRoomFor(2)) {
-      return Optional.empty();
+      return false;
     }
-    boolean hasRoom = gaps == null || !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
-    return hasRoom ? Optional.of(missed.withRecordGone()) : Optional.empty();
+    return gaps == null || !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
   }
 
   /** Whether no replica shows what is at one of some offsets: any key can be there. */

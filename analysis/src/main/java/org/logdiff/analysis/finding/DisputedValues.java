@@ -6,6 +6,7 @@ import org.logdiff.analysis.diagnosis.Difference;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
@@ -16,6 +17,7 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.scan.KeyRecord;
 
 /**
  * Values that some replicas have and others lack, where it cannot be told who is right: each side
@@ -25,6 +27,9 @@ final class DisputedValues {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
 
+  /** Who has the value, and what others have against it. */
+  private record Sides(String summary, String against, List<Exhibit> exhibits) {}
+
   DisputedValues(PartitionContext context, PartitionTransactions transactions) {
     this.context = context;
     this.transactions = transactions;
@@ -33,10 +38,8 @@ final class DisputedValues {
   Finding finding(Difference value, List<Reading> readings) throws IOException {
     KeyEvaluation key = value.key();
     long offset = value.offset();
-    int holders = key.history.at(offset).mask();
-    int losers = losers(holders, offset);
-    int holder = Integer.numberOfTrailingZeros(holders);
-    int loser = Integer.numberOfTrailingZeros(losers);
+    int holders = value.value().mask();
+    Sides sides = value.judgement().row() == KeyCase.C ? ofTombstone(value) : ofValue(value);
     boolean mayBeCutOff =
         readings.stream()
             .flatMap(reading -> reading.faults().stream())
@@ -45,14 +48,7 @@ final class DisputedValues {
             FindingKind.DISPUTED_VALUE,
             Fingerprint.of(FindingKind.DISPUTED_VALUE, context, null, key.history.hash, offset),
             null,
-            context.names(holders)
-                + (Integer.bitCount(holders) == 1 ? " has" : " have")
-                + " a value at "
-                + offset
-                + " that "
-                + context.names(losers)
-                + (Integer.bitCount(losers) == 1 ? " lacks" : " lack")
-                + "; who is right cannot be told from these files")
+            sides.summary + "; who is right cannot be told from these files")
         .confidence(Confidence.INFERRED)
         .at(offset)
         .key(new KeyEvidence(key.history.key()))
@@ -61,16 +57,9 @@ final class DisputedValues {
             List.of(
                 new Step(
                     Confidence.OBSERVED,
-                    context.names(holders) + " has a value of the key at " + offset,
+                    subject(holders, "has", "have") + " a value of the key at " + offset,
                     null),
-                new Step(
-                    Confidence.OBSERVED,
-                    context.names(losers)
-                        + (Integer.bitCount(losers) == 1 ? " covers" : " cover")
-                        + " that offset and "
-                        + (Integer.bitCount(losers) == 1 ? "has" : "have")
-                        + " no later value of the key",
-                    null)))
+                new Step(Confidence.OBSERVED, sides.against, null)))
         .effects(new KeyView(key, context, transactions).effects())
         .remedy(
             List.of(
@@ -80,7 +69,7 @@ final class DisputedValues {
                     + (mayBeCutOff
                         ? " __cluster_metadata-0, or the controller's log, tells whether an election was unclean."
                         : "")))
-        .exhibits(exhibits(holder, loser, offset))
+        .exhibits(sides.exhibits)
         .readings(readings)
         .picture(
             new Pictures(context)
@@ -99,11 +88,51 @@ final class DisputedValues {
     return losers;
   }
 
-  private List<Exhibit> exhibits(int holder, int loser, long offset) throws IOException {
-    Replica without = context.replicas().get(loser);
+  private Sides ofValue(Difference value) throws IOException {
+    int holders = value.value().mask();
+    int losers = losers(holders, value.offset());
+    return new Sides(
+        subject(holders, "has", "have")
+            + " a value at "
+            + value.offset()
+            + " that "
+            + subject(losers, "lacks", "lack"),
+        subject(losers, "covers that offset and has", "cover that offset and have")
+            + " no later value of the key",
+        exhibitOf(value)
+            .absence(first(losers), value.offset(), "goes on here without it")
+            .toList());
+  }
+
+  private Sides ofTombstone(Difference value) throws IOException {
+    KeyRecord tombstone = value.key().history.at(value.judgement().tombstoneOffset());
+    String has = subject(tombstone.mask(), "has", "have");
+    return new Sides(
+        context.name(value.holder())
+            + " has a value at "
+            + value.offset()
+            + ", and "
+            + has
+            + " a tombstone for it that may have been aborted",
+        has
+            + " the key's tombstone at "
+            + tombstone.offset()
+            + ", in a transaction whose outcome is not proven",
+        exhibitOf(value)
+            .batch(first(tombstone.mask()), tombstone.offset(), "the tombstone")
+            .toList());
+  }
+
+  private Exhibits exhibitOf(Difference value) throws IOException {
     return new Exhibits()
-        .batch(context.replicas().get(holder), offset, "the value that is disputed")
-        .absence(without, offset, "goes on here without it")
-        .toList();
+        .batch(first(value.value().mask()), value.offset(), "the value that is disputed");
+  }
+
+  private Replica first(int mask) {
+    return context.replicas().get(Integer.numberOfTrailingZeros(mask));
+  }
+
+  private String subject(int mask, String ofOne, String ofSeveral) {
+    return context.names(mask) + " " + (Integer.bitCount(mask) == 1 ? ofOne : ofSeveral);
   }
 }

@@ -138,6 +138,21 @@ public final class LogFindings {
 
   private Finding misplaced(LonelyBatches.Misplaced misplaced) throws IOException {
     Replica a = context.replicas().get(misplaced.replica());
+    if (misplaced.replica() == misplaced.other()) {
+      return headerDamage(
+          a,
+          misplaced.offset(),
+          "the last batch of "
+              + a.name()
+              + " is at "
+              + misplaced.otherOffset()
+              + ", and by its broker's checkpoint at "
+              + misplaced.offset()
+              + "; they differ in one bit, and the checksum does not cover baseOffset",
+          new Exhibits()
+              .batch(a, misplaced.otherOffset(), "base offset " + misplaced.otherOffset())
+              .toList());
+    }
     Replica b = context.replicas().get(misplaced.other());
     return headerDamage(
         null,

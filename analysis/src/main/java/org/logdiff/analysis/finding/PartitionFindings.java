@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.diagnosis.Diagnosis;
 import org.logdiff.analysis.evidence.ClusterWord;
+import org.logdiff.analysis.evidence.KeptData;
 import org.logdiff.analysis.evidence.MissingSegments;
 import org.logdiff.analysis.evidence.Offsets;
 import org.logdiff.analysis.evidence.PartitionContext;
@@ -28,6 +29,8 @@ import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.scan.Survey;
 import org.logdiff.analysis.scan.Suspects;
 import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Makes the report of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
@@ -71,6 +74,7 @@ public final class PartitionFindings {
     }
     noteKeysLeftOut(evidence.suspects());
     noteLostWitnesses(findings);
+    noteKeptData();
     Set<String> fingerprints = new HashSet<>();
     findings.removeIf(finding -> !fingerprints.add(finding.fingerprint()));
     findings.sort(PartitionReport.ORDER);
@@ -138,6 +142,36 @@ public final class PartitionFindings {
                             + name
                             + ", which could tell, is damaged there",
                         true)));
+      }
+    }
+  }
+
+  /** Once for each replica that may have kept aborted records, or removed committed ones. */
+  private void noteKeptData() {
+    PartitionTransactions transactions = evidence.transactions();
+    for (int r = 0; r < replicas.size(); r++) {
+      for (KeptData.Kept kept : transactions.kept()) {
+        TransactionPart part = kept.part();
+        boolean isInDoubt =
+            r == kept.replica()
+                || (part.outcome() != Outcomes.Outcome.ABORTED
+                    && !transactions.endsOtherwise(r, part, false));
+        if (isInDoubt
+            && transactions.loss(part, r).isEmpty()
+            && ranges.get(r).covers(part.firstOffset())) {
+          notes.add(
+              new NotExamined(
+                  context.name(r),
+                  "whether it is right about the transaction of producer "
+                      + part.producerId()
+                      + " at "
+                      + part.firstOffset(),
+                  "the cleaner of "
+                      + context.name(kept.replica())
+                      + " has kept its records, though no COMMIT ends them there: a .txnindex was lost, or an old cleaner removed the marker too early",
+                  true));
+          break;
+        }
       }
     }
   }

@@ -126,6 +126,33 @@ record Readings(PartitionContext context) {
               : MissedEndReadings.misled(context, missed.aborts()),
           NOT_MISLED);
     }
+    if (loss instanceof Story.SupersededByKept kept) {
+      return new Told(
+          reading(
+              FindingKind.UNEXPLAINED_LOSS,
+              name,
+              LifeEvent.MISLED_CLEANER,
+              "the cleaner of "
+                  + name
+                  + " let the record at "
+                  + kept.offset()
+                  + " supersede the value, though no COMMIT ends it there: a .txnindex was lost, or a marker removed too early"),
+          NOT_MISLED);
+    }
+    if (loss instanceof Story.CommitOfValueMissed missed) {
+      return new Told(
+          reading(
+              FindingKind.UNEXPLAINED_LOSS,
+              name,
+              LifeEvent.MISLED_CLEANER,
+              name
+                  + " lacked the COMMIT of producer "
+                  + missed.part().producerId()
+                  + "'s transaction at "
+                  + missed.part().firstOffset()
+                  + ", and its cleaner removed the value as aborted"),
+          NOT_MISLED);
+    }
     if (loss instanceof Story.TailCutOff) {
       return new Told(
           reading(

@@ -22,13 +22,19 @@ final class ValueFindings {
   private static final Map<Story.Harmless, String> LEFT_OPEN =
       Map.of(
           Story.Harmless.COPIED_EARLIER,
-              "its tombstone may have come after this copy was made; copy all replicas again, at one time",
+          "its tombstone may have come after this copy was made; copy all replicas again, at one time",
           Story.Harmless.BEYOND_PARTING,
-              "its tombstone could only lie where the lineages have parted",
+          "its tombstone could only lie where the lineages have parted",
           Story.Harmless.IN_TAIL,
-              "the others lack it, and the lineages may have parted before it: keep it with the tail",
+          "the others lack it, and the lineages may have parted before it: keep it with the tail",
+          Story.Harmless.OUTCOME_OPEN,
+          "whether it is right there depends on a transaction whose outcome is not known",
+          Story.Harmless.MAY_BE_AHEAD,
+          "its tombstone may lie past this log's end, and the leader's log start takes the value away when it returns",
+          Story.Harmless.MAY_BE_CUT_OFF,
+          "it lacks the value, and its cleaner may have gone by a record that an unclean election has cut off",
           Story.Harmless.HIDDEN_BY_DAMAGE,
-              "the record that decides may lie in what is damaged or was not copied");
+          "the record that decides may lie in what is damaged or was not copied");
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -58,8 +64,8 @@ final class ValueFindings {
         disputes
             .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
             .add(explanation);
-      } else if (explanation.best().cause() instanceof Story.Harmless why) {
-        note(explanation, why);
+      } else if (explanation.best().cause() instanceof Story.Harmless) {
+        explanation.stories().forEach(story -> note(explanation, story));
       } else {
         explanation
             .told()
@@ -150,11 +156,11 @@ final class ValueFindings {
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 
-  private void note(Explanation explanation, Story.Harmless why) {
-    if (LEFT_OPEN.containsKey(why)) {
+  private void note(Explanation explanation, Story story) {
+    if (story.cause() instanceof Story.Harmless why && LEFT_OPEN.containsKey(why)) {
       notes.add(
           new NotExamined(
-              context.name(explanation.best().replica()),
+              context.name(story.replica()),
               "the key of the record at " + explanation.difference().offset(),
               LEFT_OPEN.get(why),
               true));

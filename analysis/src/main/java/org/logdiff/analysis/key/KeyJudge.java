@@ -75,7 +75,10 @@ public final class KeyJudge {
     }
     if (latest >= 0 && KeyState.isTombstone(states[latest])) {
       long tombstone = KeyState.offset(states[latest]);
-      KeyCase row = ranges.get(p).mayHideAtOrAbove(tombstone) ? KeyCase.Q : KeyCase.C;
+      KeyCase row =
+          ranges.get(p).mayHideAtOrAbove(tombstone) || mayHideLaterValue(p, tombstone)
+              ? KeyCase.Q
+              : KeyCase.C;
       return new KeyJudgement(row, p, latest, offset, tombstone);
     }
     return judgeDeleted(p, states, excuse);
@@ -112,7 +115,31 @@ public final class KeyJudge {
     }
     return witness < 0
         ? null
-        : new KeyJudgement(isHidden ? KeyCase.Q : KeyCase.D, p, witness, offset, -1);
+        : new KeyJudgement(
+            isHidden || mayHideLaterValue(p, offset) ? KeyCase.Q : KeyCase.D,
+            p,
+            witness,
+            offset,
+            -1);
+  }
+
+  /**
+   * Whether the key can have been written again where only a damaged log reaches. That would come
+   * with the catching up.
+   */
+  private boolean mayHideLaterValue(int p, long offset) {
+    long seenBelow = ranges.get(p).end();
+    for (ReplicaRange range : ranges) {
+      if (!range.mayHideAtOrAbove(offset)) {
+        seenBelow = Math.max(seenBelow, range.end());
+      }
+    }
+    for (ReplicaRange range : ranges) {
+      if (range.end() > seenBelow && range.mayHide(seenBelow, range.end() - 1)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

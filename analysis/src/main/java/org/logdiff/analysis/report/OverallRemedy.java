@@ -3,7 +3,9 @@ package org.logdiff.analysis.report;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.format.Bytes;
 
 /**
  * What to do about a partition as a whole.
@@ -65,20 +67,50 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
 
   /**
    * The lost tombstones whose deletion can be written again: every reading has the key deleted, and
-   * the replicas neither hold different logs nor lack a segment.
+   * no later value of it can be out of sight.
    */
   public static List<Finding> lostDeletions(PartitionReport partition) {
-    boolean isInConflict =
+    List<Finding> all =
         Stream.concat(
                 partition.findings().stream(), partition.background().knownFindings().stream())
+            .toList();
+    if (leaveOffsetsUncovered(partition.replicas())
+        || all.stream()
             .anyMatch(
                 f ->
                     f.kind() == FindingKind.CONFLICTING_RECORD
-                        || f.kind() == FindingKind.MISSING_SEGMENT);
+                        || f.kind() == FindingKind.MISSING_SEGMENT)) {
+      return List.of();
+    }
+    Set<Bytes> disputed =
+        all.stream()
+            .filter(f -> f.kind() == FindingKind.DISPUTED_VALUE && f.key() != null)
+            .map(f -> f.key().bytes())
+            .collect(Collectors.toSet());
     return partition.findings().stream()
-        .filter(finding -> !isInConflict && finding.kind() == FindingKind.LOST_TOMBSTONE)
-        .filter(finding -> finding.key() != null)
+        .filter(f -> f.kind() == FindingKind.LOST_TOMBSTONE && f.key() != null)
+        .filter(f -> disputed.isEmpty() || !disputed.contains(f.key().bytes()))
         .filter(f -> f.readings().stream().map(Reading::kind).allMatch(DELETED::contains))
         .toList();
+  }
+
+  /**
+   * Whether a log starts above the end of two others, which can then differ, and none shows what
+   * was written between.
+   */
+  private static boolean leaveOffsetsUncovered(List<ReplicaSummary> replicas) {
+    List<ReplicaSummary> known =
+        replicas.stream()
+            .filter(r -> r.logStartOffset() != null && r.logEndOffset() != null)
+            .toList();
+    for (ReplicaSummary later : known) {
+      List<ReplicaSummary> earlier =
+          known.stream().filter(r -> r.logStartOffset() < later.logStartOffset()).toList();
+      if (earlier.size() > 1
+          && earlier.stream().allMatch(r -> r.logEndOffset() < later.logStartOffset())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

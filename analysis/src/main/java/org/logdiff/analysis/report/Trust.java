@@ -115,6 +115,18 @@ public final class Trust {
     if (replica == null) {
       return;
     }
+    if (finding.mayBeOfIncompleteCopy() || needsHealing(finding)) {
+      finding.candidateOffsets().stream()
+          .limit(1)
+          .forEach(
+              range ->
+                  lastMissingOffset =
+                      Math.max(
+                          lastMissingOffset,
+                          finding.kind() == FindingKind.MISSING_SEGMENT
+                              ? range.last()
+                              : range.first()));
+    }
     if (finding.mayBeOfIncompleteCopy()) {
       incomplete.add(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica));
     } else if (needsHealing(finding)) {
@@ -122,9 +134,7 @@ public final class Trust {
       if (others.isEmpty()) {
         wrong.add(replica);
       }
-      finding.candidateOffsets().stream()
-          .limit(1)
-          .forEach(range -> lastMissingOffset = Math.max(lastMissingOffset, range.first()));
+
     } else if (WAITING.contains(finding.kind())) {
       waiting.add(replica);
     } else if (CONTRADICTORY.contains(finding.kind())) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.logdiff.analysis.align.Alignment;
 import org.logdiff.analysis.align.AlignmentListener;
 import org.logdiff.analysis.align.OffsetRanges;
@@ -24,7 +23,7 @@ public final class DetailScan implements AlignmentListener {
   /** Gaps told apart per chunk. */
   private static final int GAPS_KEPT = 1 << 18;
 
-  private final Set<KeyHash> suspects;
+  private final Map<KeyHash, Suspect> suspects;
   private final long lowestOffset;
   private final long[] ends;
 
@@ -50,7 +49,7 @@ public final class DetailScan implements AlignmentListener {
   /**
    * @param lowestOffset gaps below do not matter
    */
-  public DetailScan(Set<KeyHash> suspects, long lowestOffset, List<ReplicaRange> ranges) {
+  public DetailScan(Map<KeyHash, Suspect> suspects, long lowestOffset, List<ReplicaRange> ranges) {
     this.ends = ranges.stream().mapToLong(ReplicaRange::end).toArray();
     this.suspects = suspects;
     this.lowestOffset = lowestOffset;
@@ -82,8 +81,17 @@ public final class DetailScan implements AlignmentListener {
       return;
     }
     present(offset);
-    ReplicaCursor first =
-        alignment.cursor(Integer.numberOfTrailingZeros(areEqualBytes ? holders : mask));
+    for (int rest = mask; rest != 0; ) {
+      int agreeing = areEqualBytes ? rest : alignment.agreeingWithFirst(rest);
+      note(
+          offset,
+          agreeing,
+          alignment.cursor(Integer.numberOfTrailingZeros(areEqualBytes ? holders : agreeing)));
+      rest &= ~agreeing;
+    }
+  }
+
+  private void note(long offset, int mask, ReplicaCursor first) {
     SegmentCursor batch = first.span();
     RecordCursor record = first.records();
     if (batch.isControl() || !record.hasKey()) {
@@ -91,11 +99,12 @@ public final class DetailScan implements AlignmentListener {
     }
     markerKeys.add(record, offset, mask);
     KeyHash hash = KeyHash.of(record.array(), record.keyAt(), record.keyLength());
-    if (!suspects.contains(hash)) {
+    Suspect suspect = suspects.get(hash);
+    if (suspect == null) {
       return;
     }
     histories
-        .computeIfAbsent(hash, KeyHistory::new)
+        .computeIfAbsent(hash, any -> new KeyHistory(suspect))
         .add(
             record.key().orElseThrow(),
             new KeyRecord(

@@ -145,10 +145,27 @@ public final class DifferenceScan implements AlignmentListener {
     if (lackingMask != 0) {
       noteParting(mask, lackingMask, base, batch.partitionLeaderEpoch(), alignment);
     }
-    int withoutMask = lackingMask | endingBelow(base, alignment);
+    int withoutMask =
+        lackingMask | endingBelow(base, alignment) | onAnotherBatch(mask, batch, alignment);
     if (withoutMask != 0 && LonelyBatches.tellsBatchesApart(batch)) {
       lonely.add(mask, withoutMask, batch);
     }
+  }
+
+  /** A batch without records can lie on top of another replica's, and no record contradicts it. */
+  private static int onAnotherBatch(int mask, SegmentCursor batch, Alignment alignment) {
+    int others = 0;
+    for (int rest =
+            batch.recordsCount() == 0 ? alignment.standingAt(batch.baseOffset()) & ~mask : 0;
+        rest != 0;
+        rest &= rest - 1) {
+      SegmentCursor other = alignment.cursor(Integer.numberOfTrailingZeros(rest)).span();
+      if (other.baseOffset() != batch.baseOffset()
+          || LonelyBatches.origin(other) != LonelyBatches.origin(batch)) {
+        others |= Integer.lowestOneBit(rest);
+      }
+    }
+    return others;
   }
 
   /** A damaged base offset may point beyond all logs; one that is merely next is that of a log. */
@@ -232,13 +249,21 @@ public final class DifferenceScan implements AlignmentListener {
     if (lackingMask == 0 && !notes.isKept()) {
       return;
     }
+    if (lackingMask != 0) {
+      ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
+      noteLacking(offset, lackingMask, !first.span().isControl() && !first.records().hasKey());
+    }
+    for (int rest = mask; rest != 0; ) {
+      int agreeing = areEqualBytes ? rest : alignment.agreeingWithFirst(rest);
+      noteKey(offset, agreeing, lackingMask, alignment);
+      rest &= ~agreeing;
+    }
+  }
+
+  private void noteKey(long offset, int mask, int lackingMask, Alignment alignment) {
     ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
     RecordCursor record = first.records();
-    boolean isControl = first.span().isControl();
-    if (lackingMask != 0) {
-      noteLacking(offset, lackingMask, !isControl && !record.hasKey());
-    }
-    if (!isControl && record.hasKey()) {
+    if (!first.span().isControl() && record.hasKey()) {
       boolean isDecided = !first.span().isTransactional();
       if (isDecided || lackingMask != 0) {
         keys.met(

@@ -1,24 +1,30 @@
 package org.logdiff.analysis.scan;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.key.KeyHash;
+import org.logdiff.analysis.key.KeyState;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.format.Bytes;
 
 /** The records of one key under suspicion, on all replicas, by offset. */
 public final class KeyHistory {
-  /** A key that is written over and over has a long history; only its latest records matter. */
+  /**
+   * A key that is written over and over has a long history; only its latest records matter, and
+   * each replica's last.
+   */
   private static final int LATEST_KEPT = 64;
 
   public final KeyHash hash;
   private Bytes key;
   private final List<KeyRecord> records = new ArrayList<>();
-  private long dropped;
+  private final long[] finalStates;
 
-  public KeyHistory(KeyHash hash) {
-    this.hash = hash;
+  public KeyHistory(Suspect suspect) {
+    hash = suspect.hash();
+    finalStates = suspect.states();
   }
 
   void add(Bytes itsKey, KeyRecord record) {
@@ -27,16 +33,18 @@ public final class KeyHistory {
     }
     records.add(record);
     if (records.size() > 2 * LATEST_KEPT) {
-      dropped += LATEST_KEPT;
-      records.subList(0, LATEST_KEPT).clear();
+      records.subList(0, LATEST_KEPT).removeIf(old -> !isFinalSomewhere(old));
     }
+  }
+
+  private boolean isFinalSomewhere(KeyRecord record) {
+    return Arrays.stream(finalStates).anyMatch(state -> KeyState.offset(state) == record.offset());
   }
 
   public void addAll(KeyHistory later) {
     for (KeyRecord record : later.records) {
       add(later.key, record);
     }
-    dropped += later.dropped;
   }
 
   public Bytes key() {
@@ -45,11 +53,6 @@ public final class KeyHistory {
 
   public List<KeyRecord> records() {
     return records;
-  }
-
-  /** How many older records are not kept. */
-  long dropped() {
-    return dropped;
   }
 
   /** The record at an offset, or null. */

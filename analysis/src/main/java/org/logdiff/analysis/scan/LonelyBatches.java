@@ -24,6 +24,9 @@ public final class LonelyBatches {
   /** Of this many it is plain what has happened. */
   private static final int LISTED = 256;
 
+  private static final long NO_ORIGIN = 0;
+  private static final long SCATTER = 0x9e3779b97f4a7c15L;
+
   /** The first ones, which may belong to batches of the chunk before. */
   private final List<Lonely> first = new ArrayList<>();
 
@@ -37,11 +40,15 @@ public final class LonelyBatches {
       long lastOffset,
       long crc,
       long size,
-      int leaderEpoch) {
+      int leaderEpoch,
+      long origin) {
     /** With another leader epoch it is one that a producer has sent again, to the next leader. */
     boolean isSameAs(Lonely other) {
-      return crc == other.crc
-          && size == other.size
+      boolean isRewritten =
+          origin != NO_ORIGIN
+              && origin == other.origin
+              && Long.bitCount(baseOffset ^ other.baseOffset) == 1;
+      return ((crc == other.crc && size == other.size) || isRewritten)
           && leaderEpoch == other.leaderEpoch
           && (lackingMask & other.mask) != 0
           && (other.lackingMask & mask) != 0;
@@ -52,7 +59,8 @@ public final class LonelyBatches {
    * The same bytes under the checksum at different offsets: one base offset is damaged, for it lies
    * outside the checksum.
    *
-   * @param replica has the batch at {@code offset} only, the other at {@code otherOffset} only
+   * @param replica has the batch at {@code offset} only, the other at {@code otherOffset} only;
+   *     both are the same if its own checkpoint shows it
    */
   public record Misplaced(int replica, long offset, int other, long otherOffset, long lastOffset) {}
 
@@ -73,12 +81,26 @@ public final class LonelyBatches {
             batch.lastOffset(),
             crc,
             batch.length(),
-            batch.partitionLeaderEpoch());
+            batch.partitionLeaderEpoch(),
+            origin(batch));
     latest.forEach(there -> match(there, here));
     if (first.size() < REACH) {
       first.add(here);
     }
     keep(here);
+  }
+
+  /**
+   * A hash of what tells a producer's batches apart, and stays when a cleaner rewrites or empties
+   * one.
+   */
+  static long origin(SegmentCursor batch) {
+    if (batch.producerId() < 0 || (!batch.isControl() && batch.baseSequence() < 0)) {
+      return NO_ORIGIN;
+    }
+    long hash = (batch.producerId() + 1) * SCATTER + batch.producerEpoch();
+    hash = hash * SCATTER + (batch.isControl() ? batch.maxTimestamp() : batch.baseSequence());
+    return hash * SCATTER + batch.lastOffsetDelta();
   }
 
   /** Adds the batches of the next chunk. */
@@ -97,8 +119,8 @@ public final class LonelyBatches {
     return misplaced;
   }
 
-  /** Takes one that only its records show, since a cleaner has rewritten the batch somewhere. */
-  public void addRewritten(Misplaced found) {
+  /** Takes one that only its records or a checkpoint show. */
+  public void add(Misplaced found) {
     Predicate<Misplaced> isSame =
         known -> known.offset() == found.offset() && known.otherOffset() == found.otherOffset();
     if (misplaced.stream()

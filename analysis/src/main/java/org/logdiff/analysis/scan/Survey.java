@@ -1,5 +1,6 @@
 package org.logdiff.analysis.scan;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -78,7 +79,10 @@ public final class Survey {
   }
 
   /** To be called after the last chunk. */
-  public void finish() {
+  public void finish() throws IOException {
+    for (int r = 0; r < replicas.size(); r++) {
+      MisplacedEnd.of(r, replicas.get(r)).ifPresent(lonely::add);
+    }
     tails = new DamagedTails(replicas, damages);
     long end = replicas.stream().mapToLong(Replica::logEndOffset).max().orElse(0);
     if (next != Long.MIN_VALUE && next < end) {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.key.KeyHash;
 import org.logdiff.analysis.key.KeyJudge;
@@ -137,9 +137,9 @@ public final class Suspects implements KeyTable.Visitor {
         .orElse(Long.MAX_VALUE);
   }
 
-  public Set<KeyHash> hashes() {
-    Set<KeyHash> hashes = new HashSet<>();
-    kept.forEach(suspect -> hashes.add(suspect.hash()));
-    return hashes;
+  public Map<KeyHash, Suspect> byHash() {
+    Map<KeyHash, Suspect> all = new HashMap<>();
+    kept.forEach(suspect -> all.put(suspect.hash(), suspect));
+    return all;
   }
 }

@@ -62,13 +62,14 @@ public final class MarkerCatchUp {
 
   /**
    * Whether a replica's log start takes all the data away, and either the other is emptied by it or
-   * a later marker ends what is left of the transaction.
+   * a later marker ends what is left of the transaction. Damage can hide such a marker.
    */
   private boolean heals(int source, int behind, TransactionPart part, long offset) {
     long start = ranges.get(source).start();
     return start > part.lastOffsetOn(behind)
         && (start > ranges.get(behind).end()
-            || ledger.hasEndAbove(source, part.producerId(), offset));
+            || ledger.hasEndAbove(source, part.producerId(), offset)
+            || ranges.get(source).mayHideAtOrAbove(offset));
   }
 
   /**

@@ -193,6 +193,11 @@ public final class MarkerJudge {
       return null;
     }
     if (end.fullMask() == 0 && !catchUp.mayBeHealed(q, part, end.offset())) {
+      // It may be there still, in what is damaged or was not copied.
+      if (ranges.stream().anyMatch(range -> range.mayHide(end.offset(), end.offset()))) {
+        return new MarkerLoss(
+            MarkerCase.L_AT_RISK, q, witness, transaction, part, candidates, isExact);
+      }
       return new MarkerLoss(MarkerCase.L_GONE, q, witness, transaction, part, candidates, isExact);
     }
     for (int y = 0; y < ranges.size(); y++) {

@@ -14,6 +14,8 @@ package org.logdiff.analysis.transaction;
  *     COMMIT, -1 if no replica has anything of that marker any more
  * @param isEndGone whether no replica has anything of the end either, so that it needs a place too
  * @param isRecordGone whether no replica has the record any more that makes the difference
+ * @param latestMs by when the end was written, by a broker's clock; -1 if some replica has it in
+ *     full
  */
 public record MissedEnd(
     ProducerEvent.Kind kind,
@@ -23,7 +25,8 @@ public record MissedEnd(
     long before,
     long wrongEndOffset,
     boolean isEndGone,
-    boolean isRecordGone) {
+    boolean isRecordGone,
+    long latestMs) {
 
   /** How much this explanation takes for granted: the missed end, and what nobody has seen. */
   public int faults() {
@@ -32,6 +35,12 @@ public record MissedEnd(
 
   /** The same, with a record that nobody has any more. */
   public MissedEnd withRecordGone() {
-    return new MissedEnd(kind, replica, producerId, after, before, wrongEndOffset, isEndGone, true);
+    return new MissedEnd(
+        kind, replica, producerId, after, before, wrongEndOffset, isEndGone, true, latestMs);
+  }
+
+  /** Whether a producer's record can be of its transaction. */
+  public boolean canHaveEnded(long writerId, long offset) {
+    return writerId == producerId && after < offset && offset < before;
   }
 }

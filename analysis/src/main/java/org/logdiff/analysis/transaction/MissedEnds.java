@@ -43,9 +43,13 @@ final class MissedEnds {
 
   private void add(int r, List<ProducerEvent> events, boolean isProtocol2, List<MissedEnd> missed) {
     long[] previousEnds = previousEnds(events);
+    long nextMarkerMs = -1;
     long wrongEnd = -1;
     for (int i = events.size() - 1; i >= 0; i--) {
       ProducerEvent event = events.get(i);
+      if (event.kind() != ProducerEvent.Kind.DATA) {
+        nextMarkerMs = event.lastTimestamp();
+      }
       boolean isHere = (event.mask() & 1 << r) != 0;
       if (event.kind().isEnd() && (isHere || isRemovedWrongEnd(r, event))) {
         wrongEnd = event.kind() == kind ? -1 : event.firstOffset();
@@ -71,7 +75,8 @@ final class MissedEnds {
                   event.firstOffset(),
                   wrongEnd,
                   false,
-                  false));
+                  false,
+                  event.kind() == kind ? -1 : event.lastTimestamp()));
         }
         boolean mayHaveBeenHere = isHere || ranges.get(r).covers(event.firstOffset());
         if (event.kind() == ProducerEvent.Kind.GRAVESTONE && mayHaveBeenHere && wrongEnd < 0) {
@@ -96,7 +101,8 @@ final class MissedEnds {
                 event.firstOffset(),
                 wrongEnd,
                 true,
-                false));
+                false,
+                nextMarkerMs));
       }
     }
   }

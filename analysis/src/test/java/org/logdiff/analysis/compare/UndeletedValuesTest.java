@@ -71,9 +71,7 @@ class UndeletedValuesTest {
   /** Its producer's clock may have been ahead: the value may be older than the absence. */
   @Test
   void oneThatWasAwayShortlyBeforeMayHaveMissedTheTombstone() {
-    assertEquals(
-        List.of("lost-tombstone on kafka1 at [3-4]", "lost-tombstone on kafka3 at [3-4]"),
-        found(afterAbsences(1000, 3_500_000)));
+    assertEquals(List.of("disputed-value on null at 2"), found(afterAbsences(1000, 3_500_000)));
   }
 
   /**

@@ -186,7 +186,26 @@ class KeyJudgeTest {
       return null;
     }
     assertTrue(own.covers(latest.offset()), "else it would be behind");
-    return own.mayHideAtOrAbove(latest.offset()) ? KeyCase.Q : KeyCase.C;
+    return own.mayHideAtOrAbove(latest.offset()) || mayHideLaterValue(own, others, latest.offset())
+        ? KeyCase.Q
+        : KeyCase.C;
+  }
+
+  /**
+   * q: a later value may be hidden past the end of P, and of all that hide nothing from an offset
+   * on.
+   */
+  private static boolean mayHideLaterValue(View own, List<View> others, long offset) {
+    return others.stream()
+        .flatMap(other -> other.range().unknown().stream())
+        .map(OffsetRange::last)
+        .anyMatch(
+            hidden ->
+                hidden >= own.range().end()
+                    && others.stream()
+                        .allMatch(
+                            other ->
+                                other.mayHideAtOrAbove(offset) || hidden >= other.range().end()));
   }
 
   /**
@@ -216,7 +235,9 @@ class KeyJudgeTest {
       for (long value : values) {
         if (isGone(value, other)) {
           boolean isHidden =
-              own.mayHideAtOrAbove(own.offset() + 1) || other.mayHideAtOrAbove(value);
+              own.mayHideAtOrAbove(own.offset() + 1)
+                  || other.mayHideAtOrAbove(value)
+                  || mayHideLaterValue(own, others, own.offset());
           rows.add(isHidden ? KeyCase.Q : KeyCase.D);
         }
       }

@@ -291,6 +291,11 @@ final class Cluster {
 
   private void elect(ModelReplica newLeader) {
     if (newLeader != leader) {
+      // A log that was truncated into a gap ends beyond its last batch. No follower gets there, and
+      // so into the ISR, before the next append.
+      require(
+          newLeader.logEndOffset() == leader.logEndOffset(),
+          "replica " + newLeader.nodeId() + " has not reached the leader's log end");
       leader = newLeader;
       leaderEpoch++;
       leader.becomeLeader(leaderEpoch);

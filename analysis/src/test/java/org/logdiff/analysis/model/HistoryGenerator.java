@@ -391,6 +391,9 @@ public final class HistoryGenerator {
   private void happen(Event event) {
     cluster.apply(event);
     events.add(event);
+    if (cluster.leader().endsInGap()) {
+      happen(new Event.Append("", List.of(new Write(FILLER, "v0")), Codec.NONE));
+    }
   }
 
   private boolean chance(int percent) {

@@ -404,4 +404,10 @@ final class ModelReplica {
         online,
         !killed);
   }
+
+  /** Whether a truncation has left it without the batch before its log end. */
+  boolean endsInGap() {
+    return logStartOffset < logEndOffset
+        && batches().stream().noneMatch(batch -> batch.nextOffset() == logEndOffset);
+  }
 }

@@ -1,0 +1,113 @@
+package org.logdiff.analysis.diagnosis;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.OutcomeReading;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * Replicas that are at fault by only one outcome of a transaction that nothing proves. That is no
+ * finding, but none of them is a source to rebuild from.
+ */
+final class OpenOutcomes {
+  private final PartitionTransactions transactions;
+  private final OutcomeDecisions decisions;
+  private final CutOffTails tails;
+  private final MissedAborts aborts;
+
+  OpenOutcomes(
+      PartitionTransactions transactions,
+      OutcomeDecisions decisions,
+      CutOffTails tails,
+      MissedAborts aborts) {
+    this.transactions = transactions;
+    this.decisions = decisions;
+    this.tails = tails;
+    this.aborts = aborts;
+  }
+
+  /**
+   * One for each such replica, by the first key that shows it.
+   *
+   * @param certain what is said whatever the outcomes
+   */
+  List<Explanation> doubts(List<KeyEvaluation> keys, List<Explanation> certain) throws IOException {
+    Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
+    certain.stream()
+        .flatMap(each -> each.stories().stream())
+        .filter(story -> story.cause() != Story.Harmless.CATCHES_UP)
+        .forEach(story -> named.add(story.replica()));
+    List<Explanation> doubts = new ArrayList<>();
+    for (Tried tried : tried()) {
+      for (KeyEvaluation key : keys) {
+        for (KeyJudgement judgement : key.judge(tried.reading)) {
+          Difference difference = Difference.of(key, judgement, tried.reading);
+          atFault(difference, tried).stream()
+              .filter(named::add)
+              .forEach(
+                  replica ->
+                      doubts.add(
+                          new Explanation(
+                              difference,
+                              List.of(
+                                  new Story(
+                                      replica,
+                                      Story.Support.ORDINARY,
+                                      Story.Harmless.OUTCOME_OPEN)),
+                              -1)));
+        }
+      }
+    }
+    return doubts;
+  }
+
+  /**
+   * @param isAsLikely whether it needs no more faults than the reading that was taken
+   */
+  private record Tried(OutcomeReading reading, boolean isAsLikely) {}
+
+  private List<Tried> tried() {
+    OutcomeReading taken = decisions.reading();
+    Set<TransactionPart> undecided = Set.copyOf(decisions.undecided());
+    List<Tried> tried = new ArrayList<>();
+    for (OutcomeDecisions.Decision decision : decisions.all()) {
+      TransactionPart part = decision.part();
+      boolean isLost =
+          IntStream.range(0, Integer.SIZE)
+              .anyMatch(
+                  r ->
+                      transactions.loss(part, r).isPresent()
+                          || transactions.endsOtherwise(r, part, decision.isCommit()));
+      if (isLost && !decision.isByCoordinator()) {
+        tried.add(new Tried(taken.with(part, !decision.isCommit()), undecided.contains(part)));
+      }
+    }
+    if (!undecided.isEmpty()) {
+      tried.add(new Tried(taken, true));
+    }
+    return tried;
+  }
+
+  /**
+   * An outcome that needs more faults counts only against those whose own lives can have cost them
+   * the value.
+   */
+  private List<Integer> atFault(Difference difference, Tried tried) throws IOException {
+    List<Integer> replicas = new ArrayList<>(tails.likelyAmong(difference));
+    if (difference.judgement().row() == KeyCase.D && aborts.wasLoserAwayForAnEnd(difference)) {
+      replicas.addAll(difference.losers());
+    }
+    if (tried.isAsLikely) {
+      replicas.add(difference.judgement().replica());
+    }
+    return replicas;
+  }
+}

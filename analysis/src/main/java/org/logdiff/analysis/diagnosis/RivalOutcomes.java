@@ -1,0 +1,107 @@
+package org.logdiff.analysis.diagnosis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.OutcomeReading;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
+import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
+import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * Outcomes that were not taken, by which a blamed replica lacks nothing at all and others are at
+ * fault instead. Counting faults does not decide that: several replicas with one fault may be
+ * copies of each other.
+ */
+final class RivalOutcomes {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final OutcomeDecisions decisions;
+  private final List<KeyEvaluation> keys;
+  private final Map<TransactionPart, Blamed> blamed = new HashMap<>();
+
+  /**
+   * @param byPart what replicas lack of the transaction and its keys
+   * @param all that lack anything
+   */
+  private record Blamed(Map<Integer, FindingKind> byPart, Set<Integer> all) {}
+
+  RivalOutcomes(PartitionEvidence evidence, OutcomeDecisions decisions) {
+    context = evidence.context();
+    transactions = evidence.transactions();
+    keys = evidence.details().orElseThrow().keys();
+    this.decisions = decisions;
+  }
+
+  /** Those that clear the replica which has the value. */
+  List<Story> of(Difference difference) {
+    List<Story> stories = new ArrayList<>();
+    for (TransactionPart part : difference.key().unprovenParts()) {
+      Blamed others = blamed.computeIfAbsent(part, this::blamedOtherwise);
+      if (!others.all.contains(difference.holder())) {
+        others.byPart.forEach((replica, kind) -> stories.add(story(part, replica, kind)));
+      }
+    }
+    return stories;
+  }
+
+  private Story story(TransactionPart part, int replica, FindingKind kind) {
+    boolean isCommit = decisions.reading().isCommitted(part);
+    return new Story(
+        replica,
+        Story.Support.ORDINARY,
+        new Story.OtherOutcome(
+            new Reading(
+                kind, context.name(replica), List.of(OutcomeReadings.outcome(part, !isCommit))),
+            List.of(OutcomeReadings.outcome(part, isCommit))));
+  }
+
+  /** Nobody, if something speaks against the other outcome. */
+  private Blamed blamedOtherwise(TransactionPart part) {
+    Blamed others = new Blamed(new TreeMap<>(), new HashSet<>());
+    if (!decisions.mayHaveEndedOtherwise(part)) {
+      return others;
+    }
+    boolean isCommit = !decisions.reading().isCommitted(part);
+    OutcomeReading otherwise = decisions.reading().with(part, isCommit);
+    for (KeyEvaluation key : keys) {
+      for (KeyJudgement judgement : key.judge(otherwise)) {
+        if (judgement.row() != KeyCase.Q) {
+          others.all.add(judgement.replica());
+          if (key.unprovenParts().contains(part)) {
+            others.byPart.put(judgement.replica(), OutcomeReadings.kindOf(judgement.row()));
+          }
+        }
+      }
+    }
+    for (int r = 0; r < context.replicas().size(); r++) {
+      if (lacksEnd(r, part, isCommit)) {
+        others.byPart.put(
+            r, isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER);
+        others.all.add(r);
+      }
+    }
+    others.all.addAll(LostEnds.lackingAny(transactions, decisions));
+    return others;
+  }
+
+  private boolean lacksEnd(int replica, TransactionPart part, boolean isCommit) {
+    return transactions.loss(part, replica).filter(PartitionTransactions::isCertain).isPresent()
+        || ((part.holders() & 1 << replica) != 0
+            && transactions
+                .outcomeAfterCatchUp(replica, part)
+                .filter(end -> (end == ProducerEvent.Kind.COMMIT) != isCommit)
+                .isPresent());
+  }
+}
