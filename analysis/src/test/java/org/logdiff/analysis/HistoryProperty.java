@@ -39,6 +39,8 @@ enum HistoryProperty {
   DOES_NO_HARM_AFTER_CLEAN_ELECTIONS_WITH_CLUSTER_METADATA(afterCleanElections()),
   DOES_NO_HARM_IN_ALL_LIVES(HistoryOptions.small().withLives(Life.values())),
   DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA(HistoryOptions.small().withLives(Life.values())),
+  DOES_NO_HARM_ON_TWO_TO_FIVE_REPLICAS_WITH_CLUSTER_METADATA(
+      HistoryOptions.small().withLives(Life.values())),
   DOES_NO_HARM_ON_CHANGED_DISKS_WITH_CLUSTER_METADATA(
       HistoryOptions.small().withLives(Life.MADE_ANEW)),
   DOES_NO_HARM_AFTER_OLD_CLEANER_BUGS_WITH_CLUSTER_METADATA(
@@ -125,6 +127,10 @@ enum HistoryProperty {
                   .withSegmentBytes(400)
                   .withKeysPerPass(3)
                   .withBug(OldCleanerBug.values()[(int) (seed % OldCleanerBug.values().length)]));
+    }
+    if (this == DOES_NO_HARM_ON_TWO_TO_FIVE_REPLICAS_WITH_CLUSTER_METADATA) {
+      return (seed % 2 == 0 ? options : options.withTransactions())
+          .withReplicas(List.of(2, 4, 5).get((int) (seed % 3)));
     }
     if (isJudgedByHarm()) {
       return seed % 2 == 0 ? options : options.withTransactions();

@@ -123,8 +123,8 @@ public final class CutOffTails {
   }
 
   /**
-   * Offsets of values of unproven transactions that a known unclean election can have cost all who
-   * lack them. That they are gone says nothing of the outcome.
+   * Offsets of values, of keys in unproven transactions, that a known unclean election can have
+   * cost all who lack them. That they are gone says nothing of the outcome.
    */
   Set<Long> explained(List<KeyEvaluation> keys) throws IOException {
     Set<Long> offsets = new HashSet<>();
@@ -134,10 +134,11 @@ public final class CutOffTails {
     for (KeyEvaluation key : keys) {
       for (KeyRecord value : key.history.records()) {
         TransactionPart part = key.partOf(value);
+        OutcomeReading counting =
+            part == null ? OutcomeReading.NONE : OutcomeReading.NONE.with(part, true);
         if (!value.isTombstone()
-            && key.unprovenParts().contains(part)
-            && sign(value, key.witnesses(value.offset(), OutcomeReading.NONE.with(part, true)))
-                    .compareTo(Sign.AS_LIKELY)
+            && !key.unprovenParts().isEmpty()
+            && sign(value, key.witnesses(value.offset(), counting)).compareTo(Sign.AS_LIKELY)
                 >= 0) {
           offsets.add(value.offset());
         }

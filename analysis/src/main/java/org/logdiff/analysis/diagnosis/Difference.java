@@ -23,6 +23,17 @@ public record Difference(
       return new Difference(key, judgement, judgement.witness(), List.of(judgement.replica()));
     }
     List<Integer> witnesses = key.witnesses(judgement.offset(), reading);
+    // One that ends before a later value knows nothing of the last tombstone.
+    List<Integer> ofLatest =
+        key.witnesses(key.highestOffset(reading), reading).stream()
+            .filter(witnesses::contains)
+            .toList();
+    if (judgement.row() == KeyCase.D
+        && !ofLatest.isEmpty()
+        && !ofLatest.contains(judgement.witness())) {
+      return new Difference(key, judgement, judgement.replica(), ofLatest)
+          .witnessedBy(ofLatest.get(0));
+    }
     return new Difference(
         key,
         judgement,

@@ -33,6 +33,7 @@ final class MissedAborts {
   private final PartitionTransactions transactions;
   private final OutcomeReading reading;
   private final List<TransactionPart> undecided;
+  private final LongAbsences longAbsences;
 
   MissedAborts(
       PartitionContext context, PartitionTransactions transactions, OutcomeDecisions decisions) {
@@ -40,6 +41,7 @@ final class MissedAborts {
     this.transactions = transactions;
     reading = decisions.reading();
     undecided = decisions.undecided();
+    longAbsences = new LongAbsences(context);
   }
 
   /** Empty if the replica has received everything, or there is no room for it. */
@@ -129,8 +131,8 @@ final class MissedAborts {
   }
 
   /**
-   * Whether a loser was away for long, without the holder, when an ABORT can have been written that
-   * nobody has any more. The other losers may be copies of that one.
+   * Whether a loser was away for long, without the holder, when an ABORT can have been written. The
+   * other losers may be copies of that one.
    */
   boolean wasLoserAwayForAnEnd(Difference difference) {
     if (difference.losers().stream()
@@ -139,13 +141,15 @@ final class MissedAborts {
     }
     long writtenMs = difference.value().timestamp();
     for (int loser : difference.losers()) {
-      for (ClusterWord.Absence absence : context.longAbsencesWithout(loser, difference.holder())) {
+      for (ClusterWord.Absence absence : longAbsences.without(loser, difference.holder())) {
         // A value with a later time than the end after it has a clock that is ahead.
         if (transactions.missedEnds(ProducerEvent.Kind.ABORT, loser).stream()
             .takeWhile(end -> end.before() > difference.offset())
             .filter(
                 end ->
-                    absence.fromMs() <= end.latestMs()
+                    (end.isEndGone()
+                            ? absence.fromMs() <= end.latestMs()
+                            : absence.includes(end.latestMs()))
                         && (writtenMs <= absence.fromMs() || writtenMs > end.latestMs()))
             .anyMatch(end -> difference.key().canBeIn(end, difference.offset()))) {
           return true;

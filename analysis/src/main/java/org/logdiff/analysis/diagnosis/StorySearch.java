@@ -74,8 +74,14 @@ final class StorySearch {
                         && transactions.hasLostWithin(r, difference.offset()))
             .findFirst()
             .orElse(-1);
+    // Beside an overlap, the value's own offset can be the damaged one.
+    boolean isUnsure =
+        difference
+            .holders()
+            .allMatch(
+                r -> context.ranges().get(r).mayHide(difference.offset(), difference.offset()));
     List<Story> stories =
-        switch (difference.judgement().row()) {
+        switch (isUnsure ? KeyCase.Q : difference.judgement().row()) {
           case Q -> only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
           case E_AT_RISK -> only(difference, new Story.TombstoneAtRisk());
           case G -> ofLostValue(difference, tails.sign(difference), inSync >= 0);

@@ -124,7 +124,7 @@ public interface ClusterWord {
       return untilMs != null;
     }
 
-    boolean includes(long atMs) {
+    public boolean includes(long atMs) {
       return fromMs <= atMs && (!isOver() || atMs < untilMs);
     }
 

@@ -140,6 +140,7 @@ public final class KeyEvaluation {
     KeyJudge judge = new KeyJudge(ranges);
     long[] states = states(reading);
     return IntStream.range(0, states.length)
+        .filter(r -> !ranges.get(r).mayHide(offset, offset))
         .filter(r -> judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)))
         .boxed()
         .toList();

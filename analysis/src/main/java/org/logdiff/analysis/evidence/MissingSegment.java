@@ -107,12 +107,17 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
         replica.segments().get(segment + 1).baseOffset() - 1);
   }
 
-  /** A checkpoint within an earlier segment is older than that segment, and says nothing. */
+  /**
+   * A checkpoint within an earlier segment is older than that segment, and says nothing, unless it
+   * was reset to the log start.
+   */
   private static Optional<OffsetRange> notCleaned(Replica replica, OffsetRange gap) {
     long cleanedTo =
         Math.max(replica.cleanedTo().orElse(0), replica.segments().get(0).baseOffset());
     return replica.knowsCheckpoints()
-            && (gap.contains(cleanedTo) || replica.isSegmentBase(cleanedTo))
+            && (gap.contains(cleanedTo)
+                || replica.isSegmentBase(cleanedTo)
+                || cleanedTo == replica.logStartOffset())
         ? range(Math.max(gap.first(), cleanedTo), gap.last())
         : Optional.empty();
   }

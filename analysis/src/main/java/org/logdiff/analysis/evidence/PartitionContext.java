@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -230,24 +229,5 @@ public record PartitionContext(
                             absence.isOver()
                                 ? !absence.isShorterThan(keptMs)
                                 : behind.contains(node)));
-  }
-
-  /**
-   * The absences of a replica that lasted as long as end markers are kept, and in the middle of
-   * which another was there.
-   */
-  public List<ClusterWord.Absence> longAbsencesWithout(int replica, int other) {
-    long keptMs = cluster.shortestDeleteRetentionMs();
-    return absences(replica)
-        .filter(absence -> absence.isOver() && !absence.isShorterThan(keptMs))
-        .filter(
-            absence ->
-                absences(other)
-                    .noneMatch(too -> too.includes((absence.fromMs() + absence.untilMs()) / 2)))
-        .toList();
-  }
-
-  private Stream<ClusterWord.Absence> absences(int replica) {
-    return replicas.get(replica).nodeId().stream().flatMap(node -> cluster.absences(node).stream());
   }
 }

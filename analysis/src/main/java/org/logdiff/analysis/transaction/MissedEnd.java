@@ -14,8 +14,8 @@ package org.logdiff.analysis.transaction;
  *     COMMIT, -1 if no replica has anything of that marker any more
  * @param isEndGone whether no replica has anything of the end either, so that it needs a place too
  * @param isRecordGone whether no replica has the record any more that makes the difference
- * @param latestMs by when the end was written, by a broker's clock; -1 if some replica has it in
- *     full
+ * @param latestMs when the end was written, by its leader's clock; if it is gone, when the
+ *     producer's next was
  */
 public record MissedEnd(
     ProducerEvent.Kind kind,

@@ -76,7 +76,7 @@ final class MissedEnds {
                   wrongEnd,
                   false,
                   false,
-                  event.kind() == kind ? -1 : event.lastTimestamp()));
+                  event.lastTimestamp()));
         }
         boolean mayHaveBeenHere = isHere || ranges.get(r).covers(event.firstOffset());
         if (event.kind() == ProducerEvent.Kind.GRAVESTONE && mayHaveBeenHere && wrongEnd < 0) {

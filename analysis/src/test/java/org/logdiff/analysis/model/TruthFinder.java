@@ -177,10 +177,10 @@ final class TruthFinder {
             expected.get().offset(),
             orphanOffset,
             allOffsets,
-            visibility(replica, actual.get())));
+            visibility(replica, actual.get(), allOffsets.get(0))));
   }
 
-  private Visibility visibility(ModelReplica replica, Written orphan) {
+  private Visibility visibility(ModelReplica replica, Written orphan, long tombstoneOffset) {
     String key = orphan.record().key();
     List<ModelReplica> witnesses =
         others(replica)
@@ -188,6 +188,9 @@ final class TruthFinder {
             // One that ends below the COMMIT does not show the value yet.
             .filter(other -> orphan.tookEffectBelow(other.logEndOffset()))
             .filter(other -> !actual(other, key).equals(Optional.of(orphan)))
+            // One that ends below the tombstone lacks the key for a fault of its own.
+            .filter(
+                other -> other.logEndOffset() > tombstoneOffset || actual(other, key).isPresent())
             .toList();
     if (witnesses.isEmpty()) {
       return Visibility.INVISIBLE;
