@@ -21,24 +21,14 @@ public record Diagnosis(
     }
     PartitionEvidence.Details details = evidence.details().get();
     CutOffTails tails = new CutOffTails(evidence.context(), details.gaps());
-    OutcomeDecisions outcomes =
-        new OutcomeDecisions(
-            details.keys(),
-            evidence.transactions(),
-            evidence.context(),
-            tails.explained(details.keys()));
+    OutcomeDecisions outcomes = new OutcomeDecisions(evidence, tails.explained(details.keys()));
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
-    for (LostEnds.LostEnd end : ends) {
-      if (end.place().candidates().only().isPresent()) {
-        details.gaps().addMarker(end.place().offset());
-      } else if (end.place().offset() != null) {
-        details.gaps().assumeMarker(end.place().offset());
-      }
-    }
-    List<Explanation> values = new StorySearch(evidence, outcomes, tails).explanations();
+    List<Explanation> values =
+        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends))
+            .explanations();
     OffsetRanges tombstones =
         OffsetRanges.of(
             values.stream().flatMap(value -> value.provenTombstone().stream()).toList());

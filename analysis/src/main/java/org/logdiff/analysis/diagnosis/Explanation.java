@@ -30,13 +30,12 @@ public record Explanation(Difference difference, List<Story> stories, int inSync
    * is nobody's fault.
    */
   public boolean isDisputed() {
-    return likely().anyMatch(Story.Deletion.class::isInstance)
-        && likely()
-            .anyMatch(
-                cause ->
-                    cause instanceof Story.OtherOutcome
-                        || (cause instanceof Story.Loss
-                            && !(cause instanceof Story.SegmentNotCopied)));
+    return likely().anyMatch(Story.OtherOutcome.class::isInstance)
+        || (likely().anyMatch(Story.Deletion.class::isInstance)
+            && likely()
+                .anyMatch(
+                    cause ->
+                        cause instanceof Story.Loss && !(cause instanceof Story.SegmentNotCopied)));
   }
 
   /**

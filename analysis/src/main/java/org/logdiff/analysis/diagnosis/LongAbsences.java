@@ -14,10 +14,23 @@ import org.logdiff.analysis.evidence.PartitionContext;
  */
 final class LongAbsences {
   private final PartitionContext context;
+  private final long longMs;
   private final Map<List<Integer>, List<ClusterWord.Absence>> byPair = new HashMap<>();
 
   LongAbsences(PartitionContext context) {
     this.context = context;
+    long keptMs = context.cluster().shortestDeleteRetentionMs();
+    long longestMs =
+        context.cluster().leadership().events().stream()
+            .flatMap(event -> event.replicas().stream())
+            .distinct()
+            .flatMap(this::absences)
+            .filter(ClusterWord.Absence::isOver)
+            .mapToLong(absence -> absence.untilMs() - absence.fromMs())
+            .max()
+            .orElse(0);
+    // If something is lost though nobody was away that long, a properties file has set less.
+    longMs = longestMs >= keptMs ? keptMs : longestMs / 2;
   }
 
   /** Those in the middle of which another replica was not away too. */
@@ -27,11 +40,7 @@ final class LongAbsences {
         pair ->
             node(replica)
                 .flatMap(node -> Stream.concat(absences(node), inherited(node)))
-                .filter(
-                    absence ->
-                        absence.isOver()
-                            && !absence.isShorterThan(
-                                context.cluster().shortestDeleteRetentionMs()))
+                .filter(absence -> absence.isOver() && !absence.isShorterThan(longMs))
                 .filter(
                     absence ->
                         node(other)

@@ -42,7 +42,7 @@ public record MarkerPlace(
     if (!remaining.isEmpty()) {
       steps.add(
           new Step(
-              Confidence.OBSERVED,
+              Confidence.DERIVED,
               "no replica has a batch at "
                   + Offsets.text(remaining)
                   + "; the marker was at one of these offsets",

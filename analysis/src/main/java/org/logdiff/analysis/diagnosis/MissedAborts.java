@@ -14,7 +14,9 @@ import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.UnseenRecords;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -31,14 +33,15 @@ import org.logdiff.analysis.transaction.TransactionPart;
 final class MissedAborts {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
+  private final UnseenRecords unseen;
   private final OutcomeReading reading;
   private final List<TransactionPart> undecided;
   private final LongAbsences longAbsences;
 
-  MissedAborts(
-      PartitionContext context, PartitionTransactions transactions, OutcomeDecisions decisions) {
-    this.context = context;
-    this.transactions = transactions;
+  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions) {
+    context = evidence.context();
+    transactions = evidence.transactions();
+    unseen = evidence.details().orElseThrow().unseen();
     reading = decisions.reading();
     undecided = decisions.undecided();
     longAbsences = new LongAbsences(context);
@@ -143,7 +146,7 @@ final class MissedAborts {
     for (int loser : difference.losers()) {
       for (ClusterWord.Absence absence : longAbsences.without(loser, difference.holder())) {
         // A value with a later time than the end after it has a clock that is ahead.
-        if (transactions.missedEnds(ProducerEvent.Kind.ABORT, loser).stream()
+        if (unseen.missedEnds(ProducerEvent.Kind.ABORT, loser).stream()
             .takeWhile(end -> end.before() > difference.offset())
             .filter(
                 end ->
@@ -170,7 +173,7 @@ final class MissedAborts {
         .anyMatch(
             r ->
                 (areAllNear || context.seemsInSyncSince(r, writtenMs))
-                    && transactions.hasLostWithin(r, difference.offset()));
+                    && unseen.hasLostWithin(r, difference.offset()));
   }
 
   /**
@@ -182,7 +185,7 @@ final class MissedAborts {
     return Integer.bitCount(key.history.at(judgement.offset()).mask()) > 1
         && key.witnesses(judgement.offset(), reading).size() == 1
         && !transactions.ledger().transactions().isEmpty()
-        && transactions.missingAbove(judgement.offset(), judgement.witness()) >= 3;
+        && unseen.missingAbove(judgement.offset(), judgement.witness()) >= 3;
   }
 
   /** The missed ABORTs with which a reading says nothing of the replica; empty if it still does. */

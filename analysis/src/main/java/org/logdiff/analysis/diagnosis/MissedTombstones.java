@@ -32,6 +32,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 final class MissedTombstones {
   private final PartitionContext context;
   private final PartitionEvidence.Details details;
+  private final TombstoneGaps gaps;
   private final OutcomeReading taken;
   private final OutcomeReading settled;
   private final ProducerSequences sequences;
@@ -43,11 +44,13 @@ final class MissedTombstones {
   MissedTombstones(
       PartitionContext context,
       PartitionEvidence.Details details,
+      TombstoneGaps gaps,
       OutcomeDecisions decisions,
       List<Difference> differences)
       throws IOException {
     this.context = context;
     this.details = details;
+    this.gaps = gaps;
     taken = decisions.reading();
     settled = decisions.settledReading();
     Map<Long, List<OffsetRange>> asked = new HashMap<>();
@@ -58,7 +61,7 @@ final class MissedTombstones {
             .computeIfAbsent(producerId, id -> new ArrayList<>())
             .addAll(
                 TombstonePlace.askedOf(
-                    details.gaps(),
+                    gaps,
                     highest(difference),
                     context
                         .ranges()
@@ -123,7 +126,7 @@ final class MissedTombstones {
             range.end(),
             context.ranges().get(witness).end(),
             unproven,
-            details.gaps(),
+            gaps,
             sequences,
             context.wasCutOffMoreThanOnce(holder));
     if (place.candidates().isEmpty()) {

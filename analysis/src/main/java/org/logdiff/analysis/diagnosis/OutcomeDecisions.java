@@ -11,7 +11,9 @@ import java.util.Set;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.UnseenRecords;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -81,6 +83,7 @@ public final class OutcomeDecisions {
 
   private final List<KeyEvaluation> keys;
   private final PartitionTransactions transactions;
+  private final UnseenRecords unseen;
   private final PartitionContext context;
   private final Set<Long> cutOff;
   private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
@@ -89,15 +92,12 @@ public final class OutcomeDecisions {
   /**
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
-  OutcomeDecisions(
-      List<KeyEvaluation> keys,
-      PartitionTransactions transactions,
-      PartitionContext context,
-      Set<Long> cutOff) {
+  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
     this.cutOff = cutOff;
-    this.context = context;
-    this.keys = keys;
-    this.transactions = transactions;
+    context = evidence.context();
+    transactions = evidence.transactions();
+    keys = evidence.details().orElseThrow().keys();
+    unseen = evidence.details().orElseThrow().unseen();
     decide();
   }
 
@@ -403,7 +403,7 @@ public final class OutcomeDecisions {
   private boolean isUnexplained(KeyJudgement judgement) {
     return judgement.row() == KeyCase.G
         || (judgement.row() == KeyCase.D
-            && !transactions.hidesTombstone(judgement.offset())
+            && !unseen.hidesTombstone(judgement.offset())
             && !isExplainedByIndex(judgement));
   }
 
@@ -419,7 +419,7 @@ public final class OutcomeDecisions {
     return switch (judgement.row()) {
       case C -> true;
       case D ->
-          transactions.hasLostWithin(judgement.replica(), judgement.offset())
+          unseen.hasLostWithin(judgement.replica(), judgement.offset())
               && !isExplainedByIndex(judgement);
       case E_AT_RISK, G, Q -> false;
     };
@@ -456,7 +456,7 @@ public final class OutcomeDecisions {
    */
   private boolean mayBeLateCopy(int replica, TransactionPart part, KeyRecord record) {
     long needed = transactions.endOf(part).isPresent() ? 1 : 2;
-    return transactions.missingAbove(record.offset(), replica) >= needed
+    return unseen.missingAbove(record.offset(), replica) >= needed
         && !context.receivedAllSince(replica, record.offset());
   }
 

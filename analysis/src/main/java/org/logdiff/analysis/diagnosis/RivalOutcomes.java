@@ -44,12 +44,12 @@ final class RivalOutcomes {
     this.decisions = decisions;
   }
 
-  /** Those that clear the replica which has the value. */
-  List<Story> of(Difference difference) {
+  /** Those that clear a replica which is blamed for a difference. */
+  List<Story> of(Difference difference, int accused) {
     List<Story> stories = new ArrayList<>();
     for (TransactionPart part : difference.key().unprovenParts()) {
       Blamed others = blamed.computeIfAbsent(part, this::blamedOtherwise);
-      if (!others.all.contains(difference.holder())) {
+      if (!others.all.contains(accused)) {
         others.byPart.forEach((replica, kind) -> stories.add(story(part, replica, kind)));
       }
     }

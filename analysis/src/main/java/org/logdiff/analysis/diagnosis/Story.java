@@ -126,4 +126,9 @@ public record Story(int replica, Support support, Cause cause) {
     MAY_BE_CUT_OFF,
     HIDDEN_BY_DAMAGE
   }
+
+  /** As the only one of a difference, told of the replica that the sieve names. */
+  static List<Story> only(Difference difference, Cause cause) {
+    return List.of(new Story(difference.judgement().replica(), Support.ORDINARY, cause));
+  }
 }

@@ -22,7 +22,7 @@ import org.logdiff.analysis.report.FindingKind;
  */
 final class StorySearch {
   private final PartitionContext context;
-  private final PartitionTransactions transactions;
+
   private final PartitionEvidence.Details details;
   private final List<Difference> differences = new ArrayList<>();
   private final MissedTombstones tombstones;
@@ -33,25 +33,28 @@ final class StorySearch {
   private final RivalOutcomes rivals;
   private final SharedFaults shared;
   private final OpenOutcomes open;
+  private final LostValues lostValues;
 
-  StorySearch(PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails)
+  StorySearch(
+      PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
       throws IOException {
     context = evidence.context();
-    transactions = evidence.transactions();
+    PartitionTransactions transactions = evidence.transactions();
     details = evidence.details().orElseThrow();
     for (KeyEvaluation key : details.keys()) {
       CertainJudgements.of(key, decisions)
           .forEach(
               judgement -> differences.add(Difference.of(key, judgement, decisions.reading())));
     }
-    tombstones = new MissedTombstones(context, details, decisions, differences);
+    tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
     commits = new MissedCommits(context, transactions, details.vanished());
-    aborts = new MissedAborts(context, transactions, decisions);
+    aborts = new MissedAborts(evidence, decisions);
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);
     shared = new SharedFaults(context, transactions, decisions);
     open = new OpenOutcomes(transactions, decisions, tails, aborts);
+    lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
   }
 
   List<Explanation> explanations() throws IOException {
@@ -71,7 +74,7 @@ final class StorySearch {
                 r ->
                     context.receivedAllSince(r, difference.offset())
                         && !difference.key().mayBeHiddenAbove(r, difference.offset())
-                        && transactions.hasLostWithin(r, difference.offset()))
+                        && details.unseen().hasLostWithin(r, difference.offset()))
             .findFirst()
             .orElse(-1);
     // Beside an overlap, the value's own offset can be the damaged one.
@@ -82,9 +85,9 @@ final class StorySearch {
                 r -> context.ranges().get(r).mayHide(difference.offset(), difference.offset()));
     List<Story> stories =
         switch (isUnsure ? KeyCase.Q : difference.judgement().row()) {
-          case Q -> only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
-          case E_AT_RISK -> only(difference, new Story.TombstoneAtRisk());
-          case G -> ofLostValue(difference, tails.sign(difference), inSync >= 0);
+          case Q -> Story.only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
+          case E_AT_RISK -> Story.only(difference, new Story.TombstoneAtRisk());
+          case G -> lostValues.of(difference, tails.sign(difference), inSync >= 0);
           case C, D ->
               ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
         };
@@ -117,7 +120,7 @@ final class StorySearch {
     }
     CutOffTails.Sign cut = tails.sign(difference);
     if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {
-      return ofLostValue(difference, cut, true);
+      return lostValues.of(difference, cut, true);
     }
     // A segment that awaits deletion may hold the very tail that was cut off.
     seen =
@@ -132,7 +135,7 @@ final class StorySearch {
     if (missed instanceof Story.TombstoneGone gone) {
       stories.add(new Story(difference.holder(), ORDINARY, gone));
       stories.addAll(outcomes.of(difference.key(), difference.judgement(), gone.kind()));
-      stories.addAll(rivals.of(difference));
+      stories.addAll(rivals.of(difference, difference.holder()));
       stories.addAll(shared.of(difference));
       stories.addAll(commits.beside(difference, gone));
       stories.addAll(aborts.ofOpenTransaction(difference, gone.place()));
@@ -140,7 +143,9 @@ final class StorySearch {
         stories.add(new Story(gone.witness(), POSSIBLE, new Story.Lost()));
       }
     } else if (stories.isEmpty()) {
-      return missed == null ? ofLostValue(difference, cut, false) : only(difference, missed);
+      return missed == null
+          ? lostValues.of(difference, cut, false)
+          : Story.only(difference, missed);
     }
     stories.addAll(aborts.inPlaceOfDeletion(difference));
     if (cut != CutOffTails.Sign.NONE) {
@@ -179,86 +184,5 @@ final class StorySearch {
                           FindingKind.LOST_TOMBSTONE)));
     }
     return stories;
-  }
-
-  /**
-   * No tombstone that the losers have received can explain it.
-   *
-   * @param isAlive whether a witness rules out every deletion
-   */
-  private List<Story> ofLostValue(Difference difference, CutOffTails.Sign cut, boolean isAlive)
-      throws IOException {
-    if (tails.mayBeOfTail(difference)) {
-      return only(difference, Story.Harmless.IN_TAIL);
-    }
-    long offset = difference.offset();
-    boolean isGone = difference.judgement().row() == KeyCase.D;
-    List<Story> stories = new ArrayList<>();
-    for (int loser : difference.losers()) {
-      boolean isShown =
-          isAlive
-              || difference.losers().size() == 1
-              || loser == difference.key().witnessOf(difference.judgement())
-              || !transactions.hidesTombstone(offset);
-      if (isShown && !context.ranges().get(loser).mayHide(offset, offset)) {
-        if (cut.compareTo(CutOffTails.Sign.AS_LIKELY) >= 0 && isGone) {
-          stories.add(new Story(loser, ORDINARY, new Story.TailCutOff()));
-        }
-        aborts
-            .on(difference, loser)
-            .ifPresent(
-                missed ->
-                    stories.add(
-                        new Story(
-                            loser,
-                            isAlive && isGone && !missed.aborts().isEmpty() ? ORDINARY : POSSIBLE,
-                            missed)));
-        stories.add(new Story(loser, ORDINARY, new Story.Lost()));
-      }
-    }
-    if (stories.isEmpty()) {
-      return only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
-    }
-    if (difference.lacksLaterValue(context.ranges().get(difference.holder()))) {
-      stories.add(new Story(difference.holder(), POSSIBLE, new Story.Lost()));
-    }
-    if (!isAlive && isGone) {
-      stories.addAll(ofLongerLogs(difference, stories));
-    }
-    if (!isAlive || !isGone) {
-      stories.addAll(
-          outcomes.of(difference.key(), difference.judgement(), FindingKind.UNEXPLAINED_LOSS));
-    }
-    if (!isAlive
-        && !details
-            .gaps()
-            .within(
-                offset + 1, context.replicas().get(stories.get(0).replica()).logEndOffset() - 1, 1)
-            .isEmpty()) {
-      stories.add(new Story(difference.holder(), POSSIBLE, new Story.TombstoneMissedByAll()));
-    }
-    return stories;
-  }
-
-  /**
-   * A loser whose log goes on further may have lost the value too, or have received a tombstone
-   * that the holder lacks.
-   */
-  private List<Story> ofLongerLogs(Difference difference, List<Story> told) {
-    List<Story> stories = new ArrayList<>();
-    for (int loser : difference.losers()) {
-      if (told.stream().noneMatch(story -> story.replica() == loser)) {
-        stories.add(new Story(loser, POSSIBLE, new Story.Lost()));
-        tombstones
-            .gone(difference.witnessedBy(loser))
-            .filter(Story.TombstoneGone.class::isInstance)
-            .ifPresent(gone -> stories.add(new Story(difference.holder(), POSSIBLE, gone)));
-      }
-    }
-    return stories;
-  }
-
-  private static List<Story> only(Difference difference, Story.Cause cause) {
-    return List.of(new Story(difference.judgement().replica(), ORDINARY, cause));
   }
 }

@@ -14,7 +14,6 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.scan.ProducerSequences;
-import org.logdiff.analysis.scan.RecordGaps;
 
 /**
  * Where a tombstone was that nobody holds any more (docs/semantics.md, section 6).
@@ -62,17 +61,17 @@ public record TombstonePlace(
       long replicaEnd,
       long end,
       List<Long> undecided,
-      RecordGaps gaps,
+      TombstoneGaps gaps,
       ProducerSequences sequences,
       boolean isCutOffUnclear) {
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     long from = above + 1;
-    Candidates all = gaps.within(from, end - 1, gaps.listedPerKey());
+    Candidates all = gaps.within(from, end - 1);
     if (!all.isEmpty()) {
       steps.add(
           new Step(
-              Confidence.OBSERVED,
+              Confidence.DERIVED,
               "no replica has a record at "
                   + Offsets.text(all)
                   + "; the tombstone was at one of these offsets",
@@ -81,8 +80,7 @@ public record TombstonePlace(
     Replica.SnapshotAt cutOff =
         isCutOffUnclear ? null : cutOff(replica, orphan.offset(), replicaEnd);
     if (cutOff != null) {
-      Candidates narrowed =
-          gaps.within(Math.max(above + 1, cutOff.offset()), end - 1, gaps.listedPerKey());
+      Candidates narrowed = gaps.within(Math.max(above + 1, cutOff.offset()), end - 1);
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
         from = Math.max(from, cutOff.offset());
@@ -104,8 +102,8 @@ public record TombstonePlace(
                 + ")");
       }
     }
-    Candidates within = gaps.within(from, Math.min(replicaEnd, end) - 1, gaps.listedPerKey());
-    Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1, gaps.listedPerKey());
+    Candidates within = gaps.within(from, Math.min(replicaEnd, end) - 1);
+    Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1);
     OptionalLong offset = all.only();
     if (offset.isEmpty() && orphan.producerId() >= 0 && !all.isCut()) {
       offset =
@@ -160,8 +158,8 @@ public record TombstonePlace(
    * The gaps of which it will be asked, if no better is known, whether the producer of the orphan
    * may have written there; so its batches around them are needed.
    */
-  static List<OffsetRange> askedOf(RecordGaps gaps, long above, long end) {
-    Candidates all = gaps.within(above + 1, end - 1, gaps.listedPerKey());
+  static List<OffsetRange> askedOf(TombstoneGaps gaps, long above, long end) {
+    Candidates all = gaps.within(above + 1, end - 1);
     return all.isCut() ? List.of() : all.ranges();
   }
 

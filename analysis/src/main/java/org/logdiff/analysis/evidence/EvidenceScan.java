@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.OffsetRanges;
@@ -25,6 +24,7 @@ import org.logdiff.analysis.scan.DeletedSegments;
 import org.logdiff.analysis.scan.DetailScan;
 import org.logdiff.analysis.scan.DifferenceScan;
 import org.logdiff.analysis.scan.KeyHistory;
+import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.scan.LonelyBatches;
 import org.logdiff.analysis.scan.MarkerKeys;
 import org.logdiff.analysis.scan.ProducerSequences;
@@ -37,8 +37,10 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.DeletedBatches;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransactions;
 
 /**
@@ -238,35 +240,33 @@ public final class EvidenceScan implements AutoCloseable {
     long lowest = suspects.lowestOffset();
     RecordGaps gaps = new RecordGaps(lowest, sorted.size());
     Map<KeyHash, KeyHistory> histories = new HashMap<>();
+    byHash.forEach((hash, suspect) -> histories.put(hash, new KeyHistory(suspect)));
     MarkerKeys markerKeys = new MarkerKeys();
     walk.walk(
         () -> new DetailScan(byHash, lowest, ranges),
         scan -> {
           gaps.take(scan);
           markerKeys.addAll(scan.markerKeys);
-          scan.histories.forEach(
-              (hash, history) ->
-                  histories
-                      .computeIfAbsent(hash, any -> new KeyHistory(byHash.get(hash)))
-                      .addAll(history));
+          scan.histories.forEach((hash, history) -> histories.get(hash).addAll(history));
         },
         request.progress().apply("histories of keys"));
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
     hideMisplacedRecords(sorted, histories);
-    if (word.askAbout(
-        evaluations(sorted, histories).stream()
-            .flatMap(key -> key.unprovenParts().stream())
-            .distinct()
-            .toList())) {
+    if (word.askAbout(partsOf(sorted, histories))) {
       ledger.close();
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
     }
-    transactions.setGaps(gaps);
-    transactions.setSequences(sequences(transactions.gapsWithinTakenForCommitted()));
+    UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps);
+    TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
     return new PartitionEvidence.Details(
-        evaluations(sorted, histories),
+        sorted.stream()
+            .map(
+                suspect ->
+                    new KeyEvaluation(histories.get(suspect.hash()), ranges, ledger, unseen, taken))
+            .toList(),
         gaps,
+        unseen,
         markerKeys,
         deletedSegments,
         VanishedTransactions.find(replicas, survey.events, word::ask, request.memory()),
@@ -278,7 +278,6 @@ public final class EvidenceScan implements AutoCloseable {
     List<LonelyBatches.Misplaced> found =
         sorted.stream()
             .map(suspect -> histories.get(suspect.hash()))
-            .filter(Objects::nonNull)
             .flatMap(history -> history.misplaced(ranges).stream())
             .toList();
     if (!found.isEmpty()) {
@@ -306,16 +305,14 @@ public final class EvidenceScan implements AutoCloseable {
     return sequences;
   }
 
-  private List<KeyEvaluation> evaluations(
-      List<Suspect> sorted, Map<KeyHash, KeyHistory> histories) {
-    List<KeyEvaluation> keys = new ArrayList<>();
-    for (Suspect suspect : sorted) {
-      keys.add(
-          new KeyEvaluation(
-              histories.getOrDefault(suspect.hash(), new KeyHistory(suspect)),
-              ranges,
-              transactions));
-    }
-    return keys;
+  /** Those without a proven outcome in which the keys occur. */
+  private List<TransactionPart> partsOf(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories) {
+    return sorted.stream()
+        .flatMap(suspect -> histories.get(suspect.hash()).records().stream())
+        .filter(KeyRecord::isTransactional)
+        .flatMap(record -> ledger.partOf(record.producerId(), record.batchBaseOffset()).stream())
+        .filter(part -> part.outcome() == Outcomes.Outcome.UNPROVEN)
+        .distinct()
+        .toList();
   }
 }

@@ -18,6 +18,7 @@ import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -30,11 +31,17 @@ public final class KeyEvaluation {
 
   public final KeyHistory history;
   private final List<ReplicaRange> ranges;
-  private final PartitionTransactions transactions;
+  private final TakenForCommitted taken;
+  private final UnseenRecords unseen;
   private final Map<KeyRecord, TransactionPart> partOf = new LinkedHashMap<>();
   private final List<TransactionPart> unproven = new ArrayList<>();
 
-  KeyEvaluation(KeyHistory history, List<ReplicaRange> ranges, PartitionTransactions transactions) {
+  KeyEvaluation(
+      KeyHistory history,
+      List<ReplicaRange> ranges,
+      TransactionLedger ledger,
+      UnseenRecords unseen,
+      TakenForCommitted taken) {
     this.history = history;
     this.ranges =
         ranges.stream()
@@ -42,17 +49,17 @@ public final class KeyEvaluation {
                 range ->
                     range.hidingOnly(
                         hidden ->
-                            transactions.mayHoldUnknownRecord(hidden)
+                            unseen.mayHoldUnknownRecord(hidden)
                                 || history.records().stream()
                                     .anyMatch(record -> hidden.contains(record.offset()))))
             .toList();
-    this.transactions = transactions;
+    this.unseen = unseen;
+    this.taken = taken;
     for (KeyRecord record : history.records()) {
       if (!record.isTransactional()) {
         continue;
       }
-      transactions
-          .ledger()
+      ledger
           .partOf(record.producerId(), record.batchBaseOffset())
           .ifPresent(
               part -> {
@@ -162,7 +169,7 @@ public final class KeyEvaluation {
    * @param most that are looked for
    */
   public List<MissedEnd> missedAborts(int replica, long offset, int most) {
-    return transactions.missedEnds(
+    return unseen.missedEnds(
         ProducerEvent.Kind.ABORT,
         replica,
         offset,
@@ -174,8 +181,7 @@ public final class KeyEvaluation {
 
   /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
   public List<MissedEnd> missedCommits(int replica, long offset) {
-    return transactions.missedEnds(
-        ProducerEvent.Kind.COMMIT, replica, offset, List.of(), MISSED_ENDS);
+    return unseen.missedEnds(ProducerEvent.Kind.COMMIT, replica, offset, List.of(), MISSED_ENDS);
   }
 
   /** The latest tombstone above a value that certainly counts, and that a replica lacks. */
@@ -207,9 +213,8 @@ public final class KeyEvaluation {
 
   /** The aborted parts that a replica takes for committed and that can have cost it a value. */
   public List<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
-    return transactions.takenForCommitted(replica, reading).stream()
-        .filter(
-            part -> hasRecordAbove(part, offset) || transactions.hidesRecord(part, replica, offset))
+    return taken.on(replica, reading).stream()
+        .filter(part -> hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset))
         .toList();
   }
 
@@ -245,7 +250,7 @@ public final class KeyEvaluation {
 
   /** Whether the transaction of an end can have had a record of this key above an offset. */
   public boolean canBeIn(MissedEnd end, long offset) {
-    return transactions.hasRoom(end, offset)
+    return unseen.hasRoom(end, offset)
         || history.records().stream()
             .anyMatch(
                 record ->

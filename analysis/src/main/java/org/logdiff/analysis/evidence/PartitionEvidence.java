@@ -35,6 +35,7 @@ public record PartitionEvidence(
   public record Details(
       List<KeyEvaluation> keys,
       RecordGaps gaps,
+      UnseenRecords unseen,
       MarkerKeys markerKeys,
       DeletedSegments deletedSegments,
       List<VanishedTransaction> vanished,

@@ -2,29 +2,20 @@ package org.logdiff.analysis.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.logdiff.analysis.align.Candidates;
-import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.scan.KeyRecord;
-import org.logdiff.analysis.scan.ProducerSequences;
-import org.logdiff.analysis.scan.RecordGaps;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerCatchUp;
 import org.logdiff.analysis.transaction.MarkerJudge;
 import org.logdiff.analysis.transaction.MarkerLoss;
-import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerTransaction;
@@ -36,7 +27,6 @@ import org.logdiff.analysis.transaction.listing.Outcome;
 
 /** The transactions of a partition, the ends that replicas lack, and what follows for keys. */
 public final class PartitionTransactions implements Outcomes {
-  private static final int CANDIDATES = 1000;
 
   private final TransactionLedger ledger;
   private final List<ReplicaRange> ranges;
@@ -48,12 +38,9 @@ public final class PartitionTransactions implements Outcomes {
   private final MarkerCatchUp catchUp;
   private final List<KeptData.Kept> kept;
   private final Set<TransactionPart> keptParts = new HashSet<>();
-  private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
-      new EnumMap<>(ProducerEvent.Kind.class);
+
   private volatile boolean hasDisputes;
   private volatile boolean hasUnproven;
-  private RecordGaps gaps;
-  private ProducerSequences sequences;
 
   /**
    * @param missedByIndex ends that replicas never received by their own transaction indexes
@@ -69,7 +56,7 @@ public final class PartitionTransactions implements Outcomes {
     this.ledger = ledger;
     this.ranges = ranges;
     this.catchUp = new MarkerCatchUp(ledger, ranges);
-    this.sequences = new ProducerSequences(replicas);
+
     this.missedByIndex = missedByIndex;
     this.losses =
         new MarkerJudge(
@@ -211,16 +198,6 @@ public final class PartitionTransactions implements Outcomes {
     return ledger.transactionOf(part).end();
   }
 
-  /** Set once the detail pass has found them. */
-  void setGaps(RecordGaps recordGaps) {
-    gaps = recordGaps;
-  }
-
-  /** Set once they were asked of {@link #gapsWithinTakenForCommitted}. */
-  void setSequences(ProducerSequences producerSequences) {
-    sequences = producerSequences;
-  }
-
   /** Ends of which replicas' own transaction indexes say that they never received them. */
   public List<EndMissedByIndex> missedByIndex() {
     return missedByIndex;
@@ -294,187 +271,6 @@ public final class PartitionTransactions implements Outcomes {
     return catchUp.mayBeHealed(replica, part, part.lastOffset());
   }
 
-  /**
-   * Parts that are aborted, under a reading, and that a replica takes for committed, or took, since
-   * a marker that it lacks is not there to say otherwise.
-   */
-  List<TransactionPart> takenForCommitted(int replica, OutcomeReading reading) {
-    List<TransactionPart> taken = new ArrayList<>();
-    Set<TransactionPart> seen = new HashSet<>();
-    for (int transaction : openQuestionsOn(replica)) {
-      for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
-        boolean isAborted =
-            part.outcome() == Outcomes.Outcome.ABORTED
-                || (part.outcome() == Outcomes.Outcome.UNPROVEN && reading.isAborted(part));
-        if (isAborted && isOpenQuestion(replica, part) && seen.add(part)) {
-          taken.add(part);
-        }
-      }
-    }
-    return taken;
-  }
-
-  private final Map<Integer, int[]> openQuestions = new HashMap<>();
-
-  /** Numbers of the transactions with a part that is an open question on a replica. */
-  private int[] openQuestionsOn(int replica) {
-    return openQuestions.computeIfAbsent(
-        replica,
-        r ->
-            IntStream.range(0, ledger.transactions().size())
-                .filter(
-                    t ->
-                        ledger.transactions().get(t).parts().stream()
-                            .anyMatch(part -> isOpenQuestion(r, part)))
-                .toArray());
-  }
-
-  /** Whether a replica has data of a part and takes it for committed, which is not proven. */
-  private boolean isOpenQuestion(int replica, TransactionPart part) {
-    return (part.outcome() == Outcomes.Outcome.ABORTED
-            || part.outcome() == Outcomes.Outcome.UNPROVEN)
-        && (part.holders() & 1 << replica) != 0
-        && ownOutcome(replica, part).filter(k -> k == ProducerEvent.Kind.COMMIT).isPresent();
-  }
-
-  /**
-   * Whether a record of a part for some key can have been, above an offset, where now no replica
-   * has one: between the higher of the offset and the part's first offset, and its end, unless the
-   * producer's sequences run on across all that is missing there.
-   */
-  boolean hidesRecord(TransactionPart part, int replica, long offset) {
-    if (gaps == null) {
-      return true;
-    }
-    Candidates missing = missingWithin(part, replica, offset);
-    return missing.isCut() || !sequences.thatMayHold(part.producerId(), missing.ranges()).isEmpty();
-  }
-
-  private Candidates missingWithin(TransactionPart part, int replica, long offset) {
-    long from = Math.max(offset + 1, part.firstOffset());
-    long to =
-        loss(part, replica)
-            .map(MarkerLoss::lastCandidate)
-            .filter(last -> last >= 0)
-            .or(() -> lastEndCandidate(part))
-            .orElse(
-                part.nextOffset() == Long.MAX_VALUE
-                    ? ranges.get(replica).end()
-                    : part.nextOffset());
-    return gaps.within(from, to - 1, CANDIDATES);
-  }
-
-  /**
-   * By producer, the gaps in which a part that some replica takes for committed, and that may have
-   * been aborted, can have had further records: of these its sequences are to be asked.
-   */
-  Map<Long, OffsetRanges> gapsWithinTakenForCommitted() {
-    Map<Long, List<OffsetRange>> asked = new HashMap<>();
-    for (int r = 0; r < ranges.size(); r++) {
-      for (int transaction : openQuestionsOn(r)) {
-        for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
-          Candidates missing =
-              isOpenQuestion(r, part) ? missingWithin(part, r, -1) : Candidates.NONE;
-          if (!missing.isEmpty() && !missing.isCut()) {
-            asked
-                .computeIfAbsent(part.producerId(), id -> new ArrayList<>())
-                .addAll(missing.ranges());
-          }
-        }
-      }
-    }
-    Map<Long, OffsetRanges> gapsOf = new HashMap<>();
-    asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
-    return gapsOf;
-  }
-
-  /**
-   * Ends of a kind that a replica may have missed, one for each producer, of transactions that can
-   * have had a record above an offset: one that is listed, or one that no replica has any more.
-   *
-   * @param records that others still have; their ends come first, since they take less for granted
-   * @param most that are looked for
-   */
-  List<MissedEnd> missedEnds(
-      ProducerEvent.Kind kind, int replica, long offset, List<KeyRecord> records, int most) {
-    List<MissedEnd> all = missedEnds(kind, replica);
-    Map<Long, MissedEnd> found = new LinkedHashMap<>();
-    for (KeyRecord record : records) {
-      if (record.offset() > offset && found.size() < most) {
-        endAround(all, record).ifPresent(missed -> found.put(missed.producerId(), missed));
-      }
-    }
-    for (MissedEnd missed : all) {
-      if (missed.before() <= offset + 1 || found.size() == most) {
-        break;
-      }
-      if (!found.containsKey(missed.producerId()) && hasRoom(missed, offset)) {
-        found.put(missed.producerId(), missed.withRecordGone());
-      }
-    }
-    return List.copyOf(found.values());
-  }
-
-  /** All ends of a kind that a replica may have missed, the highest first. */
-  public List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
-    return missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica);
-  }
-
-  /** An end of whose transaction a record can be. */
-  private static Optional<MissedEnd> endAround(List<MissedEnd> highestFirst, KeyRecord record) {
-    return highestFirst.stream()
-        .takeWhile(missed -> missed.before() > record.offset())
-        .filter(missed -> missed.canHaveEnded(record.producerId(), record.offset()))
-        .findFirst();
-  }
-
-  /**
-   * Whether a record above an offset that nobody has any more can have been in an end's
-   * transaction.
-   */
-  boolean hasRoom(MissedEnd missed, long offset) {
-    long after = Math.max(offset, missed.after());
-    // For a record, and the end of its transaction.
-    if (missed.isEndGone() && !ledger.gapsBetween(after, missed.before(), 2).haveRoomFor(2)) {
-      return false;
-    }
-    return gaps == null || !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
-  }
-
-  /** Whether no replica shows what is at one of some offsets: any key can be there. */
-  boolean mayHoldUnknownRecord(OffsetRange offsets) {
-    return gaps == null || !gaps.within(offsets.first(), offsets.last(), 1).isEmpty();
-  }
-
-  /** Whether a tombstone above an offset can have been anywhere. */
-  public boolean hidesTombstone(long offset) {
-    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0);
-    return gaps == null || !gaps.within(offset + 1, highest - 1, 1).isEmpty();
-  }
-
-  /**
-   * How many offsets above one, within a replica's log, hold no record on any; at least so many.
-   */
-  public long missingAbove(long offset, int replica) {
-    return gaps == null
-        ? Long.MAX_VALUE
-        : gaps.within(offset + 1, ranges.get(replica).end() - 1, CANDIDATES).ranges().stream()
-            .mapToLong(OffsetRange::count)
-            .sum();
-  }
-
-  /**
-   * Whether a tombstone above an offset must have lain within a replica's log: there is a gap for
-   * it, and none past the log's end, where a replica that is behind has only not received it yet.
-   */
-  public boolean hasLostWithin(int replica, long offset) {
-    long end = ranges.get(replica).end();
-    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(end);
-    return gaps == null
-        || (!gaps.within(offset + 1, end - 1, 1).isEmpty()
-            && gaps.within(end, highest - 1, 1).isEmpty());
-  }
-
   /** Whether a replica covers the data of a part and has none of it. */
   public boolean isGoneSomewhere(TransactionPart part) {
     for (int r = 0; r < ranges.size(); r++) {
@@ -508,13 +304,6 @@ public final class PartitionTransactions implements Outcomes {
             ? ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0)
             : next;
     return ledger.gapsBetween(part.lastOffset(), before, most);
-  }
-
-  private Optional<Long> lastEndCandidate(TransactionPart part) {
-    List<OffsetRange> candidates = endCandidates(part, CANDIDATES).ranges();
-    return candidates.isEmpty()
-        ? Optional.empty()
-        : Optional.of(candidates.get(candidates.size() - 1).last());
   }
 
   /** Whether a loss is certain, and not only hidden by damage or still to come. */

@@ -104,11 +104,10 @@ public final class KeyFindings {
       exhibits.add(inDeleted.exhibit());
     }
     exhibits.absence(replica, tombstone, "goes on here without the tombstone");
-    return new FindingBuilder(
+    return about(
             FindingKind.LOST_TOMBSTONE,
-            Fingerprint.of(
-                FindingKind.LOST_TOMBSTONE, context, replica, key.history.hash, judgement.offset()),
-            replica.name(),
+            key,
+            judgement,
             replica.name()
                 + " never received the tombstone at "
                 + tombstone
@@ -116,9 +115,6 @@ public final class KeyFindings {
                 + judgement.offset()
                 + " is alive again there")
         .at(tombstone)
-        .key(new KeyEvidence(key.history.key()))
-        .records(judgement.offset())
-        .producerId(key.producerAt(judgement.offset()))
         .reasoning(steps)
         .effects(effectsOfLostTombstone(key, replica))
         .remedy(Remedies.lostTombstone(context, replica.name(), !context.names(holders).isEmpty()))
@@ -199,10 +195,10 @@ public final class KeyFindings {
     place.candidates().stream()
         .limit(4)
         .forEach(c -> picture.range(c, 0, "where the tombstone may have been", true));
-    return new FindingBuilder(
+    return about(
             kind,
-            Fingerprint.of(kind, context, replica, key.history.hash, judgement.offset()),
-            replica.name(),
+            key,
+            judgement,
             isLatent
                 ? "the tombstone of the value at "
                     + judgement.offset()
@@ -215,9 +211,6 @@ public final class KeyFindings {
                     + " is alive again there")
         .confidence(Confidence.INFERRED)
         .among(offset, place.candidates())
-        .key(new KeyEvidence(key.history.key()))
-        .records(judgement.offset())
-        .producerId(key.producerAt(judgement.offset()))
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(isLatent ? effects(key) : effectsOfLostTombstone(key, replica))
@@ -244,23 +237,15 @@ public final class KeyFindings {
     Replica replica = context.replicas().get(judgement.replica());
     Replica witness = context.replicas().get(judgement.witness());
     long tombstone = judgement.tombstoneOffset();
-    return new FindingBuilder(
+    return about(
             FindingKind.TOMBSTONE_AT_RISK,
-            Fingerprint.of(
-                FindingKind.TOMBSTONE_AT_RISK,
-                context,
-                replica,
-                key.history.hash,
-                judgement.offset()),
-            replica.name(),
+            key,
+            judgement,
             replica.name()
                 + " still needs the tombstone at "
                 + tombstone
                 + ", and not every replica that could lead still has it")
         .at(tombstone)
-        .key(new KeyEvidence(key.history.key()))
-        .records(judgement.offset())
-        .producerId(key.producerAt(judgement.offset()))
         .reasoning(
             List.of(
                 new Step(
@@ -297,6 +282,19 @@ public final class KeyFindings {
                 .toPicture())
         .timeline(timeline(key.history.at(tombstone)))
         .build();
+  }
+
+  private FindingBuilder about(
+      FindingKind kind, KeyEvaluation key, KeyJudgement judgement, String summary) {
+    Replica replica = context.replicas().get(judgement.replica());
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, context, replica, key.history.hash, judgement.offset()),
+            replica.name(),
+            summary)
+        .key(new KeyEvidence(key.history.key()))
+        .records(judgement.offset())
+        .producerId(key.producerAt(judgement.offset()));
   }
 
   private List<TimelineEntry> timeline(KeyRecord tombstone) throws IOException {

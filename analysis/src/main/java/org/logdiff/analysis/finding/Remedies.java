@@ -2,12 +2,16 @@ package org.logdiff.analysis.finding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.analysis.report.Trust;
@@ -23,15 +27,31 @@ public final class Remedies {
 
   /**
    * Each finding is made by itself, and so is its advice. Takes that back where the findings
-   * together leave no replica to rebuild from, or where a copy may not be whole.
+   * together leave no replica to rebuild from, or where a copy may not be whole. Offers to delete a
+   * key only where they all allow it.
    */
   public static PartitionReport withoutHarm(PartitionReport report) {
     boolean hasSource = !Trust.of(report).right().isEmpty();
+    Set<String> deletions =
+        InternalTopic.of(report.topic()).isPresent()
+            ? Set.of()
+            : OverallRemedy.lostDeletions(report).stream()
+                .map(Finding::fingerprint)
+                .collect(Collectors.toSet());
     List<Finding> findings = new ArrayList<>();
     for (Finding finding : report.findings()) {
       boolean isSafe =
           !Trust.needsHealing(finding) || (hasSource && !finding.mayBeOfIncompleteCopy());
-      findings.add(isSafe ? finding : finding.withRemedy(undecided(finding)));
+      List<String> remedy = isSafe ? finding.remedy() : undecided(finding);
+      if (isSafe && deletions.contains(finding.fingerprint())) {
+        remedy =
+            Stream.concat(
+                    remedy.stream(),
+                    Stream.of(
+                        "Or write the key's tombstone again, unless the key was written since."))
+                .toList();
+      }
+      findings.add(finding.withRemedy(remedy));
     }
     return report.with(report.evidence(), findings, report.outline());
   }
@@ -66,7 +86,7 @@ public final class Remedies {
         doNotLetLead(context, replica),
         (InternalTopic.of(context.topic()).isPresent()
                 ? "Write nothing to this topic by hand: only Kafka's coordinators may. Rebuild "
-                : "If every reading has the key deleted, write its tombstone again. Or rebuild ")
+                : "Rebuild ")
             + fromOneThatIsRight(context, replica));
   }
 

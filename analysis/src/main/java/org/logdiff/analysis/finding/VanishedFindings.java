@@ -71,20 +71,13 @@ public final class VanishedFindings {
         transactions.ledger().gapsBetween(own.firstOffset(), othersFirst, CANDIDATES);
     Exhibits exhibits =
         new Exhibits().batch(replica, own.lastOffset(), "the ABORT that ends it there instead");
-    return new FindingBuilder(
-            FindingKind.LOST_COMMIT_MARKER,
-            Fingerprint.of(
-                FindingKind.LOST_COMMIT_MARKER, context, replica, null, own.firstOffset()),
-            replica.name(),
-            replica.name()
-                + " never received the COMMIT of producer "
-                + own.producerId()
-                + "'s transaction at "
-                + own.firstOffset()
-                + ", and its cleaner has removed the transaction since")
+    return lostCommit(
+            replica,
+            own.producerId(),
+            own.firstOffset(),
+            own.firstOffset() + ", and its cleaner has removed the transaction since")
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
-        .producerId(own.producerId())
         .records(own.firstOffset())
         .reasoning(
             List.of(
@@ -117,6 +110,24 @@ public final class VanishedFindings {
         .timeline(
             new Timeline(context)
                 .ofGone("the COMMIT", keys.get(0).holder(), own.firstOffset(), othersFirst - 1));
+  }
+
+  /**
+   * @param where the end of the summary, from the transaction's offsets on
+   */
+  private FindingBuilder lostCommit(
+      Replica replica, long producerId, long firstOffset, String where) {
+    FindingKind kind = FindingKind.LOST_COMMIT_MARKER;
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, context, replica, null, firstOffset),
+            replica.name(),
+            replica.name()
+                + " never received the COMMIT of producer "
+                + producerId
+                + "'s transaction at "
+                + where)
+        .producerId(producerId);
   }
 
   /** What consumers see of the first keys; their values become exhibits. */
@@ -178,21 +189,13 @@ public final class VanishedFindings {
     }
     exhibits.absence(replica, missed.endOffset(), "goes on here without the COMMIT");
     List<Effect> effects = aliveAgain(replica, keys, exhibits);
-    return new FindingBuilder(
-            FindingKind.LOST_COMMIT_MARKER,
-            Fingerprint.of(
-                FindingKind.LOST_COMMIT_MARKER, context, replica, null, missed.firstOffset()),
-            replica.name(),
-            replica.name()
-                + " never received the COMMIT of producer "
-                + missed.producerId()
-                + "'s transaction at "
-                + missed.firstOffset()
-                + ", at "
-                + missed.endOffset())
+    return lostCommit(
+            replica,
+            missed.producerId(),
+            missed.firstOffset(),
+            missed.firstOffset() + ", at " + missed.endOffset())
         .confidence(Confidence.DERIVED)
         .at(missed.endOffset())
-        .producerId(missed.producerId())
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
@@ -258,7 +261,7 @@ public final class VanishedFindings {
     if (candidates.isCut()) {
       steps.add(
           new Step(
-              Confidence.OBSERVED,
+              Confidence.DERIVED,
               "no replica has a batch at "
                   + Offsets.text(candidates)
                   + "; the marker was at one of these offsets",
@@ -273,20 +276,13 @@ public final class VanishedFindings {
     exhibits.batch(
         replica, transaction.nextEnd().firstOffset(), "the ABORT that ends it there instead");
     List<Effect> effects = aliveAgain(replica, keys, exhibits);
-    return new FindingBuilder(
-            FindingKind.LOST_COMMIT_MARKER,
-            Fingerprint.of(
-                FindingKind.LOST_COMMIT_MARKER, context, replica, null, transaction.firstOffset()),
-            replica.name(),
-            replica.name()
-                + " never received the COMMIT of producer "
-                + transaction.producerId()
-                + "'s transaction at "
-                + Offsets.text(data)
-                + ", and its cleaner has removed the transaction since")
+    return lostCommit(
+            replica,
+            transaction.producerId(),
+            transaction.firstOffset(),
+            Offsets.text(data) + ", and its cleaner has removed the transaction since")
         .confidence(Confidence.INFERRED)
         .among(isFirstGapSingle ? transaction.snapshot().offset() : null, candidates.ranges())
-        .producerId(transaction.producerId())
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(effects)

@@ -1,10 +1,7 @@
 package org.logdiff.analysis.scan;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
-import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Offsets at which no replica has a record: the places where a removed one can have been. Offsets
@@ -19,8 +16,7 @@ public final class RecordGaps {
   private final int listedPerKey;
 
   private final OffsetRanges gaps = OffsetRanges.coveringAll(KEPT);
-  private final List<OffsetRange> certainMarkers = new ArrayList<>();
-  private final List<OffsetRange> assumedMarkers = new ArrayList<>();
+
   private final long lowestOffset;
   private final MarkerPlaces markers = new MarkerPlaces();
   private long next = Long.MIN_VALUE;
@@ -63,36 +59,9 @@ public final class RecordGaps {
     }
   }
 
-  /**
-   * An offset where a lost marker was. Nothing else was there, then; but where no other gap
-   * remains, the finding about the marker has to yield.
-   */
-  public void addMarker(long offset) {
-    certainMarkers.add(new OffsetRange(offset, offset));
-  }
-
-  /** An offset where a lost marker is taken to have been, though it can have been elsewhere. */
-  public void assumeMarker(long offset) {
-    assumedMarkers.add(new OffsetRange(offset, offset));
-  }
-
   /** The gaps from one offset to another, both inclusive, of which so many are told apart. */
   public Candidates within(long from, long to, int most) {
-    if (from > to) {
-      return Candidates.NONE;
-    }
-    Candidates left = gaps.candidates(from, to, most);
-    List<OffsetRange> narrowed = without(left.ranges(), certainMarkers);
-    return narrowed.isEmpty() ? left : new Candidates(narrowed, left.isCut());
-  }
-
-  /** What is left of ranges where no marker is taken to have been. */
-  public Candidates withoutAssumedMarkers(Candidates candidates) {
-    return new Candidates(without(candidates.ranges(), assumedMarkers), candidates.isCut());
-  }
-
-  private static List<OffsetRange> without(List<OffsetRange> ranges, List<OffsetRange> taken) {
-    return OffsetRanges.of(ranges).without(OffsetRanges.of(taken)).toList();
+    return from > to ? Candidates.NONE : gaps.candidates(from, to, most);
   }
 
   /**

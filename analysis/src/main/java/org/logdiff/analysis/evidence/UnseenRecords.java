@@ -1,0 +1,115 @@
+package org.logdiff.analysis.evidence;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.scan.KeyRecord;
+import org.logdiff.analysis.scan.RecordGaps;
+import org.logdiff.analysis.transaction.MissedEnd;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionLedger;
+
+/** What can have been at the offsets where no replica has a record any more. */
+public final class UnseenRecords {
+  private static final int CANDIDATES = 1000;
+
+  private final TransactionLedger ledger;
+  private final List<ReplicaRange> ranges;
+  private final RecordGaps gaps;
+  private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
+      new EnumMap<>(ProducerEvent.Kind.class);
+
+  UnseenRecords(TransactionLedger ledger, List<ReplicaRange> ranges, RecordGaps gaps) {
+    this.ledger = ledger;
+    this.ranges = ranges;
+    this.gaps = gaps;
+  }
+
+  /** Whether no replica shows what is at one of some offsets: any key can be there. */
+  boolean mayHoldUnknownRecord(OffsetRange offsets) {
+    return !gaps.within(offsets.first(), offsets.last(), 1).isEmpty();
+  }
+
+  /** Whether a tombstone above an offset can have been anywhere. */
+  public boolean hidesTombstone(long offset) {
+    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0);
+    return !gaps.within(offset + 1, highest - 1, 1).isEmpty();
+  }
+
+  /**
+   * How many offsets above one, within a replica's log, hold no record on any; at least so many.
+   */
+  public long missingAbove(long offset, int replica) {
+    return gaps.within(offset + 1, ranges.get(replica).end() - 1, CANDIDATES).ranges().stream()
+        .mapToLong(OffsetRange::count)
+        .sum();
+  }
+
+  /**
+   * Whether a tombstone above an offset must have lain within a replica's log: there is a gap for
+   * it, and none past the log's end, where a replica that is behind has only not received it yet.
+   */
+  public boolean hasLostWithin(int replica, long offset) {
+    long end = ranges.get(replica).end();
+    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(end);
+    return !gaps.within(offset + 1, end - 1, 1).isEmpty()
+        && gaps.within(end, highest - 1, 1).isEmpty();
+  }
+
+  /**
+   * Ends of a kind that a replica may have missed, one for each producer, of transactions that can
+   * have had a record above an offset: one that is listed, or one that no replica has any more.
+   *
+   * @param records that others still have; their ends come first, since they take less for granted
+   * @param most that are looked for
+   */
+  List<MissedEnd> missedEnds(
+      ProducerEvent.Kind kind, int replica, long offset, List<KeyRecord> records, int most) {
+    List<MissedEnd> all = missedEnds(kind, replica);
+    Map<Long, MissedEnd> found = new LinkedHashMap<>();
+    for (KeyRecord record : records) {
+      if (record.offset() > offset && found.size() < most) {
+        endAround(all, record).ifPresent(missed -> found.put(missed.producerId(), missed));
+      }
+    }
+    for (MissedEnd missed : all) {
+      if (missed.before() <= offset + 1 || found.size() == most) {
+        break;
+      }
+      if (!found.containsKey(missed.producerId()) && hasRoom(missed, offset)) {
+        found.put(missed.producerId(), missed.withRecordGone());
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  /** All ends of a kind that a replica may have missed, the highest first. */
+  public List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
+    return missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica);
+  }
+
+  /** An end of whose transaction a record can be. */
+  private static Optional<MissedEnd> endAround(List<MissedEnd> highestFirst, KeyRecord record) {
+    return highestFirst.stream()
+        .takeWhile(missed -> missed.before() > record.offset())
+        .filter(missed -> missed.canHaveEnded(record.producerId(), record.offset()))
+        .findFirst();
+  }
+
+  /**
+   * Whether a record above an offset that nobody has any more can have been in an end's
+   * transaction.
+   */
+  boolean hasRoom(MissedEnd missed, long offset) {
+    long after = Math.max(offset, missed.after());
+    // For a record, and the end of its transaction.
+    if (missed.isEndGone() && !ledger.gapsBetween(after, missed.before(), 2).haveRoomFor(2)) {
+      return false;
+    }
+    return !gaps.within(after + 1, missed.before() - 1, 1).isEmpty();
+  }
+}
