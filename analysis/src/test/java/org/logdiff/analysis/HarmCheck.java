@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.logdiff.analysis.model.ConsumerView;
 import org.logdiff.analysis.model.IsolationLevel;
 import org.logdiff.analysis.model.Loss;
 import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.Outcome;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.Truth;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -182,13 +184,27 @@ final class HarmCheck {
                         latest(aftermath.replica(consequence.replica()), consequence.key())));
   }
 
-  /** A later record of the key lies past the log end of a replica that is away. */
+  /** A later record of the key, or its COMMIT, lies past the log end of a replica that is away. */
   private boolean comesWithCatchUp(Consequence consequence) {
     long end = aftermath.replica(consequence.replica()).logEndOffset();
     return aftermath.replicas().stream()
         .filter(replica -> replica.inSync() || !truth.parted().contains(replica.nodeId()))
         .flatMap(replica -> replica.records().stream())
-        .anyMatch(record -> record.offset() >= end && consequence.key().equals(record.key()));
+        .anyMatch(
+            record ->
+                consequence.key().equals(record.key())
+                    && record.offset() > consequence.trueOffset()
+                    && (record.offset() >= end || isCommittedFrom(record, end)));
+  }
+
+  private boolean isCommittedFrom(ModelRecord record, long offset) {
+    return aftermath.transactions().stream()
+        .filter(
+            each ->
+                each.outcome().equals(Optional.of(Outcome.COMMIT))
+                    && each.endOffset().orElseThrow() >= offset)
+        .flatMap(each -> each.batches().stream())
+        .anyMatch(batch -> batch.records().contains(record));
   }
 
   private boolean isWrong(ReplicaState replica, String key) {

@@ -217,25 +217,21 @@ public final class CutOffTails {
   }
 
   /**
-   * Whether the value itself may lie in the tail of those that have it. A replica that has copied a
-   * cleaned log knows only from its first batch on that an epoch has begun, so the logs may part
-   * earlier than it says.
+   * Whether a record may lie in the tail of those that have it. A replica that has copied a cleaned
+   * log knows only from its first batch on that an epoch has begun, so the logs may part earlier
+   * than it says.
    */
-  boolean mayBeOfTail(Difference difference) throws IOException {
-    if (!difference.holders().allMatch(this::mayHaveTail)) {
+  boolean mayBeOfTail(KeyRecord record, List<Integer> lacking) throws IOException {
+    if (!holders(record).allMatch(this::mayHaveTail)) {
       return false;
     }
-    long parting = context.ranges().get(difference.holder()).end();
+    int holder = Integer.numberOfTrailingZeros(record.mask());
+    long parting = context.ranges().get(holder).end();
     int lastEpoch =
-        context
-            .replicas()
-            .get(difference.holder())
-            .leaderEpochs()
-            .latest()
-            .orElse(Integer.MAX_VALUE);
-    for (int loser : difference.losers()) {
+        context.replicas().get(holder).leaderEpochs().latest().orElse(Integer.MAX_VALUE);
+    for (int loser : lacking) {
       if (new BatchLocator()
-          .firstEndingAtOrAbove(context.replicas().get(loser), difference.offset())
+          .firstEndingAtOrAbove(context.replicas().get(loser), record.offset())
           .filter(
               batch ->
                   batch.header().baseOffset() < parting

@@ -42,7 +42,7 @@ final class LostValues {
    * @param isAlive whether a witness rules out every deletion
    */
   List<Story> of(Difference difference, CutOffTails.Sign cut, boolean isAlive) throws IOException {
-    if (tails.mayBeOfTail(difference)) {
+    if (tails.mayBeOfTail(difference.value(), difference.losers())) {
       return Story.only(difference, Story.Harmless.IN_TAIL);
     }
     List<Story> stories = new ArrayList<>();

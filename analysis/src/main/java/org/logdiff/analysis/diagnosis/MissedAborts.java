@@ -17,7 +17,6 @@ import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.evidence.UnseenRecords;
-import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.transaction.MarkerLoss;
@@ -77,7 +76,7 @@ final class MissedAborts {
       return List.of();
     }
     List<Story> stories = new ArrayList<>();
-    if (judgement.row() == KeyCase.D
+    if (!key.witnesses(difference.offset(), reading).isEmpty()
         && (haveHoldersSeemedNear(difference) || wasLoserAwayForAnEnd(difference))) {
       difference
           .losers()

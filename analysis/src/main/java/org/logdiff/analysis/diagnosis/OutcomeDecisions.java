@@ -388,7 +388,11 @@ public final class OutcomeDecisions {
         continue;
       }
       if (hasGoneWrong(judgement)) {
-        faults++;
+        faults +=
+            judgement.row() == KeyCase.C
+                    && context.receivedAllSince(judgement.replica(), judgement.offset())
+                ? IMPOSSIBLE
+                : 1;
       } else if (isUnexplained(judgement)) {
         faults += UNEXPLAINED;
       }

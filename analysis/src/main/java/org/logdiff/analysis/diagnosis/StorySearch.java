@@ -116,7 +116,10 @@ final class StorySearch {
       throws IOException {
     Optional<Story.TombstoneSeen> seen = tombstones.inLogs(difference);
     if (seen.isPresent()) {
-      return ofSeenTombstone(difference, seen.get());
+      return tails.mayBeOfTail(
+              difference.key().history.at(seen.get().offset()), List.of(difference.holder()))
+          ? Story.only(difference, Story.Harmless.BEYOND_PARTING)
+          : ofSeenTombstone(difference, seen.get());
     }
     CutOffTails.Sign cut = tails.sign(difference);
     if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {

@@ -24,7 +24,7 @@ final class ValueFindings {
           Story.Harmless.COPIED_EARLIER,
           "its tombstone may have come after this copy was made; copy all replicas again, at one time",
           Story.Harmless.BEYOND_PARTING,
-          "its tombstone could only lie where the lineages have parted",
+          "its tombstone may lie where the lineages have parted",
           Story.Harmless.IN_TAIL,
           "the others lack it, and the lineages may have parted before it: keep it with the tail",
           Story.Harmless.OUTCOME_OPEN,
