@@ -56,6 +56,8 @@ final class TerminalShell {
       try {
         String line = reader.readLine(session.console().printable().text(runner.prompt()));
         failures = 0;
+        // If a Ctrl-C has broken off the reader's cleanup, its own handler is still in place.
+        terminal.handle(Terminal.Signal.INT, signal -> interruption.request());
         Thread.interrupted(); // a Ctrl-C for the line that came too late
         interruption.clear();
         pager.begin();
