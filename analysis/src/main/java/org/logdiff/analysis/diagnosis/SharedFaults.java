@@ -40,7 +40,7 @@ final class SharedFaults {
     List<Story> stories = new ArrayList<>();
     for (int loser : difference.losers()) {
       Optional<Story> story =
-          keptRecord(difference, loser)
+          keptRecord(difference)
               .or(() -> missedAbort(difference, loser))
               .map(cause -> new Story(loser, Story.Support.ORDINARY, cause))
               .or(() -> missedCommit(difference, loser));
@@ -52,10 +52,9 @@ final class SharedFaults {
     return stories;
   }
 
-  private Optional<Story.Cause> keptRecord(Difference difference, int loser) {
+  private Optional<Story.Cause> keptRecord(Difference difference) {
     return later(difference)
-        .filter(
-            record -> record.isOn(loser) && transactions.isKept(difference.key().partOf(record)))
+        .filter(record -> transactions.isKept(difference.key().partOf(record)))
         .findFirst()
         .map(record -> new Story.SupersededByKept(record.offset()));
   }

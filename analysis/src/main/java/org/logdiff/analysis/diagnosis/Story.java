@@ -83,7 +83,7 @@ public record Story(int replica, Support support, Cause cause) {
    */
   public record AbortMissed(List<MissedEnd> aborts) implements Loss {}
 
-  /** Its cleaner went by a record at this offset, and kept it, though no COMMIT ends that. */
+  /** Its cleaner went by a record at this offset, though no COMMIT ends that. */
   public record SupersededByKept(long offset) implements Loss {}
 
   /**

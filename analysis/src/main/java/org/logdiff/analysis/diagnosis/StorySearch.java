@@ -68,15 +68,7 @@ final class StorySearch {
 
   private Explanation explain(Difference difference) throws IOException {
     int inSync =
-        difference
-            .holders()
-            .filter(
-                r ->
-                    context.receivedAllSince(r, difference.offset())
-                        && !difference.key().mayBeHiddenAbove(r, difference.offset())
-                        && details.unseen().hasLostWithin(r, difference.offset()))
-            .findFirst()
-            .orElse(-1);
+        difference.holders().filter(r -> wouldHaveTombstone(r, difference)).findFirst().orElse(-1);
     // Beside an overlap, the value's own offset can be the damaged one.
     boolean isUnsure =
         difference
@@ -109,6 +101,19 @@ final class StorySearch {
         .likelyAmong(difference)
         .forEach(loser -> all.add(new Story(loser, POSSIBLE, Story.Harmless.MAY_BE_CUT_OFF)));
     return all;
+  }
+
+  /**
+   * Whether there is a place for a tombstone, and a replica would have received and would show it.
+   */
+  private boolean wouldHaveTombstone(int replica, Difference difference) {
+    long offset = difference.offset();
+    return context.receivedAllSince(replica, offset)
+        && !difference.key().mayBeHiddenAbove(replica, offset)
+        && (details.unseen().hasLostWithin(replica, offset)
+            || (!context.isBehind(replica)
+                && !MissedTombstones.unprovenTombstones(difference.key(), difference.judgement())
+                    .isEmpty()));
   }
 
   /** The losers have no value of the key at all. */

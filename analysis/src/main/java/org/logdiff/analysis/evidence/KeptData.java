@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.AbortIndex;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -22,13 +23,15 @@ import org.logdiff.analysis.transaction.TransactionPart;
 public final class KeptData {
   private final TransactionLedger ledger;
   private final List<Replica> replicas;
+  private final List<ReplicaRange> ranges;
   private final List<AbortIndex> indexes;
   private final Queue<Kept> candidates = new ConcurrentLinkedQueue<>();
 
   /** One part on one replica. */
   public record Kept(int replica, TransactionPart part) {}
 
-  KeptData(TransactionLedger ledger, List<Replica> replicas) {
+  KeptData(TransactionLedger ledger, List<Replica> replicas, List<ReplicaRange> ranges) {
+    this.ranges = ranges;
     this.ledger = ledger;
     this.replicas = replicas;
     indexes = replicas.stream().map(replica -> new AbortIndex(replica.abortedEntries())).toList();
@@ -38,8 +41,9 @@ public final class KeptData {
   void lookAt(TransactionPart part) {
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
-      if (part.lastOffset() < replica.cleanedTo().orElse(0)
-          && replica.covers(part.firstOffsetOn(r))
+      if (replica.cleanedTo().isPresent()
+          && ranges.get(r).covers(part.firstOffsetOn(r))
+          && !ranges.get(r).mayHideAtOrAbove(part.firstOffset())
           && hasForgottenEnd(r, part)) {
         candidates.add(new Kept(r, part));
       }
@@ -69,6 +73,7 @@ public final class KeptData {
     Optional<ProducerEvent> end = ledger.decidingOn(r, part);
     if (end.isPresent()) {
       return end.get().kind() == ProducerEvent.Kind.ABORT
+          && part.lastOffset() < replicas.get(r).cleanedTo().orElse(0)
           && indexes
               .get(r)
               .entryOf(part.producerId(), end.get().firstOffset())

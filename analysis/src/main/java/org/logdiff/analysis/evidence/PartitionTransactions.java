@@ -68,7 +68,7 @@ public final class PartitionTransactions implements Outcomes {
     for (MarkerLoss loss : losses) {
       lossOf.computeIfAbsent(loss.part(), part -> new HashMap<>()).put(loss.replica(), loss);
     }
-    KeptData keptData = new KeptData(ledger, replicas);
+    KeptData keptData = new KeptData(ledger, replicas, ranges);
     ledger.forEach(threads, (number, transaction) -> sift(number, transaction, keptData));
     kept = keptData.found();
     kept.forEach(each -> keptParts.add(each.part()));
