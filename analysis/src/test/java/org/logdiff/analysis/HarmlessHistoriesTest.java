@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,8 @@ import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.OldCleanerBug;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SegmentScanner;
 import org.logdiff.format.disk.ReadOnlyFile;
 
@@ -155,5 +159,20 @@ class HarmlessHistoriesTest {
             });
     assertEquals(List.of(), harm.problems(report));
     assertFalse(report.partitions().get(0).findings().isEmpty());
+  }
+
+  /** Under the older protocol an ABORT can hide in the gap between each value and its COMMIT. */
+  @Test
+  void oneAbsenceLosesManyTombstonesAndOneAbort() {
+    String text =
+        "p1: protocol 1 | "
+            + Stream.of("a", "b", "c")
+                .map("p1: begin %s=1 | f=1 | p1: commit | "::formatted)
+                .collect(Collectors.joining())
+            + "f=2 | clean | p1: begin z=1 | kill 2 | p1: abort | a=- b=- c=- | p1: begin j=1 commit | clean 1 3 | back 2";
+    assertEquals(
+        Map.of(FindingKind.LOST_TOMBSTONE, 3L, FindingKind.LOST_ABORT_MARKER, 1L),
+        ComparedHistory.report(text).findings().stream()
+            .collect(Collectors.groupingBy(Finding::kind, Collectors.counting())));
   }
 }

@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
+import org.logdiff.analysis.evidence.UnseenRecords;
+import org.logdiff.analysis.transaction.MissedEnd;
+import org.logdiff.analysis.transaction.ProducerEvent;
 
 /**
  * When a replica, or one that it was copied from, was away for as long as end markers are kept. By
@@ -14,17 +18,24 @@ import org.logdiff.analysis.evidence.PartitionContext;
  */
 final class LongAbsences {
   private final PartitionContext context;
+  private final UnseenRecords unseen;
+  private final List<ClusterWord.Absence> all;
   private final long longMs;
+  private final Map<List<Long>, List<MissedEnd>> endsDuring = new HashMap<>();
   private final Map<List<Integer>, List<ClusterWord.Absence>> byPair = new HashMap<>();
 
-  LongAbsences(PartitionContext context) {
-    this.context = context;
+  LongAbsences(PartitionEvidence evidence) {
+    context = evidence.context();
+    unseen = evidence.details().orElseThrow().unseen();
     long keptMs = context.cluster().shortestDeleteRetentionMs();
-    long longestMs =
+    all =
         context.cluster().leadership().events().stream()
             .flatMap(event -> event.replicas().stream())
             .distinct()
             .flatMap(this::absences)
+            .toList();
+    long longestMs =
+        all.stream()
             .filter(ClusterWord.Absence::isOver)
             .mapToLong(absence -> absence.untilMs() - absence.fromMs())
             .max()
@@ -33,8 +44,58 @@ final class LongAbsences {
     longMs = longestMs >= keptMs ? keptMs : longestMs / 2;
   }
 
+  /** Whether any replica, of today or a former one, was in such an absence between two times. */
+  boolean isAnyBetween(long fromMs, long toMs) {
+    return all.stream()
+        .anyMatch(
+            absence ->
+                !absence.isShorterThan(longMs)
+                    && absence.fromMs() <= toMs
+                    && (!absence.isOver() || absence.untilMs() >= Math.min(fromMs, toMs)));
+  }
+
+  /**
+   * Whether a loser was away for long, without the holder, when an ABORT can have been written. The
+   * other losers may be copies of that one.
+   */
+  boolean wasLoserAwayForAnEnd(Difference difference) {
+    if (difference.losers().stream()
+        .anyMatch(loser -> context.receivedAllSince(loser, difference.offset()))) {
+      return false;
+    }
+    long writtenMs = difference.value().timestamp();
+    long offset = difference.offset();
+    for (int loser : difference.losers()) {
+      for (ClusterWord.Absence absence : without(loser, difference.holder())) {
+        List<MissedEnd> ends =
+            MissedEnd.above(
+                endsDuring.computeIfAbsent(
+                    List.of((long) loser, absence.fromMs(), absence.untilMs()),
+                    any -> endsDuring(loser, absence)),
+                offset);
+        // A value with a later time than the end after it has a clock that is ahead.
+        if (!ends.isEmpty()
+            && (writtenMs <= absence.fromMs() || writtenMs > ends.get(ends.size() - 1).latestMs())
+            && ends.stream().anyMatch(end -> difference.key().canBeIn(end, offset))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private List<MissedEnd> endsDuring(int replica, ClusterWord.Absence absence) {
+    return unseen.missedEnds(ProducerEvent.Kind.ABORT, replica).stream()
+        .filter(
+            end ->
+                end.isEndGone()
+                    ? absence.fromMs() <= end.latestMs()
+                    : absence.includes(end.latestMs()))
+        .toList();
+  }
+
   /** Those in the middle of which another replica was not away too. */
-  List<ClusterWord.Absence> without(int replica, int other) {
+  private List<ClusterWord.Absence> without(int replica, int other) {
     return byPair.computeIfAbsent(
         List.of(replica, other),
         pair ->

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
@@ -37,13 +36,13 @@ final class MissedAborts {
   private final List<TransactionPart> undecided;
   private final LongAbsences longAbsences;
 
-  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions) {
+  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions, LongAbsences longAbsences) {
     context = evidence.context();
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     reading = decisions.reading();
     undecided = decisions.undecided();
-    longAbsences = new LongAbsences(context);
+    this.longAbsences = longAbsences;
   }
 
   /** Empty if the replica has received everything, or there is no room for it. */
@@ -77,7 +76,7 @@ final class MissedAborts {
     }
     List<Story> stories = new ArrayList<>();
     if (!key.witnesses(difference.offset(), reading).isEmpty()
-        && (haveHoldersSeemedNear(difference) || wasLoserAwayForAnEnd(difference))) {
+        && (haveHoldersSeemedNear(difference) || longAbsences.wasLoserAwayForAnEnd(difference))) {
       difference
           .losers()
           .forEach(
@@ -130,35 +129,6 @@ final class MissedAborts {
             .map(loser -> new Story(loser, POSSIBLE, new Story.AbortMissed(List.of())))
             .toList()
         : List.of();
-  }
-
-  /**
-   * Whether a loser was away for long, without the holder, when an ABORT can have been written. The
-   * other losers may be copies of that one.
-   */
-  boolean wasLoserAwayForAnEnd(Difference difference) {
-    if (difference.losers().stream()
-        .anyMatch(loser -> context.receivedAllSince(loser, difference.offset()))) {
-      return false;
-    }
-    long writtenMs = difference.value().timestamp();
-    for (int loser : difference.losers()) {
-      for (ClusterWord.Absence absence : longAbsences.without(loser, difference.holder())) {
-        // A value with a later time than the end after it has a clock that is ahead.
-        if (unseen.missedEnds(ProducerEvent.Kind.ABORT, loser).stream()
-            .takeWhile(end -> end.before() > difference.offset())
-            .filter(
-                end ->
-                    (end.isEndGone()
-                            ? absence.fromMs() <= end.latestMs()
-                            : absence.includes(end.latestMs()))
-                        && (writtenMs <= absence.fromMs() || writtenMs > end.latestMs()))
-            .anyMatch(end -> difference.key().canBeIn(end, difference.offset()))) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   /** By clocks, which prove nothing: who was away shortly may have been made anew from another. */

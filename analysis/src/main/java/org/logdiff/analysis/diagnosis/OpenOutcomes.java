@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.key.KeyCase;
@@ -21,17 +22,17 @@ final class OpenOutcomes {
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
   private final CutOffTails tails;
-  private final MissedAborts aborts;
+  private final LongAbsences absences;
 
   OpenOutcomes(
       PartitionTransactions transactions,
       OutcomeDecisions decisions,
       CutOffTails tails,
-      MissedAborts aborts) {
+      LongAbsences absences) {
     this.transactions = transactions;
     this.decisions = decisions;
     this.tails = tails;
-    this.aborts = aborts;
+    this.absences = absences;
   }
 
   /**
@@ -39,7 +40,7 @@ final class OpenOutcomes {
    *
    * @param certain what is said whatever the outcomes
    */
-  List<Explanation> doubts(List<KeyEvaluation> keys, List<Explanation> certain) throws IOException {
+  List<Explanation> doubts(KeysOfParts keys, List<Explanation> certain) throws IOException {
     Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
     certain.stream()
         .flatMap(each -> each.stories().stream())
@@ -47,7 +48,7 @@ final class OpenOutcomes {
         .forEach(story -> named.add(story.replica()));
     List<Explanation> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
-      for (KeyEvaluation key : keys) {
+      for (KeyEvaluation key : keys.touchedBy(tried.part)) {
         for (KeyJudgement judgement : key.judge(tried.reading)) {
           Difference difference = Difference.of(key, judgement, tried.reading);
           atFault(difference, tried).stream()
@@ -72,7 +73,7 @@ final class OpenOutcomes {
   /**
    * @param isAsLikely whether it needs no more faults than the reading that was taken
    */
-  private record Tried(OutcomeReading reading, boolean isAsLikely) {}
+  private record Tried(TransactionPart part, OutcomeReading reading, boolean isAsLikely) {}
 
   private List<Tried> tried() {
     OutcomeReading taken = decisions.reading();
@@ -87,12 +88,11 @@ final class OpenOutcomes {
                       transactions.loss(part, r).isPresent()
                           || transactions.endsOtherwise(r, part, decision.isCommit()));
       if (isLost && !decision.isByCoordinator()) {
-        tried.add(new Tried(taken.with(part, !decision.isCommit()), undecided.contains(part)));
+        tried.add(
+            new Tried(part, taken.with(part, !decision.isCommit()), undecided.contains(part)));
       }
     }
-    if (!undecided.isEmpty()) {
-      tried.add(new Tried(taken, true));
-    }
+    decisions.undecided().forEach(part -> tried.add(new Tried(part, taken, true)));
     return tried;
   }
 
@@ -102,7 +102,7 @@ final class OpenOutcomes {
    */
   private List<Integer> atFault(Difference difference, Tried tried) throws IOException {
     List<Integer> replicas = new ArrayList<>(tails.likelyAmong(difference));
-    if (difference.judgement().row() == KeyCase.D && aborts.wasLoserAwayForAnEnd(difference)) {
+    if (difference.judgement().row() == KeyCase.D && absences.wasLoserAwayForAnEnd(difference)) {
       replicas.addAll(difference.losers());
     }
     if (tried.isAsLikely) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
@@ -19,7 +21,6 @@ import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerLoss;
-import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionEnd;
@@ -33,17 +34,11 @@ import org.logdiff.analysis.transaction.TransactionPart;
 public final class OutcomeDecisions {
   private static final int ROUNDS = 3;
 
-  /** What no cleaner does weighs more than one thing lost. */
-  private static final int UNEXPLAINED = 2;
-
   /**
    * One that was in sync at the time lacks an end only if another lost it, and it was made anew
    * from that.
    */
   private static final int INHERITED = 2;
-
-  /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
-  private static final int IMPOSSIBLE = 1000;
 
   /** More open questions about the same keys than this are not tried in all combinations. */
   static final int TRIED_TOGETHER = 6;
@@ -68,6 +63,10 @@ public final class OutcomeDecisions {
       boolean isProvenByOlderRecord,
       int faultsIfCommitted,
       int faultsIfAborted) {
+    private Decision leftToOwnCommit() {
+      return new Decision(part, true, false, false, false, faultsIfCommitted, faultsIfAborted);
+    }
+
     /** Whether anything but the replica's own marker speaks for the outcome. */
     public boolean isSettled() {
       return isByKeys || isByCoordinator;
@@ -85,20 +84,52 @@ public final class OutcomeDecisions {
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
   private final PartitionContext context;
-  private final Set<Long> cutOff;
+  private final KeysOfParts keysOfParts;
+  private final KeyFaults weights;
+  private final List<TransactionPart> undecided;
+  private final Set<Integer> withLostTombstone;
   private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
-  private OutcomeReading reading = OutcomeReading.NONE;
+  private final OutcomeReading.Draft draft = new OutcomeReading.Draft();
+  private final OutcomeReading reading = draft.reading();
+
+  /** Of all keys, under the reading as it stands. */
+  private int keyFaults;
 
   /**
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
-  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
-    this.cutOff = cutOff;
+  OutcomeDecisions(PartitionEvidence evidence, LongAbsences absences, Set<Long> cutOff) {
+    weights = new KeyFaults(evidence, cutOff);
+    keysOfParts = evidence.details().orElseThrow().keysOfParts();
     context = evidence.context();
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keys();
     unseen = evidence.details().orElseThrow().unseen();
     decide();
+    List<TransactionPart> byKeysAlone =
+        decisions.keySet().stream()
+            .filter(
+                part ->
+                    !reading.isCommitted(part)
+                        && ownIsCommit(part)
+                        && !isCertainlyLost(part)
+                        && mayHaveEndedOtherwise(part))
+            .toList();
+    new UnlikelyAborts(evidence, absences, reading)
+        .among(byKeysAlone)
+        .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
+    undecided =
+        decisions.values().stream()
+            .filter(d -> !d.isSettled() && isTold(d.part()))
+            .map(Decision::part)
+            .toList();
+    withLostTombstone =
+        keys.stream()
+            .filter(key -> !decisions.isEmpty() && key.unprovenParts().isEmpty())
+            .flatMap(key -> key.judge(reading).stream())
+            .filter(each -> each.row() == KeyCase.C || each.row() == KeyCase.D)
+            .map(KeyJudgement::replica)
+            .collect(Collectors.toSet());
   }
 
   /** The reading that was taken. */
@@ -108,13 +139,11 @@ public final class OutcomeDecisions {
 
   /** The reading that was taken, but where nothing but a marker speaks for a COMMIT. */
   OutcomeReading settledReading() {
-    OutcomeReading settled = reading;
-    for (Decision decision : decisions.values()) {
-      if (!decision.isSettled()) {
-        settled = settled.with(decision.part(), false);
-      }
-    }
-    return settled;
+    OutcomeReading.Draft settled = new OutcomeReading.Draft();
+    decisions
+        .values()
+        .forEach(each -> settled.set(each.part(), each.isSettled() && each.isCommit()));
+    return settled.reading();
   }
 
   public Optional<Decision> of(TransactionPart part) {
@@ -135,9 +164,9 @@ public final class OutcomeDecisions {
   boolean mayHaveEndedOtherwise(TransactionPart part) {
     boolean other = !reading.isCommitted(part);
     return of(part).filter(Decision::isInDoubt).isPresent()
-        && (transactions.isGoneSomewhere(part) || isCertainlyLost(part))
+        && isDisputable(part)
         && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
-        && againstIsr(part, other) < IMPOSSIBLE
+        && againstIsr(part, other) < KeyFaults.IMPOSSIBLE
         && !leavesLossUnexplained(part, other);
   }
 
@@ -150,10 +179,7 @@ public final class OutcomeDecisions {
    * speak for is told only if it was a COMMIT, so it does not stand in for what keys say.
    */
   List<TransactionPart> undecided() {
-    return decisions.values().stream()
-        .filter(d -> !d.isSettled() && isTold(d.part()))
-        .map(Decision::part)
-        .toList();
+    return undecided;
   }
 
   private boolean isTold(TransactionPart part) {
@@ -173,19 +199,37 @@ public final class OutcomeDecisions {
 
   private void decide() {
     List<TransactionPart> parts = openParts();
-    for (TransactionPart part : parts) {
-      reading = reading.with(part, ownIsCommit(part));
+    if (parts.isEmpty()) {
+      return;
     }
+    parts.forEach(part -> draft.set(part, ownIsCommit(part)));
     keys.stream().map(KeyEvaluation::unprovenParts).distinct().forEach(this::tryTogether);
-    for (int round = 0; round < ROUNDS; round++) {
-      OutcomeReading before = reading;
+    boolean hasChanged = true;
+    for (int round = 0; round < ROUNDS && hasChanged; round++) {
+      hasChanged = false;
+      keyFaults = weights.faults(keys, reading);
       for (TransactionPart part : parts) {
+        boolean wasCommit = reading.isCommitted(part);
         decide(part);
-      }
-      if (before.committed().equals(reading.committed())) {
-        break;
+        hasChanged |= wasCommit != reading.isCommitted(part);
       }
     }
+  }
+
+  private void take(Decision decision) {
+    draft.set(decision.part(), decision.isCommit());
+    decisions.put(decision.part(), decision);
+  }
+
+  /**
+   * Where every replica still has the data and ends it alike, there is no difference to explain.
+   */
+  private boolean isDisputable(TransactionPart part) {
+    return transactions.isGoneSomewhere(part) || isCertainlyLost(part);
+  }
+
+  private List<KeyEvaluation> keysToAsk(TransactionPart part) {
+    return isDisputable(part) ? keysOfParts.touchedBy(part) : keysOfParts.writtenIn(part);
   }
 
   /**
@@ -218,19 +262,20 @@ public final class OutcomeDecisions {
         best = tried;
       }
     }
-    reading = best;
+    for (TransactionPart part : parts) {
+      draft.set(part, best.isCommitted(part));
+    }
   }
 
-  /** Faults among all keys, and the ends that the parts would have lost. */
+  /** Faults among the keys of some parts, and the ends that these would have lost. */
   private int faults(OutcomeReading tried, List<TransactionPart> parts) {
     int faults = 0;
     for (TransactionPart part : parts) {
       faults += further(part, tried.isCommitted(part));
     }
-    for (KeyEvaluation key : keys) {
-      faults += faults(key, tried, key.judge(tried));
-    }
-    return faults;
+    return faults
+        + weights.faults(
+            parts.stream().flatMap(part -> keysToAsk(part).stream()).distinct().toList(), tried);
   }
 
   /**
@@ -257,7 +302,7 @@ public final class OutcomeDecisions {
                   .decidingOn(r, part)
                   .filter(own -> (own.kind() == ProducerEvent.Kind.COMMIT) != isCommit);
       if (end.isPresent() && context.receivedAllSince(r, part.firstOffset())) {
-        return IMPOSSIBLE;
+        return KeyFaults.IMPOSSIBLE;
       }
       if (end.isPresent()
           && context.seemsInSyncBetween(
@@ -271,10 +316,9 @@ public final class OutcomeDecisions {
 
   private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
     OutcomeReading tried = reading.with(part, isCommit);
-    return keys.stream()
-        .filter(key -> key.unprovenParts().contains(part))
+    return keysOfParts.writtenIn(part).stream()
         .flatMap(key -> key.judge(tried).stream())
-        .anyMatch(this::isUnexplained);
+        .anyMatch(weights::isUnexplained);
   }
 
   /** Parts without a proven outcome that a suspect key meets, or of which an end was lost. */
@@ -313,22 +357,23 @@ public final class OutcomeDecisions {
   private void decide(TransactionPart part) {
     OutcomeReading ifCommitted = reading.with(part, true);
     OutcomeReading ifAborted = reading.with(part, false);
-    int committed = further(part, true);
-    int aborted = further(part, false);
+    List<KeyEvaluation> asked = keysToAsk(part);
+    int ofOtherKeys = keyFaults - weights.faults(asked, reading);
+    int committed = ofOtherKeys + further(part, true);
+    int aborted = ofOtherKeys + further(part, false);
     int judgedIfCommitted = 0;
     int judgedIfAborted = 0;
     boolean hasOlder = false;
-    for (KeyEvaluation key : keys) {
+    for (KeyEvaluation key : asked) {
       List<KeyJudgement> underCommit = key.judge(ifCommitted);
       List<KeyJudgement> underAbort = key.judge(ifAborted);
-      judgedIfCommitted += weight(underCommit);
-      judgedIfAborted += weight(underAbort);
-      committed += faults(key, ifCommitted, underCommit);
-      aborted += faults(key, ifAborted, underAbort);
+      judgedIfCommitted += weights.weight(underCommit);
+      judgedIfAborted += weights.weight(underAbort);
+      committed += weights.faults(key, ifCommitted, underCommit);
+      aborted += weights.faults(key, ifAborted, underAbort);
       hasOlder |= showsOlder(key, part, underCommit, underAbort);
     }
-    // Where every replica still has the data and ends it alike, there is no difference to explain.
-    boolean isDisputable = transactions.isGoneSomewhere(part) || isCertainlyLost(part);
+
     // If what has not gone wrong yet speaks for the other outcome, the keys contradict themselves.
     boolean isContradictory =
         committed < aborted
@@ -340,7 +385,7 @@ public final class OutcomeDecisions {
         Math.abs(committed - aborted) == 1
             && part.decision().filter(d -> d.isCommit() != isCommitByKeys).isPresent();
     boolean isByKeys =
-        isDisputable
+        isDisputable(part)
             && !transactions.isKept(part)
             && committed != aborted
             && !isContradictory
@@ -355,78 +400,10 @@ public final class OutcomeDecisions {
         isByKeys
             ? committed < aborted
             : isByCoordinator ? part.decision().get().isCommit() : isLikelierCommit;
-    reading = reading.with(part, isCommit);
-    decisions.put(
-        part,
+    take(
         new Decision(
             part, isCommit, isByKeys, isByCoordinator, hasOlder && !isCommit, committed, aborted));
-  }
-
-  /**
-   * The fewest faults that explain a key: where several replicas would have lost something, it may
-   * be that one missed an ABORT, which misled its cleaner.
-   */
-  private int faults(KeyEvaluation key, OutcomeReading tried, List<KeyJudgement> judgements) {
-    int faults = faults(judgements);
-    if (faults < 2) {
-      return faults;
-    }
-    Set<List<MissedEnd>> missed = new HashSet<>();
-    int others = faults(key.judgeIfMisled(tried, 1, missed));
-    return Math.min(faults, others + missed.stream().mapToInt(m -> m.get(0).faults()).sum());
-  }
-
-  /** What there is to be said, whether it has gone wrong already or not. */
-  private int weight(List<KeyJudgement> judgements) {
-    return judgements.stream().mapToInt(each -> isUnexplained(each) ? UNEXPLAINED : 1).sum();
-  }
-
-  private int faults(List<KeyJudgement> judgements) {
-    int faults = 0;
-    for (KeyJudgement judgement : judgements) {
-      if (judgement.row() == KeyCase.D && cutOff.contains(judgement.offset())) {
-        continue;
-      }
-      if (hasGoneWrong(judgement)) {
-        faults +=
-            judgement.row() == KeyCase.C
-                    && context.receivedAllSince(judgement.replica(), judgement.offset())
-                ? IMPOSSIBLE
-                : 1;
-      } else if (isUnexplained(judgement)) {
-        faults += UNEXPLAINED;
-      }
-    }
-    return faults;
-  }
-
-  /**
-   * A value that is gone, and no offset at which it can have been deleted, or an older value still
-   * there, which the same tombstone would have deleted too: no cleaner does that.
-   */
-  private boolean isUnexplained(KeyJudgement judgement) {
-    return judgement.row() == KeyCase.G
-        || (judgement.row() == KeyCase.D
-            && !unseen.hidesTombstone(judgement.offset())
-            && !isExplainedByIndex(judgement));
-  }
-
-  /** The tombstone went with a transaction that the replica certainly took for aborted. */
-  private boolean isExplainedByIndex(KeyJudgement judgement) {
-    return transactions.commitMissedByIndex(judgement.replica(), judgement.offset()).isPresent();
-  }
-
-  /**
-   * What is at risk, hidden by damage, or past the end of a replica that is behind, has not yet.
-   */
-  private boolean hasGoneWrong(KeyJudgement judgement) {
-    return switch (judgement.row()) {
-      case C -> true;
-      case D ->
-          unseen.hasLostWithin(judgement.replica(), judgement.offset())
-              && !isExplainedByIndex(judgement);
-      case E_AT_RISK, G, Q -> false;
-    };
+    keyFaults = ofOtherKeys + weights.faults(asked, reading);
   }
 
   /**
@@ -464,19 +441,8 @@ public final class OutcomeDecisions {
         && !context.receivedAllSince(replica, record.offset());
   }
 
-  /** Whether a tombstone was lost on a replica whatever the outcomes of open transactions. */
+  /** Whether a tombstone was lost on a replica whatever the outcomes that were decided here. */
   public boolean hasLostTombstone(int replica) {
-    for (KeyEvaluation key : keys) {
-      if (!key.unprovenParts().isEmpty()) {
-        continue;
-      }
-      for (KeyJudgement judgement : key.judge(reading)) {
-        if (judgement.replica() == replica
-            && (judgement.row() == KeyCase.C || judgement.row() == KeyCase.D)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return withLostTombstone.contains(replica);
   }
 }

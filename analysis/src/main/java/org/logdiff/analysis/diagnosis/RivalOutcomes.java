@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
@@ -29,6 +30,8 @@ final class RivalOutcomes {
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
   private final List<KeyEvaluation> keys;
+  private final KeysOfParts keysOfParts;
+  private final Map<Integer, Long> judgedAsTaken = new HashMap<>();
   private final Map<TransactionPart, Blamed> blamed = new HashMap<>();
 
   /**
@@ -42,6 +45,7 @@ final class RivalOutcomes {
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keys();
     this.decisions = decisions;
+    keysOfParts = evidence.details().orElseThrow().keysOfParts();
   }
 
   /** Those that clear a replica which is blamed for a difference. */
@@ -75,7 +79,8 @@ final class RivalOutcomes {
     }
     boolean isCommit = !decisions.reading().isCommitted(part);
     OutcomeReading otherwise = decisions.reading().with(part, isCommit);
-    for (KeyEvaluation key : keys) {
+    List<KeyEvaluation> touched = keysOfParts.touchedBy(part);
+    for (KeyEvaluation key : touched) {
       for (KeyJudgement judgement : key.judge(otherwise)) {
         if (judgement.row() != KeyCase.Q) {
           others.all.add(judgement.replica());
@@ -86,6 +91,9 @@ final class RivalOutcomes {
       }
     }
     for (int r = 0; r < context.replicas().size(); r++) {
+      if (judgedAsTaken.computeIfAbsent(r, replica -> judged(keys, replica)) > judged(touched, r)) {
+        others.all.add(r);
+      }
       if (lacksEnd(r, part, isCommit)) {
         others.byPart.put(
             r, isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER);
@@ -103,5 +111,13 @@ final class RivalOutcomes {
                 .outcomeAfterCatchUp(replica, part)
                 .filter(end -> (end == ProducerEvent.Kind.COMMIT) != isCommit)
                 .isPresent());
+  }
+
+  /** How many of some keys are amiss on a replica by the outcomes that were taken. */
+  private long judged(List<KeyEvaluation> some, int replica) {
+    return some.stream()
+        .flatMap(key -> key.judge(decisions.reading()).stream())
+        .filter(each -> each.replica() == replica && each.row() != KeyCase.Q)
+        .count();
   }
 }

@@ -1,9 +1,12 @@
 package org.logdiff.analysis.diagnosis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
@@ -12,6 +15,7 @@ import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.index.AbortedTxn;
 
 /**
  * The event "misled cleaner", where the fault that would have misled it is seen anyway: on the
@@ -23,6 +27,7 @@ final class SharedFaults {
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
   private final Set<Integer> lackingAnEnd;
+  private final Map<Integer, Set<Long>> abortedFrom = new HashMap<>();
 
   SharedFaults(
       PartitionContext context, PartitionTransactions transactions, OutcomeDecisions decisions) {
@@ -89,9 +94,7 @@ final class SharedFaults {
     }
     boolean isTakenForAborted =
         transactions.endsOtherwise(loser, part, true)
-            || TakenForAborted.of(context, transactions, loser, part)
-                .filter(TakenForAborted::isInIndex)
-                .isPresent();
+            || abortedFrom.computeIfAbsent(loser, this::abortedFrom).contains(part.firstOffset());
     boolean isOrdinary =
         transactions.isKept(part)
             || isEndLostOnAnother(difference, part)
@@ -103,6 +106,13 @@ final class SharedFaults {
                 isOrdinary ? Story.Support.ORDINARY : Story.Support.POSSIBLE,
                 new Story.CommitOfValueMissed(part)))
         : Optional.empty();
+  }
+
+  /** Where the transactions begin that a replica's index has as aborted. */
+  private Set<Long> abortedFrom(int replica) {
+    return context.replicas().get(replica).abortedEntries().stream()
+        .map(AbortedTxn::firstOffset)
+        .collect(Collectors.toSet());
   }
 
   /** The key's records of transactions above the value. */

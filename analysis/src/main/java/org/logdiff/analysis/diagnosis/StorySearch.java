@@ -36,7 +36,11 @@ final class StorySearch {
   private final LostValues lostValues;
 
   StorySearch(
-      PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
+      PartitionEvidence evidence,
+      OutcomeDecisions decisions,
+      CutOffTails tails,
+      LongAbsences absences,
+      TombstoneGaps gaps)
       throws IOException {
     context = evidence.context();
     PartitionTransactions transactions = evidence.transactions();
@@ -48,12 +52,12 @@ final class StorySearch {
     }
     tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
     commits = new MissedCommits(context, transactions, details.vanished());
-    aborts = new MissedAborts(evidence, decisions);
+    aborts = new MissedAborts(evidence, decisions, absences);
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);
     shared = new SharedFaults(context, transactions, decisions);
-    open = new OpenOutcomes(transactions, decisions, tails, aborts);
+    open = new OpenOutcomes(transactions, decisions, tails, absences);
     lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
   }
 
@@ -63,7 +67,8 @@ final class StorySearch {
       all.add(explain(difference));
     }
     List<Explanation> certain = new MissingStretches(context).weigh(all, this::explain);
-    return Stream.concat(certain.stream(), open.doubts(details.keys(), certain).stream()).toList();
+    return Stream.concat(certain.stream(), open.doubts(details.keysOfParts(), certain).stream())
+        .toList();
   }
 
   private Explanation explain(Difference difference) throws IOException {

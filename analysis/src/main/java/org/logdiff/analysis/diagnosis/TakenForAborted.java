@@ -8,6 +8,7 @@ import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -53,15 +54,11 @@ public record TakenForAborted(
     if (!canBeCommitted || (part.holders() & 1 << replica) != 0 || hasCommit) {
       return Optional.empty();
     }
-    for (Replica.AbortedIn aborted : context.replicas().get(replica).abortedTransactions()) {
-      if (aborted.entry().producerId() == part.producerId()
-          && aborted.entry().firstOffset() >= part.firstOffset()
-          && aborted.entry().firstOffset() <= part.lastOffset()
-          && aborted.entry().lastOffset() > part.lastOffset()) {
-        return Optional.of(
-            new TakenForAborted(
-                part, end, aborted.entry().lastOffset(), aborted.entry().firstOffset(), null));
-      }
+    Optional<AbortedTxn> entry = inIndex(context.replicas().get(replica), part);
+    if (entry.isPresent()) {
+      return Optional.of(
+          new TakenForAborted(
+              part, end, entry.get().lastOffset(), entry.get().firstOffset(), null));
     }
     long ownEnd =
         end.filter(e -> !e.kind().equals(Optional.of(ProducerEvent.Kind.ABORT)))
@@ -80,7 +77,20 @@ public record TakenForAborted(
                     showingOpen(context.replicas().get(replica), part)));
   }
 
-  private static Replica.SnapshotAt showingOpen(Replica replica, TransactionPart part) {
+  private static Optional<AbortedTxn> inIndex(Replica replica, TransactionPart part) {
+    return replica.abortedTransactions().stream()
+        .map(Replica.AbortedIn::entry)
+        .filter(
+            entry ->
+                entry.producerId() == part.producerId()
+                    && entry.firstOffset() >= part.firstOffset()
+                    && entry.firstOffset() <= part.lastOffset()
+                    && entry.lastOffset() > part.lastOffset())
+        .findFirst();
+  }
+
+  /** The first that shows a part received and not ended; null for none. */
+  static Replica.SnapshotAt showingOpen(Replica replica, TransactionPart part) {
     for (Replica.SnapshotAt snapshot : replica.snapshots()) {
       for (ProducerEntry entry : snapshot.state().producerEntries()) {
         if (entry.producerId() == part.producerId()

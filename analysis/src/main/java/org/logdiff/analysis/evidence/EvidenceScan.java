@@ -259,12 +259,15 @@ public final class EvidenceScan implements AutoCloseable {
     }
     UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps);
     TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
-    return new PartitionEvidence.Details(
+    List<KeyEvaluation> keys =
         sorted.stream()
             .map(
                 suspect ->
                     new KeyEvaluation(histories.get(suspect.hash()), ranges, ledger, unseen, taken))
-            .toList(),
+            .toList();
+    return new PartitionEvidence.Details(
+        keys,
+        new KeysOfParts(keys, taken),
         gaps,
         unseen,
         markerKeys,

@@ -213,7 +213,8 @@ public final class KeyEvaluation {
 
   /** The aborted parts that a replica takes for committed and that can have cost it a value. */
   public List<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
-    return taken.on(replica, reading).stream()
+    return taken
+        .on(replica, reading)
         .filter(part -> hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset))
         .toList();
   }
@@ -257,5 +258,17 @@ public final class KeyEvaluation {
                     record.offset() > offset
                         && !isCommitted(record)
                         && end.canHaveEnded(record.producerId(), record.offset()));
+  }
+
+  /** Whether a replica lacks a value that nothing it has supersedes for certain. */
+  boolean lacksValue(int replica) {
+    long own = KeyState.offset(states(OutcomeReading.NONE)[replica]);
+    return history.records().stream()
+        .anyMatch(
+            record ->
+                !record.isTombstone()
+                    && record.offset() > own
+                    && !record.isOn(replica)
+                    && ranges.get(replica).covers(record.offset()));
   }
 }

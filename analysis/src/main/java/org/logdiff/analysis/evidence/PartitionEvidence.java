@@ -34,6 +34,7 @@ public record PartitionEvidence(
    */
   public record Details(
       List<KeyEvaluation> keys,
+      KeysOfParts keysOfParts,
       RecordGaps gaps,
       UnseenRecords unseen,
       MarkerKeys markerKeys,

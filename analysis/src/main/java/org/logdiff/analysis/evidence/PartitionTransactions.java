@@ -123,9 +123,10 @@ public final class PartitionTransactions implements Outcomes {
     int mask = 0;
     for (int r = 0; part.isPresent() && r < ranges.size(); r++) {
       boolean isCommit =
-          outcomeAfterCatchUp(r, part.get())
-              .filter(kind -> kind == ProducerEvent.Kind.COMMIT)
-              .isPresent();
+          (part.get().holders() & 1 << r) != 0
+              && outcomeAfterCatchUp(r, part.get())
+                  .filter(kind -> kind == ProducerEvent.Kind.COMMIT)
+                  .isPresent();
       mask |= isCommit ? 1 << r : 0;
     }
     return mask;

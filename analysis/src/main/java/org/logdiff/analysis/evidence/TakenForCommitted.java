@@ -3,12 +3,11 @@ package org.logdiff.analysis.evidence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.key.ReplicaRange;
@@ -18,7 +17,7 @@ import org.logdiff.analysis.scan.RecordGaps;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -29,11 +28,11 @@ final class TakenForCommitted {
   private static final int CANDIDATES = 1000;
 
   private final PartitionTransactions transactions;
-  private final TransactionLedger ledger;
+
   private final List<ReplicaRange> ranges;
   private final RecordGaps gaps;
   private final ProducerSequences sequences;
-  private final Map<Integer, int[]> openQuestions = new HashMap<>();
+  private final Map<Integer, List<TransactionPart>> provenAborted = new HashMap<>();
 
   TakenForCommitted(
       PartitionTransactions transactions,
@@ -44,45 +43,32 @@ final class TakenForCommitted {
     this.transactions = transactions;
     this.ranges = ranges;
     this.gaps = gaps;
-    ledger = transactions.ledger();
-    sequences = pass.of(gapsWithin());
+
+    Map<Long, List<OffsetRange>> asked = new HashMap<>();
+    for (ProducerTransaction transaction : transactions.ledger().transactions()) {
+      for (TransactionPart part : transaction.parts()) {
+        IntStream.range(0, ranges.size())
+            .filter(r -> isOpenQuestion(r, part))
+            .forEach(r -> note(r, part, asked));
+      }
+    }
+    Map<Long, OffsetRanges> gapsOf = new HashMap<>();
+    asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
+    sequences = pass.of(gapsOf);
   }
 
   /**
    * Parts that are aborted, under a reading, and that a replica takes for committed, or took, since
    * a marker that it lacks is not there to say otherwise.
    */
-  List<TransactionPart> on(int replica, OutcomeReading reading) {
-    List<TransactionPart> taken = new ArrayList<>();
-    Set<TransactionPart> seen = new HashSet<>();
-    for (int transaction : openQuestionsOn(replica)) {
-      for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
-        boolean isAborted =
-            part.outcome() == Outcomes.Outcome.ABORTED
-                || (part.outcome() == Outcomes.Outcome.UNPROVEN && reading.isAborted(part));
-        if (isAborted && isOpenQuestion(replica, part) && seen.add(part)) {
-          taken.add(part);
-        }
-      }
-    }
-    return taken;
-  }
-
-  /** Numbers of the transactions with a part that is an open question on a replica. */
-  private int[] openQuestionsOn(int replica) {
-    return openQuestions.computeIfAbsent(
-        replica,
-        r ->
-            IntStream.range(0, ledger.transactions().size())
-                .filter(
-                    t ->
-                        ledger.transactions().get(t).parts().stream()
-                            .anyMatch(part -> isOpenQuestion(r, part)))
-                .toArray());
+  Stream<TransactionPart> on(int replica, OutcomeReading reading) {
+    return Stream.concat(
+        provenAborted.getOrDefault(replica, List.of()).stream(),
+        reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)));
   }
 
   /** Whether a replica has data of a part and takes it for committed, which is not proven. */
-  private boolean isOpenQuestion(int replica, TransactionPart part) {
+  boolean isOpenQuestion(int replica, TransactionPart part) {
     return (part.outcome() == Outcomes.Outcome.ABORTED
             || part.outcome() == Outcomes.Outcome.UNPROVEN)
         && (part.holders() & 1 << replica) != 0
@@ -119,27 +105,16 @@ final class TakenForCommitted {
   }
 
   /**
-   * By producer, the gaps in which a part that some replica takes for committed, and that may have
-   * been aborted, can have had further records: of these its sequences are to be asked.
+   * @param asked takes, by producer, the gaps in which the part can have had further records
    */
-  private Map<Long, OffsetRanges> gapsWithin() {
-    Map<Long, List<OffsetRange>> asked = new HashMap<>();
-    for (int r = 0; r < ranges.size(); r++) {
-      for (int transaction : openQuestionsOn(r)) {
-        for (TransactionPart part : ledger.transactions().get(transaction).parts()) {
-          Candidates missing =
-              isOpenQuestion(r, part) ? missingWithin(part, r, -1) : Candidates.NONE;
-          if (!missing.isEmpty() && !missing.isCut()) {
-            asked
-                .computeIfAbsent(part.producerId(), id -> new ArrayList<>())
-                .addAll(missing.ranges());
-          }
-        }
-      }
+  private void note(int replica, TransactionPart part, Map<Long, List<OffsetRange>> asked) {
+    if (part.outcome() == Outcomes.Outcome.ABORTED) {
+      provenAborted.computeIfAbsent(replica, r -> new ArrayList<>()).add(part);
     }
-    Map<Long, OffsetRanges> gapsOf = new HashMap<>();
-    asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
-    return gapsOf;
+    Candidates missing = missingWithin(part, replica, -1);
+    if (!missing.isEmpty() && !missing.isCut()) {
+      asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
+    }
   }
 
   private Optional<Long> lastEndCandidate(TransactionPart part) {

@@ -1,10 +1,12 @@
 package org.logdiff.analysis.evidence;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -22,6 +24,9 @@ public final class UnseenRecords {
   private final RecordGaps gaps;
   private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
       new EnumMap<>(ProducerEvent.Kind.class);
+
+  /** By kind and replica. */
+  private final Map<List<Object>, Map<Long, List<MissedEnd>>> byProducer = new HashMap<>();
 
   UnseenRecords(TransactionLedger ledger, List<ReplicaRange> ranges, RecordGaps gaps) {
     this.ledger = ledger;
@@ -69,20 +74,29 @@ public final class UnseenRecords {
    */
   List<MissedEnd> missedEnds(
       ProducerEvent.Kind kind, int replica, long offset, List<KeyRecord> records, int most) {
-    List<MissedEnd> all = missedEnds(kind, replica);
+    Map<Long, List<MissedEnd>> all =
+        byProducer.computeIfAbsent(
+            List.of(kind, replica),
+            any ->
+                missedEnds(kind, replica).stream()
+                    .collect(
+                        Collectors.groupingBy(
+                            MissedEnd::producerId, LinkedHashMap::new, Collectors.toList())));
     Map<Long, MissedEnd> found = new LinkedHashMap<>();
     for (KeyRecord record : records) {
       if (record.offset() > offset && found.size() < most) {
-        endAround(all, record).ifPresent(missed -> found.put(missed.producerId(), missed));
+        endAround(all.getOrDefault(record.producerId(), List.of()), record)
+            .ifPresent(missed -> found.put(missed.producerId(), missed));
       }
     }
-    for (MissedEnd missed : all) {
-      if (missed.before() <= offset + 1 || found.size() == most) {
+    for (List<MissedEnd> ofProducer : all.values()) {
+      if (ofProducer.get(0).before() <= offset + 1 || found.size() == most) {
         break;
       }
-      if (!found.containsKey(missed.producerId()) && hasRoom(missed, offset)) {
-        found.put(missed.producerId(), missed.withRecordGone());
-      }
+      MissedEnd.above(ofProducer, offset + 1).stream()
+          .filter(missed -> hasRoom(missed, offset))
+          .findFirst()
+          .ifPresent(missed -> found.putIfAbsent(missed.producerId(), missed.withRecordGone()));
     }
     return List.copyOf(found.values());
   }
@@ -94,8 +108,7 @@ public final class UnseenRecords {
 
   /** An end of whose transaction a record can be. */
   private static Optional<MissedEnd> endAround(List<MissedEnd> highestFirst, KeyRecord record) {
-    return highestFirst.stream()
-        .takeWhile(missed -> missed.before() > record.offset())
+    return MissedEnd.above(highestFirst, record.offset()).stream()
         .filter(missed -> missed.canHaveEnded(record.producerId(), record.offset()))
         .findFirst();
   }

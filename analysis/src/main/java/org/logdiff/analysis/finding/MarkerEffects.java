@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.report.BeyondStable;
@@ -20,13 +21,13 @@ final class MarkerEffects {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
-  private final List<KeyEvaluation> keys;
+  private final KeysOfParts keys;
 
   MarkerEffects(
       PartitionContext context,
       PartitionTransactions transactions,
       OutcomeDecisions decisions,
-      List<KeyEvaluation> keys) {
+      KeysOfParts keys) {
     this.context = context;
     this.transactions = transactions;
     this.decisions = decisions;
@@ -57,7 +58,7 @@ final class MarkerEffects {
                   : new Effect.Seen(Effect.Kind.STUCK, stable)));
     }
     int listed = 0;
-    for (KeyEvaluation key : keys) {
+    for (KeyEvaluation key : keys.touchedBy(part)) {
       boolean isTouched =
           key.history.records().stream().anyMatch(record -> part.equals(key.partOf(record)))
               || isConsequence(key, part, r);

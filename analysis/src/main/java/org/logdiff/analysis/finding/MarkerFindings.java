@@ -60,9 +60,9 @@ public final class MarkerFindings {
     transactions = evidence.transactions();
     decisions = diagnosis.outcomes();
     ends = diagnosis.ends();
-    kinds = new MarkerKinds(context, decisions, details.keys());
+    kinds = new MarkerKinds(context, decisions, details.keysOfParts());
     seen = new MarkerSteps(context, transactions, details.deletedSegments());
-    effects = new MarkerEffects(context, transactions, decisions, details.keys());
+    effects = new MarkerEffects(context, transactions, decisions, details.keysOfParts());
     bugs =
         new OldCleanerBugs(context, transactions, evidence.survey().events, details.markerKeys());
   }

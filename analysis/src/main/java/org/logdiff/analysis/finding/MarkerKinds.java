@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.Offsets;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
@@ -38,9 +39,9 @@ final class MarkerKinds {
   private final PartitionContext context;
   private final OutcomeDecisions decisions;
   private final MissedEndReadings missedEnds;
-  private final List<KeyEvaluation> keys;
+  private final KeysOfParts keys;
 
-  MarkerKinds(PartitionContext context, OutcomeDecisions decisions, List<KeyEvaluation> keys) {
+  MarkerKinds(PartitionContext context, OutcomeDecisions decisions, KeysOfParts keys) {
 
     this.context = context;
     this.decisions = decisions;
@@ -227,7 +228,7 @@ final class MarkerKinds {
   private List<String> tombstonesAlsoLost(TransactionPart part, boolean isCommit) {
     OutcomeReading reading = decisions.reading().with(part, isCommit);
     List<String> also = new ArrayList<>();
-    for (KeyEvaluation key : keys) {
+    for (KeyEvaluation key : keys.writtenIn(part)) {
       if (!key.unprovenParts().contains(part)) {
         continue;
       }
@@ -249,7 +250,7 @@ final class MarkerKinds {
    */
   List<Reading> tombstoneReadings(TransactionPart part, int replica, boolean isCommit) {
     SortedMap<Integer, SortedSet<Long>> alive = new TreeMap<>();
-    for (KeyEvaluation key : keys) {
+    for (KeyEvaluation key : keys.touchedBy(part)) {
       List<KeyJudgement> asTaken = key.judge(decisions.reading());
       for (KeyJudgement judgement : key.judge(decisions.reading().with(part, isCommit))) {
         boolean isTombstone = judgement.row() == KeyCase.C || judgement.row() == KeyCase.D;
@@ -267,7 +268,7 @@ final class MarkerKinds {
     }
     alive.forEach(
         (loser, values) -> readings.add(tombstoneReading(context.name(loser), isCommit, values)));
-    keys.stream()
+    keys.writtenIn(part).stream()
         .filter(key -> key.unprovenParts().contains(part))
         .map(key -> key.missedCommits(replica, part.firstOffset()))
         .filter(commits -> !commits.isEmpty())

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.report.Fault;
@@ -37,10 +38,10 @@ final class MissedEndReadings {
    * What explains the keys of a part without anything else lost, if it ended in the way that was
    * not taken: those that lack its data were misled by another transaction.
    */
-  List<Reading> ofOtherOutcome(List<KeyEvaluation> keys, TransactionPart part, boolean isCommit) {
+  List<Reading> ofOtherOutcome(KeysOfParts keys, TransactionPart part, boolean isCommit) {
     OutcomeReading otherwise = decisions.reading().with(part, isCommit);
     Set<List<MissedEnd>> missed = new LinkedHashSet<>();
-    for (KeyEvaluation key : keys) {
+    for (KeyEvaluation key : keys.writtenIn(part)) {
       if (key.unprovenParts().contains(part) && !key.judge(otherwise).isEmpty()) {
         Set<List<MissedEnd>> ofKey = new LinkedHashSet<>();
         if (key.judgeIfMisled(otherwise, KeyEvaluation.MISSED_ENDS, ofKey).isEmpty()) {

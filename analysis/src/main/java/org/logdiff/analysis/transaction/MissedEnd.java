@@ -1,5 +1,7 @@
 package org.logdiff.analysis.transaction;
 
+import java.util.List;
+
 /**
  * An end that a replica may never have received although it had the data, of which it has nothing
  * left: the producer's next marker there is of the other kind, and then ended the data instead. If
@@ -42,5 +44,20 @@ public record MissedEnd(
   /** Whether a producer's record can be of its transaction. */
   public boolean canHaveEnded(long writerId, long offset) {
     return writerId == producerId && after < offset && offset < before;
+  }
+
+  /** Those that can lie above an offset. */
+  public static List<MissedEnd> above(List<MissedEnd> highestFirst, long offset) {
+    int low = 0;
+    int high = highestFirst.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (highestFirst.get(middle).before > offset) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return highestFirst.subList(0, low);
   }
 }
