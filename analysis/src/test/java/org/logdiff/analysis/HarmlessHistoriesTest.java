@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,6 +28,7 @@ import org.logdiff.analysis.model.OldCleanerBug;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentScanner;
 import org.logdiff.format.disk.ReadOnlyFile;
 
@@ -174,5 +177,42 @@ class HarmlessHistoriesTest {
         Map.of(FindingKind.LOST_TOMBSTONE, 3L, FindingKind.LOST_ABORT_MARKER, 1L),
         ComparedHistory.report(text).findings().stream()
             .collect(Collectors.groupingBy(Finding::kind, Collectors.counting())));
+  }
+
+  @Test
+  void shortRestartsDisputeNothingWhileOneIsStillAway() {
+    History history =
+        History.history(
+            "k=1 | T | away 1 | back 1 | away 3 | back 3 | T | T | clean | kill 2 | k=- | T | clean 1 3"
+                .replace("T", "p1: begin b commit"));
+    assertEquals(
+        List.of(FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP),
+        ComparedHistory.report(history.replay(), NotedHistory.noted(history)).findings().stream()
+            .map(Finding::kind)
+            .toList());
+  }
+
+  /** As a group coordinator writes the offsets that a producer of the older protocol commits. */
+  @Test
+  void batchesThatAllHaveBaseSequence0AreNotOneBatch() {
+    Aftermath aftermath =
+        History.history(
+                "p1: protocol 1 | p1: begin k=1 commit | away 2 | p1: begin k=2 commit | p1: begin k=3 commit | clean 1 3")
+            .replay();
+    ComparisonReport report =
+        HistoryCheck.compare(
+            aftermath,
+            (replica, batch) ->
+                batch.isTransactionalData() ? withBaseSequence0(batch.encoded()) : batch.encoded());
+    assertEquals(List.of(), report.partitions().get(0).findings());
+  }
+
+  private static byte[] withBaseSequence0(byte[] batch) {
+    ByteBuffer changed =
+        ByteBuffer.wrap(batch.clone()).putInt(RecordBatchHeader.SIZE_BYTES - 2 * Integer.BYTES, 0);
+    int checkedFrom = RecordBatchHeader.CRC_POSITION + Integer.BYTES;
+    CRC32C crc = new CRC32C();
+    crc.update(changed.array(), checkedFrom, batch.length - checkedFrom);
+    return changed.putInt(RecordBatchHeader.CRC_POSITION, (int) crc.getValue()).array();
   }
 }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.UnseenRecords;
+import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 
@@ -20,6 +21,8 @@ final class LongAbsences {
   private final PartitionContext context;
   private final UnseenRecords unseen;
   private final List<ClusterWord.Absence> all;
+  private final boolean isEndLostAlready;
+  private final long keptMs;
   private final long longMs;
   private final Map<List<Long>, List<MissedEnd>> endsDuring = new HashMap<>();
   private final Map<List<Integer>, List<ClusterWord.Absence>> byPair = new HashMap<>();
@@ -27,7 +30,10 @@ final class LongAbsences {
   LongAbsences(PartitionEvidence evidence) {
     context = evidence.context();
     unseen = evidence.details().orElseThrow().unseen();
-    long keptMs = context.cluster().shortestDeleteRetentionMs();
+    isEndLostAlready =
+        evidence.transactions().losses().stream()
+            .anyMatch(loss -> loss.row() == MarkerCase.I || loss.row() == MarkerCase.J);
+    keptMs = context.cluster().shortestDeleteRetentionMs();
     all =
         context.cluster().leadership().events().stream()
             .flatMap(event -> event.replicas().stream())
@@ -41,6 +47,7 @@ final class LongAbsences {
             .max()
             .orElse(0);
     // If something is lost though nobody was away that long, a properties file has set less.
+
     longMs = longestMs >= keptMs ? keptMs : longestMs / 2;
   }
 
@@ -86,22 +93,21 @@ final class LongAbsences {
 
   private List<MissedEnd> endsDuring(int replica, ClusterWord.Absence absence) {
     return unseen.missedEnds(ProducerEvent.Kind.ABORT, replica).stream()
-        .filter(
-            end ->
-                end.isEndGone()
-                    ? absence.fromMs() <= end.latestMs()
-                    : absence.includes(end.latestMs()))
+        .filter(end -> absence.fromMs() <= end.latestMs() && end.earliestMs() < absence.untilMs())
         .toList();
   }
 
   /** Those in the middle of which another replica was not away too. */
   private List<ClusterWord.Absence> without(int replica, int other) {
+    // One that is still away may have been so for long enough, but that explains no loss within a
+    // log.
+    long leastMs = context.isBehind(other) && !isEndLostAlready ? keptMs : longMs;
     return byPair.computeIfAbsent(
         List.of(replica, other),
         pair ->
             node(replica)
                 .flatMap(node -> Stream.concat(absences(node), inherited(node)))
-                .filter(absence -> absence.isOver() && !absence.isShorterThan(longMs))
+                .filter(absence -> absence.isOver() && !absence.isShorterThan(leastMs))
                 .filter(
                     absence ->
                         node(other)

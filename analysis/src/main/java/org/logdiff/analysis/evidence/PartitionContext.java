@@ -86,7 +86,7 @@ public record PartitionContext(
   /**
    * When a replica was out of the ISR since a record was written, or shortly before, as its
    * producer's clock may have been ahead. A time that is not over counts only if the others have
-   * gone on without the replica.
+   * gone on without the replica, and its broker may have fetched meanwhile.
    *
    * @param timestampMs the record's timestamp, milliseconds by its producer's clock; -1 for none
    * @return empty if the metadata does not go back to that time
@@ -103,7 +103,8 @@ public record PartitionContext(
                         absence ->
                             absence.isOver()
                                 ? absence.untilMs() + MOST_AHEAD_MS >= timestampMs
-                                : isBehind(replica))
+                                : isBehind(replica)
+                                    && !cluster.leadership().isDownSince(node, absence.fromMs()))
                     .toList());
   }
 

@@ -95,7 +95,8 @@ public final class LonelyBatches {
    * one.
    */
   static long origin(SegmentCursor batch) {
-    if (batch.producerId() < 0 || (!batch.isControl() && batch.baseSequence() < 0)) {
+    // The group coordinator writes all offset commits of a transaction with base sequence 0.
+    if (batch.producerId() < 0 || (!batch.isControl() && batch.baseSequence() <= 0)) {
       return NO_ORIGIN;
     }
     long hash = (batch.producerId() + 1) * SCATTER + batch.producerEpoch();

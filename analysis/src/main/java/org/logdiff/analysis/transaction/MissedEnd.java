@@ -16,8 +16,9 @@ import java.util.List;
  *     COMMIT, -1 if no replica has anything of that marker any more
  * @param isEndGone whether no replica has anything of the end either, so that it needs a place too
  * @param isRecordGone whether no replica has the record any more that makes the difference
- * @param latestMs when the end was written, by its leader's clock; if it is gone, when the
- *     producer's next was
+ * @param earliestMs when the end was written, by its leader's clock; if it is gone, when the
+ *     producer's previous one was, or -1
+ * @param latestMs likewise, or when its next one was
  */
 public record MissedEnd(
     ProducerEvent.Kind kind,
@@ -28,6 +29,7 @@ public record MissedEnd(
     long wrongEndOffset,
     boolean isEndGone,
     boolean isRecordGone,
+    long earliestMs,
     long latestMs) {
 
   /** How much this explanation takes for granted: the missed end, and what nobody has seen. */
@@ -38,7 +40,16 @@ public record MissedEnd(
   /** The same, with a record that nobody has any more. */
   public MissedEnd withRecordGone() {
     return new MissedEnd(
-        kind, replica, producerId, after, before, wrongEndOffset, isEndGone, true, latestMs);
+        kind,
+        replica,
+        producerId,
+        after,
+        before,
+        wrongEndOffset,
+        isEndGone,
+        true,
+        earliestMs,
+        latestMs);
   }
 
   /** Whether a producer's record can be of its transaction. */

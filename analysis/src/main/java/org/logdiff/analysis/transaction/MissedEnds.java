@@ -76,6 +76,7 @@ final class MissedEnds {
                   wrongEnd,
                   false,
                   false,
+                  event.lastTimestamp(),
                   event.lastTimestamp()));
         }
         boolean mayHaveBeenHere = isHere || ranges.get(r).covers(event.firstOffset());
@@ -102,6 +103,11 @@ final class MissedEnds {
                 wrongEnd,
                 true,
                 false,
+                previousEnds[i] < 0
+                    ? -1
+                    : events
+                        .get(ProducerEvents.firstAbove(events, previousEnds[i] - 1))
+                        .lastTimestamp(),
                 nextMarkerMs));
       }
     }
