@@ -133,12 +133,18 @@ public final class Lineage {
         && latestEpoch(r) < latestEpoch(newest);
   }
 
+  /**
+   * The latest leader may have copied a cleaned log, so any replica of its lineage can show an
+   * earlier parting.
+   */
   private Parting tailOf(int r) throws IOException {
     int other =
         IntStream.range(0, replicas.size())
-            .filter(q -> latestEpoch(q) == latestEpoch(newest))
+            .filter(q -> latestEpoch(q) > latestEpoch(r) && !hasTail(q))
             .boxed()
-            .min(Comparator.comparingLong(q -> partedAt[r][q]))
+            .min(
+                Comparator.<Integer>comparingLong(q -> partedAt[r][q])
+                    .thenComparingInt(q -> -latestEpoch(q)))
             .orElseThrow();
     long offset = partedAt[r][other];
     List<Replica> holders =
