@@ -272,12 +272,10 @@ public final class PartitionTransactions implements Outcomes {
     return catchUp.mayBeHealed(replica, part, part.lastOffset());
   }
 
-  /** Whether a replica covers the data of a part and has none of it. */
+  /** Whether a replica covers the last data of a part, and has none of it. */
   public boolean isGoneSomewhere(TransactionPart part) {
     for (int r = 0; r < ranges.size(); r++) {
-      if ((part.holders() & 1 << r) == 0
-          && ranges.get(r).covers(part.firstOffset())
-          && ranges.get(r).covers(part.lastOffset())) {
+      if ((part.holders() & 1 << r) == 0 && ranges.get(r).covers(part.lastOffset())) {
         return true;
       }
     }
