@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.OperatorStatement;
 
 /**
  * What to compare.
@@ -21,6 +22,7 @@ import org.logdiff.analysis.config.GivenConfig;
  * @param namesNodes whether replicas are named by their nodes' ids; else by their directories
  * @param config configuration given by hand
  * @param ignoresIds whether to compare what has one name although cluster or topic ids differ
+ * @param statement what the operator knows of the cluster's past
  */
 public record ComparisonRequest(
     List<List<Path>> directories,
@@ -34,11 +36,42 @@ public record ComparisonRequest(
     boolean outline,
     boolean namesNodes,
     GivenConfig config,
-    boolean ignoresIds) {
+    boolean ignoresIds,
+    OperatorStatement statement) {
   public ComparisonRequest {
     directories = directories.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** Without a statement of the operator. */
+  public ComparisonRequest(
+      List<List<Path>> directories,
+      List<String> partitions,
+      List<String> topicGlobs,
+      int threads,
+      long memoryBytes,
+      int listedFindings,
+      boolean exhibitBytes,
+      boolean manifest,
+      boolean outline,
+      boolean namesNodes,
+      GivenConfig config,
+      boolean ignoresIds) {
+    this(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        OperatorStatement.NONE);
   }
 
   /** Without configuration given by hand. */
@@ -82,7 +115,26 @@ public record ComparisonRequest(
         outline,
         namesNodes,
         given,
-        ignored);
+        ignored,
+        statement);
+  }
+
+  /** The same with what the operator knows of the cluster's past. */
+  public ComparisonRequest withStatement(OperatorStatement stated) {
+    return new ComparisonRequest(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        stated);
   }
 
   /** Places of exhibits alone, without their bytes, without a manifest or an outline. */

@@ -161,6 +161,7 @@ final class PartitionJob {
                 () -> witnesses.coordinatorOf(partition),
                 witnesses.siblings().wordFor(partition),
                 cluster,
+                request.statement(),
                 share.threads(),
                 share.memory(),
                 work.capacity().findingsThatFit(request.listedFindings()),

@@ -25,6 +25,7 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PageOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.remedy.RemedyScript;
 import org.logdiff.cli.text.TextRenderer;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = {
       "logdiff DIR DIR [DIR...] [--partition T-P]... [--topic GLOB]...",
       "               [--config K=V]... [--ignore-ids] [--all] [--max-keys N]",
+      "               [--no-unclean-election] [--away BROKER]...",
       "               [--metrics FILE] [--markdown FILE] [--junit FILE]",
       "               [--json FILE] [--report FILE] [--color WHEN] [--show-keys]",
       "               [--show-values] [--manifest] [--known FILE] [--reveal HASH]",
@@ -104,6 +106,8 @@ final class CompareCommand extends ConsoleCommand {
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   @Mixin private ConfigOption config;
+
+  @Mixin private StatementOptions statement;
 
   @Mixin private OutputOptions output;
 
@@ -218,7 +222,8 @@ final class CompareCommand extends ConsoleCommand {
         pages.wantsReport(),
         evidence.redacts(),
         config.given(spec.commandLine()),
-        ignoresIds);
+        ignoresIds,
+        statement.given(spec.commandLine()));
   }
 
   /** A mistyped command would else be reported as a missing directory. */

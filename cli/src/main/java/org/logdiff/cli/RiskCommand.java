@@ -21,6 +21,7 @@ import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.text.RiskRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = {
       "logdiff risk DIR DIR [DIR...] [--partition T-P]... [--topic GLOB]...",
       "                    [--at TIME] [--config K=V]... [--ignore-ids]",
+      "                    [--no-unclean-election] [--away BROKER]...",
       "                    [--json FILE] [--show-keys] [--color WHEN] [--threads N]",
       "                    [--memory SIZE] [--io-nice RATE]"
     },
@@ -82,6 +84,8 @@ final class RiskCommand extends ConsoleCommand {
   private boolean ignoresIds;
 
   @Mixin private ConfigOption config;
+
+  @Mixin private StatementOptions statement;
 
   @Mixin private OutputOptions output;
 
@@ -148,6 +152,9 @@ final class RiskCommand extends ConsoleCommand {
             LISTED);
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
     GivenConfig given = config.given(spec.commandLine());
-    return new RiskRequest(comparison.with(given, ignoresIds), atMs, given);
+    return new RiskRequest(
+        comparison.with(given, ignoresIds).withStatement(statement.given(spec.commandLine())),
+        atMs,
+        given);
   }
 }

@@ -115,7 +115,8 @@ public final class EvidenceScan implements AutoCloseable {
             ranges,
             stable,
             beyondStable(stable),
-            request.cluster());
+            request.cluster(),
+            request.statement());
     deletedSegments = new DeletedSegments(replicas, survey.events, notes);
     judgeTransactions();
     Suspects suspects =

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.report.Words;
  * @param lastStableOffsets per replica
  * @param beyondStable per replica: what lies at or above its last stable offset
  * @param cluster what the cluster's metadata says
+ * @param statement what the operator says
  */
 public record PartitionContext(
     String partition,
@@ -31,7 +33,8 @@ public record PartitionContext(
     List<ReplicaRange> ranges,
     long[] lastStableOffsets,
     List<BeyondStable> beyondStable,
-    ClusterWord cluster) {
+    ClusterWord cluster,
+    OperatorStatement statement) {
 
   /**
    * By so much a replica can be late that is in sync: replica.lag.time.max.ms, 30 s by default, and
@@ -187,7 +190,15 @@ public record PartitionContext(
 
   PartitionContext with(List<ReplicaRange> otherRanges) {
     return new PartitionContext(
-        partition, topic, topicId, replicas, otherRanges, lastStableOffsets, beyondStable, cluster);
+        partition,
+        topic,
+        topicId,
+        replicas,
+        otherRanges,
+        lastStableOffsets,
+        beyondStable,
+        cluster,
+        statement);
   }
 
   public String name(int replica) {

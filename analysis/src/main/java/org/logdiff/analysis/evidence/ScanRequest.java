@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -26,6 +27,7 @@ public record ScanRequest(
     Supplier<CoordinatorWord> coordinator,
     CoordinatorWord siblings,
     ClusterWord cluster,
+    OperatorStatement statement,
     int threads,
     PagePool memory,
     int mostKeys,

@@ -1,0 +1,43 @@
+package org.logdiff.analysis.config;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the operator knows of the cluster's past and no file may show. It is about the time since
+ * the records that differ were written.
+ *
+ * @param hadNoUncleanElection there was no unclean leader election, and no leader lost data
+ * @param outages all of them; empty if nothing is stated, and an empty list if no broker was away
+ */
+public record OperatorStatement(boolean hadNoUncleanElection, Optional<List<Outage>> outages) {
+  public static final OperatorStatement NONE = new OperatorStatement(false, Optional.empty());
+
+  public OperatorStatement {
+    outages = outages.map(List::copyOf);
+  }
+
+  /**
+   * A broker was away: out of the ISR for {@code delete.retention.ms} or longer, or it copied its
+   * replica anew, as after a reassignment or on a new disk.
+   *
+   * @param broker its node id, or its name in the report
+   * @param fromMs milliseconds since 1970; {@link Long#MIN_VALUE} if not known
+   * @param untilMs likewise; {@link Long#MAX_VALUE} if not known, or if it is not back
+   */
+  public record Outage(String broker, long fromMs, long untilMs) {
+    /**
+     * @throws IllegalArgumentException if it ends before it begins
+     */
+    public Outage {
+      if (untilMs < fromMs) {
+        throw new IllegalArgumentException("the outage of " + broker + " ends before it begins");
+      }
+    }
+
+    /** At a time that is not known. */
+    public Outage(String broker) {
+      this(broker, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+  }
+}
