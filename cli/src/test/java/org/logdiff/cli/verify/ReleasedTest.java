@@ -3,7 +3,6 @@ package org.logdiff.cli.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,56 +20,100 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.json.Names;
+import org.logdiff.cli.unpack.Unpacker;
+import org.logdiff.format.disk.StandIns;
 import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
 
 /**
  * What a release has offered and written goes on working. {@code bin/record-release} records it.
  */
 class ReleasedTest {
-  private static final Path RELEASED = Golden.RESOURCES.resolve("released/96e1a64a");
+  private static final Path RELEASED = Golden.RESOURCES.resolve("released");
   private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final String LOST = "lost-tombstone";
+  private static final String STUCK = "stuck-lso-gravestone-tv2-killed";
+
+  static {
+    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
+  }
+
+  /** The files of all releases that match. An early release lacks what came with a later one. */
+  private static List<Path> recorded(String glob) throws IOException {
+    PathMatcher matcher = RELEASED.getFileSystem().getPathMatcher("glob:????????/" + glob);
+    try (Stream<Path> all = Files.walk(RELEASED)) {
+      return all.filter(file -> matcher.matches(RELEASED.relativize(file))).sorted().toList();
+    }
+  }
+
+  static List<Path> releases() throws IOException {
+    return recorded("options.txt").stream().map(Path::getParent).toList();
+  }
+
+  static List<Path> documentsWithSchema() throws IOException {
+    return recorded(
+        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,fleet/clusters/*}.json*");
+  }
+
+  static List<Path> outputsOfCommands() throws IOException {
+    return recorded(
+        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages}.json*");
+  }
+
+  static List<Path> schemas() throws IOException {
+    return recorded("*.schema.json");
+  }
+
+  static List<Path> evidence() throws IOException {
+    return recorded("{evidence*,export}.json");
+  }
+
+  static List<Path> slimCopies() throws IOException {
+    return recorded("slim");
+  }
+
+  static List<Path> fleets() throws IOException {
+    return recorded("fleet");
+  }
+
+  static List<Path> metrics() throws IOException {
+    return recorded("metrics.prom");
+  }
+
+  static List<Arguments> samplesOfReleases() throws IOException {
+    List<Arguments> samples = new ArrayList<>();
+    for (Path release : releases()) {
+      for (String name : Files.readAllLines(release.resolve("samples.txt"))) {
+        samples.add(Arguments.of(release, name));
+      }
+    }
+    return samples;
+  }
 
   @ParameterizedTest
-  @CsvSource({
-    "evidence.json, EVIDENCE",
-    "evidence-of-marker.json, EVIDENCE",
-    "export.json, EVIDENCE",
-    "check.json, CHECK",
-    "risk.json, RISK",
-    "clean.json, CLEAN",
-    "transactions.json, TRANSACTIONS",
-    "inspection.jsonl, INSPECTION"
-  })
-  void documentsFollowTodaysSchemas(String file, PublishedSchema schema) throws IOException {
-    for (JsonNode document : documents(Files.readString(RELEASED.resolve(file)))) {
-      assertEquals(List.of(), EvidenceSchema.problems(document, MAPPER.readTree(schema.text())));
+  @MethodSource("documentsWithSchema")
+  void documentsFollowTodaysSchemas(Path file) throws IOException {
+    String kind =
+        file.getParent().endsWith("clusters")
+            ? "fleet"
+            : file.getFileName().toString().replaceAll("[-.].*", "").replace("export", "evidence");
+    JsonNode schema = MAPPER.readTree(PublishedSchema.named(kind).orElseThrow().text());
+    for (JsonNode document : documents(Files.readString(file))) {
+      assertEquals(List.of(), EvidenceSchema.problems(document, schema));
     }
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "evidence.json",
-        "evidence-of-marker.json",
-        "check.json",
-        "risk.json",
-        "clean.json",
-        "transactions.json",
-        "inspection.jsonl",
-        "verification.json",
-        "pages.json"
-      })
-  void theSameCommandStillWritesAllFields(String file) throws IOException {
-    List<JsonNode> released = documents(Files.readString(RELEASED.resolve(file)));
+  @MethodSource("outputsOfCommands")
+  void theSameCommandStillWritesAllFields(Path file) throws IOException {
+    List<JsonNode> released = documents(Files.readString(file));
     List<String> command = new ArrayList<>();
     released
         .get(0)
@@ -78,7 +122,7 @@ class ReleasedTest {
             word ->
                 command.add(
                     word.asText().endsWith(".json")
-                        ? RELEASED.resolve(word.asText()).toString()
+                        ? file.resolveSibling(word.asText()).toString()
                         : word.asText()));
     TestConsole test = new TestConsole();
     Program.run(test.console, command.toArray(String[]::new));
@@ -88,12 +132,14 @@ class ReleasedTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"EVIDENCE", "CHECK", "RISK", "CLEAN", "TRANSACTIONS", "INSPECTION"})
-  void schemasLoseNothingAndRequireNothingNew(PublishedSchema schema) throws IOException {
-    assertKept(
-        "",
-        MAPPER.readTree(RELEASED.resolve(schema.fileName()).toFile()),
-        MAPPER.readTree(schema.text()));
+  @MethodSource("schemas")
+  void schemasLoseNothingAndRequireNothingNew(Path file) throws IOException {
+    PublishedSchema today =
+        Arrays.stream(PublishedSchema.values())
+            .filter(schema -> file.endsWith(schema.fileName()))
+            .findFirst()
+            .orElseThrow();
+    assertKept("", MAPPER.readTree(file.toFile()), MAPPER.readTree(today.text()));
   }
 
   private static void assertKept(String at, JsonNode released, JsonNode today) {
@@ -113,21 +159,16 @@ class ReleasedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "evidence.json, lost-tombstone",
-    "export.json, lost-tombstone",
-    "evidence-of-marker.json, stuck-lso-gravestone-tv2-killed"
-  })
-  void evidenceHolds(String file, String sample) {
-    assertTrue(
-        succeeding(
-                "verify-evidence", RELEASED.resolve(file).toString(), "samples/captured/" + sample)
-            .contains("The evidence holds."));
+  @MethodSource("evidence")
+  void evidenceHolds(Path file) {
+    String sample = file.endsWith("evidence-of-marker.json") ? STUCK : LOST;
+    String said = succeeding("verify-evidence", file.toString(), "samples/captured/" + sample);
+    assertTrue(said.contains("The evidence holds."), said);
   }
 
   @Test
   void anotherJudgementOfAnOlderDocumentIsNoFailure(@TempDir Path folder) throws IOException {
-    JsonNode document = MAPPER.readTree(RELEASED.resolve("evidence.json").toFile());
+    JsonNode document = MAPPER.readTree(RELEASED.resolve("96e1a64a/evidence.json").toFile());
     ((ObjectNode) document.at("/partitions/0/findings/0")).put("fingerprint", "0".repeat(24));
     Path file = Files.writeString(folder.resolve("older.json"), document.toString());
     String said = succeeding("verify-evidence", file.toString(), "samples/captured/lost-tombstone");
@@ -135,23 +176,21 @@ class ReleasedTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.logdiff.samples.Samples#all")
-  void knownFindingsStayKnown(Sample sample) {
-    assumeFalse(
-        Stream.of("lost-abort-marker-read-tv2-killed", "unclean-tail-on-two")
-            .anyMatch(sample.directory()::endsWith),
-        "no sample of the release");
+  @MethodSource("samplesOfReleases")
+  void knownFindingsStayKnown(Path release, String name) {
+    Sample sample = Samples.named(name);
     succeeding(
         sample.broker("kafka1").toString(),
         sample.broker("kafka2").toString(),
         sample.broker("kafka3").toString(),
         "--known",
-        RELEASED.resolve("samples.known").toString());
+        release.resolve("samples.known").toString());
   }
 
-  @Test
-  void optionsStay() throws IOException {
-    for (String line : Files.readAllLines(RELEASED.resolve("options.txt"))) {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void optionsStay(Path release) throws IOException {
+    for (String line : Files.readAllLines(release.resolve("options.txt"))) {
       String[] parts = line.split(": ");
       List<String> words =
           List.of(succeeding((parts[0] + " --help").strip().split(" ")).split("[\\s,=\\[]+"));
@@ -159,17 +198,94 @@ class ReleasedTest {
     }
   }
 
-  @Test
-  void findingsKeepTheirIdsAndSeverities() throws IOException {
-    List<String> gone = new ArrayList<>(Files.readAllLines(RELEASED.resolve("findings.txt")));
+  @ParameterizedTest
+  @MethodSource("releases")
+  void findingsKeepTheirIdsAndSeverities(Path release) throws IOException {
+    List<String> gone = new ArrayList<>(Files.readAllLines(release.resolve("findings.txt")));
     Arrays.stream(FindingKind.values())
         .forEach(kind -> gone.remove(kind.id() + " " + Names.of(kind.severity())));
     assertEquals(List.of(), gone);
   }
 
+  @ParameterizedTest
+  @MethodSource("slimCopies")
+  void slimCopiesGiveTheFindingsOfTheirOriginals(Path folder) throws IOException {
+    JsonNode ofCopies = MAPPER.readTree(ending(1, folder.toString(), "-p", "foo-0", "--json", "-"));
+    JsonNode ofOriginals =
+        MAPPER.readTree(ending(1, "samples/captured/" + STUCK, "-p", "foo-0", "--json", "-"));
+    for (String field : List.of("verdict", "fingerprint", "wrong", "right")) {
+      assertFalse(ofOriginals.findValues(field).isEmpty(), field);
+      assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("fleets")
+  void theShardsOfAFleetAreMergedAndItsFolderIsUsedAgain(Path released, @TempDir Path folder)
+      throws IOException {
+    Path out = folder.resolve("out");
+    Files.createDirectories(out.resolve("work"));
+    try (Stream<Path> work = Files.list(released.resolve("work"))) {
+      for (Path file : work.toList()) {
+        Files.copy(file, out.resolve("work").resolve(file.getFileName()));
+      }
+    }
+    ending(1, "fleet", "--merge", "--out", out.toString());
+    assertRowsKept(released, out);
+
+    Path evidence = Files.createDirectory(folder.resolve("evidence"));
+    for (String name : List.of(LOST, STUCK)) {
+      Samples.named(name).copyTo(evidence.resolve(name));
+    }
+    ending(1, "fleet", evidence.toString(), "--out", out.toString());
+    assertRowsKept(released, out);
+  }
+
+  private static void assertRowsKept(Path released, Path today) throws IOException {
+    assertTrue(Files.exists(today.resolve("summary.txt")));
+    for (String cluster : List.of(LOST, STUCK)) {
+      String rows = "clusters/" + cluster + ".jsonl";
+      List<JsonNode> then = documents(Files.readString(released.resolve(rows)));
+      List<JsonNode> now = documents(Files.readString(today.resolve(rows)));
+      assertTrue(fields(now).containsAll(fields(then)), rows);
+      for (String field : List.of("partition", "verdict", "wrong", "fingerprint")) {
+        assertEquals(
+            then.stream().map(row -> row.findValues(field)).toList(),
+            now.stream().map(row -> row.findValues(field)).toList(),
+            field);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("metrics")
+  void metricsKeepTheirNamesTypesAndLabels(Path released, @TempDir Path folder) throws IOException {
+    Path today = folder.resolve("metrics.prom");
+    ending(1, "samples/captured/" + LOST, "-p", "foo-0", "--metrics", today.toString());
+    Set<String> gone = series(released);
+    assertFalse(gone.isEmpty());
+    gone.removeAll(series(today));
+    assertEquals(Set.of(), gone);
+  }
+
+  /** Each metric's type, and each series with its labels but without its value. */
+  private static Set<String> series(Path file) throws IOException {
+    Set<String> series = new TreeSet<>();
+    for (String line : Files.readAllLines(file)) {
+      if (!line.startsWith("# HELP")) {
+        series.add(line.replaceFirst(" \\d+$", ""));
+      }
+    }
+    return series;
+  }
+
   private static String succeeding(String... arguments) {
+    return ending(0, arguments);
+  }
+
+  private static String ending(int status, String... arguments) {
     TestConsole test = new TestConsole();
-    assertEquals(0, Program.run(test.console, arguments), () -> test.err() + test.out());
+    assertEquals(status, Program.run(test.console, arguments), () -> test.err() + test.out());
     return test.out();
   }
 
