@@ -1,49 +1,52 @@
 package org.logdiff.analysis.finding;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Adds to a finding the absences in which its replica can have missed what it lacks. Clocks only
- * choose and order them.
+ * Adds to a finding the absences in which its replica can have missed what it lacks. Offsets and
+ * leader epochs rule absences out; producers' clocks only choose among the rest.
  */
 public final class AbsencesOfLoss {
   private static final int TOLD = 3;
 
-  private final Map<String, List<ClusterWord.Absence>> byReplica = new HashMap<>();
+  /** What is missing lies beyond the replica's log end, so the replica is still out of the ISR. */
+  private static final Set<FindingKind> NOT_YET_FETCHED =
+      EnumSet.of(
+          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
+          FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
+          FindingKind.TOMBSTONE_AT_RISK,
+          FindingKind.MARKER_AT_RISK);
+
+  private final PartitionContext context;
 
   AbsencesOfLoss(PartitionContext context) {
-    for (int r = 0; r < context.replicas().size(); r++) {
-      boolean isBehind = context.isBehind(r);
-      byReplica.put(
-          context.name(r),
-          context
-              .replicas()
-              .get(r)
-              .nodeId()
-              .map(context.cluster()::absences)
-              .orElse(List.of())
-              .stream()
-              .filter(absence -> absence.isOver() || isBehind)
-              .toList());
-    }
+    this.context = context;
   }
 
-  Finding addedTo(Finding finding) {
+  Finding addedTo(Finding finding) throws IOException {
     List<TimelineEntry> timeline = new ArrayList<>();
     List<Exhibit> exhibits = new ArrayList<>(finding.exhibits());
-    List<ClusterWord.Absence> absences = likeliest(finding);
+    int r = context.replicas().stream().map(Replica::name).toList().indexOf(finding.replica());
+    List<ClusterWord.Absence> absences = r < 0 ? List.of() : likeliest(finding, r);
     for (ClusterWord.Absence absence : absences) {
       timeline.add(
           new TimelineEntry(
@@ -69,23 +72,91 @@ public final class AbsencesOfLoss {
    * leaves the ISR late, and a replica that is made anew inherits a loss. Else, as with clocks that
    * are ahead, the longest of all.
    */
-  private List<ClusterWord.Absence> likeliest(Finding finding) {
-    List<ClusterWord.Absence> all = byReplica.getOrDefault(finding.replica(), List.of());
-    if (finding.timeline().isEmpty()) {
-      return longest(all);
+  private List<ClusterWord.Absence> likeliest(Finding finding, int r) throws IOException {
+    List<ClusterWord.Absence> all = possible(finding, r);
+    if (all.isEmpty()) {
+      return all;
     }
-    TimelineEntry written = finding.timeline().get(0);
-    long latestMs = Objects.requireNonNullElse(written.untilMs(), written.fromMs());
+    long earliestMs = timestampBefore(finding, context.replicas().get(r));
+    long latestMs = Long.MAX_VALUE;
+    if (!finding.timeline().isEmpty()) {
+      TimelineEntry written = finding.timeline().get(0);
+      latestMs = Objects.requireNonNullElse(written.untilMs(), written.fromMs());
+      earliestMs = Math.min(latestMs, Math.max(earliestMs, written.fromMs()));
+    }
+    return writtenBetween(earliestMs, latestMs, all);
+  }
+
+  private List<ClusterWord.Absence> writtenBetween(
+      long earliestMs, long latestMs, List<ClusterWord.Absence> all) {
     List<ClusterWord.Absence> since =
         all.stream()
-            .filter(absence -> !absence.isOver() || absence.untilMs() >= written.fromMs())
+            .filter(absence -> !absence.isOver() || absence.untilMs() >= earliestMs)
             .toList();
     List<ClusterWord.Absence> during =
         since.stream().filter(absence -> absence.fromMs() <= latestMs).toList();
-    if (!during.isEmpty()) {
-      return longest(during);
+    if (!during.isEmpty() || since.isEmpty()) {
+      return longest(during.isEmpty() ? all : during);
     }
-    return since.isEmpty() ? longest(all) : since.stream().limit(TOLD).toList();
+    // The absence that counts may be trimmed from the metadata log: a later restart is not it.
+    boolean isTrimmed =
+        context.cluster().leadership().events().stream()
+            .limit(1)
+            .anyMatch(
+                first ->
+                    first.kind() == PartitionEvent.Kind.SNAPSHOT && first.timestampMs() > latestMs);
+    return since.stream()
+        .filter(
+            absence ->
+                !isTrimmed || absence.isLeftBefore() || absence.isMadeAnew() || !absence.isOver())
+        .limit(TOLD)
+        .toList();
+  }
+
+  /** Not those that were over before the leader epoch of the first candidate offset began. */
+  private List<ClusterWord.Absence> possible(Finding finding, int r) {
+    Replica replica = context.replicas().get(r);
+    int epoch =
+        finding.candidateOffsets().isEmpty()
+            ? -1
+            : replica.leaderEpochs().epochAt(finding.candidateOffsets().get(0).first()).orElse(-1);
+    long electedMs =
+        context.cluster().leadership().events().stream()
+            .filter(event -> event.leaderEpoch() == epoch)
+            .findFirst()
+            .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
+            .map(PartitionEvent::timestampMs)
+            .orElse(Long.MIN_VALUE);
+    return replica.nodeId().map(context.cluster()::absences).orElse(List.of()).stream()
+        .filter(
+            absence ->
+                absence.isOver()
+                    ? !NOT_YET_FETCHED.contains(finding.kind()) && absence.untilMs() > electedMs
+                    : context.isBehind(r))
+        .toList();
+  }
+
+  /** Of the replica's nearest known batch below what it lacks; -1 if there is none. */
+  private static long timestampBefore(Finding finding, Replica replica) throws IOException {
+    List<Long> offsets =
+        Stream.concat(
+                finding.candidateOffsets().stream().limit(1).map(range -> range.first() - 1),
+                Stream.ofNullable(finding.fault())
+                    .flatMap(fault -> fault.records().stream().limit(1))
+                    .map(OffsetRange::last))
+            .filter(replica::covers)
+            .toList();
+    for (long offset : offsets) {
+      long timestampMs =
+          new BatchLocator()
+              .holding(replica, offset)
+              .map(batch -> batch.header().maxTimestamp())
+              .orElse(-1L);
+      if (timestampMs >= 0) {
+        return timestampMs;
+      }
+    }
+    return -1;
   }
 
   private static List<ClusterWord.Absence> longest(List<ClusterWord.Absence> absences) {

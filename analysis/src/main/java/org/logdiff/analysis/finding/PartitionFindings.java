@@ -60,12 +60,13 @@ public final class PartitionFindings {
     List<Finding> findings = ofLogs();
     if (diagnosis.isPresent()) {
       AbsencesOfLoss absences = new AbsencesOfLoss(context);
-      new MarkerFindings(evidence, diagnosis.get(), notes)
-          .findings()
-          .forEach(finding -> findings.add(absences.addedTo(finding)));
-      new ValueFindings(context, evidence.transactions(), notes)
-          .of(diagnosis.get().values())
-          .forEach(finding -> findings.add(absences.addedTo(finding)));
+      List<Finding> losses =
+          new ArrayList<>(new MarkerFindings(evidence, diagnosis.get(), notes).findings());
+      losses.addAll(
+          new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
+      for (Finding loss : losses) {
+        findings.add(absences.addedTo(loss));
+      }
     }
     for (MissingSegments.Found missing : evidence.missing().found()) {
       findings.add(
