@@ -123,6 +123,21 @@ class StartCommandTest {
     }
   }
 
+  /** Such a segment is recovered twice, and its control batches are none that repeat. */
+  @Test
+  void missingIndexesAfterACrashAreHarmless() throws IOException {
+    Path logDir = Samples.named("healthy-transactions-tv2").copyTo(folder).broker("kafka2");
+    Files.deleteIfExists(logDir.resolve(".kafka_cleanshutdown"));
+    Files.delete(logDir.resolve("recovery-point-offset-checkpoint"));
+    try (Stream<Path> files = Files.walk(logDir)) {
+      for (Path index : files.filter(file -> file.toString().endsWith(".index")).toList()) {
+        Files.delete(index);
+      }
+    }
+    assertEquals("safe", JsonRun.of("start", logDir).path("answer").asText());
+    assertFalse(JsonRun.of("check", logDir).toString().contains("broker-does-not-start"));
+  }
+
   @Test
   void theComparisonAndRiskTellItToo() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(folder);

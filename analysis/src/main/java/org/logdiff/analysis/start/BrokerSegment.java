@@ -73,6 +73,7 @@ final class BrokerSegment {
     isRecovered = true;
     index = new BrokerIndex(null);
     maxTimestamp = -1;
+    highestOffset = -1; // one without an index is recovered twice after a crash
     long offsetOfMax = baseOffset;
     long lastTimed = baseOffset;
     long lastIndexed = 0;
@@ -117,7 +118,10 @@ final class BrokerSegment {
   }
 
   private void requireNewTransaction(Batch batch, long highestBefore) throws LoadFailure {
-    if (!batch.isLegacy() && batch.header().isControl() && batch.lastOffset() <= highestBefore) {
+    if (!batch.isLegacy()
+        && batch.header().isControl()
+        && batch.header().hasProducerId()
+        && batch.lastOffset() <= highestBefore) {
       throw new LoadFailure(
           Hazard.Cause.REPEATED_TRANSACTIONS,
           log.path(),
