@@ -66,7 +66,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     for (ReplicaSummary replica : report.replicas()) {
       report.findings().stream()
           .filter(finding -> replica.name().equals(finding.replica()))
-          .flatMap(finding -> WrongRecords.of(finding, replica).stream())
+          .flatMap(finding -> WrongRecords.of(finding, replica, events).stream())
           .forEach(
               records ->
                   wrong
@@ -202,7 +202,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                       case OPEN_ON_ALL_REPLICAS -> true;
                       case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
                           replica.name().equals(finding.replica())
-                              && WrongRecords.of(finding, replica).isEmpty();
+                              && WrongRecords.batches(finding, replica).isEmpty();
                       default -> false;
                     })
             .toList();

@@ -36,7 +36,19 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
     }
     Set<Integer> possible = during(leaders, earliestMs, after.atMs());
     if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
-      return new Passage(Standing.SPARED, before, after, replica + " did not lead in that time");
+      return records.sources().stream()
+          .filter(possible::contains)
+          .findFirst()
+          .map(
+              source ->
+                  new Passage(
+                      Standing.MAY_HAVE_READ,
+                      before,
+                      after,
+                      "broker %d led at about that time, and %s may have copied the fault from it"
+                          .formatted(source, replica)))
+          .orElse(
+              new Passage(Standing.SPARED, before, after, replica + " did not lead in that time"));
     }
     if (before != null
         && before.atMs() >= records.surelyWrongFromMs()

@@ -3,37 +3,39 @@ package org.logdiff.analysis.reader;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * The records that consumers get wrongly, or do not get, because of one finding.
  *
  * @param batches the first of them, by offset
- * @param wrongFromMs before this the replica served them rightly
- * @param surelyWrongFromMs from this on it served them wrongly
+ * @param sources other nodes that may have served them wrongly before the replica copied the log
+ * @param wrongFromMs before this all of these served them rightly
+ * @param surelyWrongFromMs from this on the replica served them wrongly
  */
 record WrongRecords(
     Finding finding,
     Integer nodeId,
     List<OffsetRange> batches,
+    Set<Integer> sources,
     long wrongFromMs,
     long surelyWrongFromMs) {
-  /** Empty if the finding is about no such records, or if consumers are stuck before them. */
-  static Optional<WrongRecords> of(Finding finding, ReplicaSummary replica) {
-    List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
-    List<OffsetRange> batches =
-        switch (finding.kind()) {
-          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> records;
-          case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
-              records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList();
-          case UNEXPLAINED_LOSS -> finding.candidateOffsets();
-          default -> List.of();
-        };
+  /**
+   * Empty if the finding is about no such records, or if consumers are stuck before them.
+   *
+   * @param events of the partition, by the cluster's metadata
+   */
+  static Optional<WrongRecords> of(
+      Finding finding, ReplicaSummary replica, List<PartitionEvent> events) {
+    List<OffsetRange> batches = batches(finding, replica);
     if (batches.isEmpty()) {
       return Optional.empty();
     }
@@ -42,16 +44,46 @@ record WrongRecords(
             .filter(entry -> entry.confidence() == Confidence.OBSERVED && entry.rule() == null)
             .toList();
     List<TimelineEntry> times = observed.isEmpty() ? finding.timeline() : observed;
+    Optional<TimelineEntry> written =
+        finding.timeline().stream().filter(entry -> !entry.isAbsence()).findFirst();
+    long writtenMs = written.map(TimelineEntry::fromMs).orElse(0L);
+    long firstMs = times.stream().mapToLong(TimelineEntry::fromMs).min().orElse(0);
+    boolean mayBeCopied =
+        replica.nodeId() != null
+            && ((finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW)
+                || (written.isPresent() && isAwayOnlyAfter(finding, endMs(written.get())))
+                || CopySources.isAssignedAfter(replica.nodeId(), writtenMs, events));
     return Optional.of(
         new WrongRecords(
             finding,
             replica.nodeId(),
             batches,
-            times.stream().mapToLong(TimelineEntry::fromMs).min().orElse(0),
-            times.stream()
-                .mapToLong(entry -> Objects.requireNonNullElse(entry.untilMs(), entry.fromMs()))
-                .max()
-                .orElse(Long.MAX_VALUE)));
+            mayBeCopied ? CopySources.of(replica.nodeId(), writtenMs, events) : Set.of(),
+            mayBeCopied ? Math.min(writtenMs, firstMs) : firstMs,
+            times.stream().mapToLong(WrongRecords::endMs).max().orElse(Long.MAX_VALUE)));
+  }
+
+  /** Empty as above. */
+  static List<OffsetRange> batches(Finding finding, ReplicaSummary replica) {
+    List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
+    return switch (finding.kind()) {
+      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> records;
+      case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
+          records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList();
+      case UNEXPLAINED_LOSS -> finding.candidateOffsets();
+      default -> List.of();
+    };
+  }
+
+  /** A directory that was moved away and copied again shows as no more than an absence. */
+  private static boolean isAwayOnlyAfter(Finding finding, long writtenMs) {
+    return finding.timeline().stream()
+        .filter(TimelineEntry::isAbsence)
+        .allMatch(absence -> absence.fromMs() > writtenMs);
+  }
+
+  private static long endMs(TimelineEntry entry) {
+    return Objects.requireNonNullElse(entry.untilMs(), entry.fromMs());
   }
 
   long firstOffset() {

@@ -4,23 +4,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.evidence.ExhibitReader;
+import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -74,21 +82,69 @@ class PartitionReadersTest {
                 .partitions()
                 .get(0),
             List.of());
-    readers.accept(
-        new GroupPosition(
-            "app",
-            false,
-            offset,
-            leaderEpoch,
-            AFTER_ALL_CAPTURES_MS,
-            List.of(),
-            new Exhibit(
-                "kafka1",
-                sample.broker("kafka1").resolve("meta.properties"),
-                0,
-                1,
-                null,
-                "a place")));
+    readers.accept(position(offset, leaderEpoch, AFTER_ALL_CAPTURES_MS));
+    return result(readers);
+  }
+
+  /** Broker 2 missed the ABORT and led; the replica that is examined is a copy of its log. */
+  @ParameterizedTest
+  @CsvSource({
+    "reassign 2 4, 2, MAY_HAVE_READ",
+    "reassign 2 4, 1, SPARED",
+    "rebuild 3 from 2 | leader 1 | rebuild 2 from 1, 2, MAY_HAVE_READ",
+    "reassign 2 4 | leader 4 | reassign 4 5, 2, MAY_HAVE_READ"
+  })
+  void whoReadFromTheSourceOfACopyIsNotSpared(
+      String copy, int leader, GroupStanding.Standing expected) {
+    History history =
+        History.history(
+            "p1: begin k=1 | away 2 | p1: abort | p1: begin j=1 commit | x=1 | clean 1 3 | back 2"
+                + " | wait 9000000 | leader 2 | wait 9000000 | "
+                + copy);
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report = compared(history, events);
+    long secondLeadsMs =
+        events.stream().filter(e -> e.leader() == 2).findFirst().orElseThrow().timestampMs();
+    long readMs = secondLeadsMs + (leader == 2 ? 1_000_000 : -1_000_000);
+    PartitionReaders readers = new PartitionReaders(report, events);
+    readers.accept(position(0, -1, readMs - 1000));
+    readers.accept(position(5, -1, readMs));
+    assertEquals(
+        List.of(expected),
+        result(readers).background().readers().stream().map(GroupStanding::standing).toList());
+  }
+
+  /**
+   * @param events takes those of the partition
+   */
+  private static PartitionReport compared(History history, List<PartitionEvent> events) {
+    return ComparedHistory.report(
+        history.replay(),
+        logDirs -> {
+          NotedHistory.noted(history).apply(logDirs);
+          events.addAll(
+              ClusterMetadataLog.read(logDirs, Set.of("foo"))
+                  .topic("foo")
+                  .orElseThrow()
+                  .partitions()
+                  .get(0)
+                  .events());
+        });
+  }
+
+  private static GroupPosition position(long offset, int leaderEpoch, long atMs) {
+    Path file = Samples.named("healthy").broker("kafka1").resolve("meta.properties");
+    return new GroupPosition(
+        "app",
+        false,
+        offset,
+        leaderEpoch,
+        atMs,
+        List.of(),
+        new Exhibit("kafka1", file, 0, 1, null, "a place"));
+  }
+
+  private static PartitionReport result(PartitionReaders readers) {
     return readers.result(new ExhibitReader(Map.of(), false, new ArrayList<>()));
   }
 
