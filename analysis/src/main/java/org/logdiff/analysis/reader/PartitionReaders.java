@@ -55,14 +55,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   PartitionReaders(PartitionReport report, List<PartitionEvent> events) {
     this.report = report;
     events.forEach(event -> leaders.put(event.timestampMs(), event.leader()));
-    ahead =
-        AheadOfLog.of(
-            report,
-            events.stream()
-                .filter(PartitionEvent::isUnclean)
-                .mapToLong(PartitionEvent::timestampMs)
-                .max()
-                .orElse(0));
+    ahead = new AheadOfLog(report, events);
     for (ReplicaSummary replica : report.replicas()) {
       report.findings().stream()
           .filter(finding -> replica.name().equals(finding.replica()))

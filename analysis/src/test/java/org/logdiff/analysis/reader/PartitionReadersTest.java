@@ -46,6 +46,34 @@ class PartitionReadersTest {
             .anyMatch(finding -> finding.kind() == FindingKind.GROUP_AHEAD_OF_LOG));
   }
 
+  /** Leader epoch 0 has offsets 0 and 1, and the log ends at 5. The commit names epoch 0. */
+  @ParameterizedTest
+  @CsvSource({
+    // the change of leader, metadata, committed offset, committed before the change, lost
+    "leader 2, true, 5, false, false",
+    "leader 2, false, 5, false, false",
+    "leader 2, true, 9, false, false",
+    "leader 2, true, 2, true, false",
+    "leader 2, true, 4, true, true",
+    "leader 2, false, 9, true, true",
+    "away 2 | y z | unclean 2 | back 1 | back 3, true, 4, true, true",
+    "away 2 | y z | unclean 2 | back 1 | back 3, true, 2, true, false"
+  })
+  void anOldLeaderEpochAloneShowsNoLoss(
+      String change, boolean hasMetadata, long offset, boolean isBefore, boolean isLost) {
+    History history = History.history("a b | wait 600000 | " + change + " | c d e");
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report = compared(history, events);
+    PartitionReaders readers = new PartitionReaders(report, hasMetadata ? events : List.of());
+    readers.accept(
+        position(
+            offset, 0, isBefore ? events.get(0).timestampMs() + 300_000 : AFTER_ALL_CAPTURES_MS));
+    assertEquals(
+        isLost,
+        result(readers).findings().stream()
+            .anyMatch(finding -> finding.kind() == FindingKind.GROUP_AHEAD_OF_LOG));
+  }
+
   /** The partition may have been copied before the groups' logs. */
   @ParameterizedTest
   @ValueSource(ints = {-1, 99})
