@@ -63,7 +63,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/logdiff-spark.jar</outputFile>
-              <!-- The codecs and Jackson are those of Spark. Its commons-compress is too old in 3.5. -->
+              <!-- The codecs, Jackson and SnakeYAML are those of Spark. Its commons-compress is too old in 3.5. -->
               <artifactSet>
                 <includes>
                   <include>org.logdiff:*</include>

@@ -3,6 +3,7 @@ module org.logdiff.analysis {
   requires transitive org.logdiff.format;
   requires com.dynatrace.hash4j;
   requires com.fasterxml.jackson.databind;
+  requires org.yaml.snakeyaml;
 
   exports org.logdiff.analysis;
   exports org.logdiff.analysis.check;

@@ -121,7 +121,8 @@ public final class CleaningReplay {
 
   private ReplicaConfig settings(ReplicaChoice choice, Replica replica) {
     String topic = choice.source().partition().topic();
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(choice.logDirs(), Set.of(topic));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(choice.logDirs(), Set.of(topic), request.config().isMigrating());
     notes.addAll(metadata.notes());
     Optional<Integer> metadataVersion = replica.nodeId().flatMap(metadata::metadataVersion);
     if (!isProfileKnown && metadataVersion.isPresent()) {
@@ -129,7 +130,12 @@ public final class CleaningReplay {
       isProfileKnown = true;
     }
     TopicConfiguration configuration =
-        TopicConfiguration.of(request.config(), metadata, metadata.topic(topic));
+        TopicConfiguration.of(
+            topic,
+            request.config(),
+            metadata,
+            metadata.topic(topic),
+            choice.source().logDir().hasCleaned(topic));
     configuration
         .notes()
         .forEach(note -> notes.add(new NotExamined(replica.name(), "configuration", note, false)));

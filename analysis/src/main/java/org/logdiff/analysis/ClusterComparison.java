@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.evidence.ExhibitReader;
@@ -69,6 +70,11 @@ public final class ClusterComparison {
         new Witnesses(
             resolver.logDirs(),
             sources.keySet().stream().map(TopicPartition::topic).distinct().toList(),
+            sources.values().stream()
+                .flatMap(List::stream)
+                .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
+                .map(source -> source.partition().topic())
+                .collect(Collectors.toSet()),
             request.config());
   }
 

@@ -34,6 +34,7 @@ final class Witnesses {
   private final List<Path> logDirs;
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
+  private final Set<String> cleanedTopics;
   private final GivenConfig given;
   private final Siblings siblings;
   private TransactionCoordinatorLog coordinator;
@@ -42,9 +43,15 @@ final class Witnesses {
   /**
    * @param logDirs the brokers' names by log dir
    * @param topics that will be asked about
+   * @param cleanedTopics those of them that a cleaner's checkpoint names
    * @param given configuration given by hand
    */
-  Witnesses(Map<Path, String> logDirs, List<String> topics, GivenConfig given) {
+  Witnesses(
+      Map<Path, String> logDirs,
+      List<String> topics,
+      Set<String> cleanedTopics,
+      GivenConfig given) {
+    this.cleanedTopics = cleanedTopics;
     this.given = given;
     this.siblings = new Siblings(logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
@@ -75,7 +82,8 @@ final class Witnesses {
   synchronized TopicConfiguration configurationOf(
       TopicPartition partition, String topicId, GivenConfig given) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
-    return TopicConfiguration.of(given, metadata, topic);
+    return TopicConfiguration.of(
+        partition.topic(), given, metadata(), topic, cleanedTopics.contains(partition.topic()));
   }
 
   /** The latest topic of the partition's name; empty if the cluster metadata is silent. */
@@ -91,7 +99,7 @@ final class Witnesses {
 
   synchronized ClusterMetadataLog metadata() {
     if (metadata == null) {
-      metadata = ClusterMetadataLog.read(logDirs, Set.copyOf(topics));
+      metadata = ClusterMetadataLog.read(logDirs, Set.copyOf(topics), given.isMigrating());
     }
     return metadata;
   }

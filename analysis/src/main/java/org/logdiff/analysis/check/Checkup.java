@@ -56,6 +56,7 @@ public final class Checkup {
         replica.checked().ifPresent(partitions::add);
       }
       notes.addAll(job.coordinator().notes());
+      notes.addAll(job.metadata().notes());
     }
     if (partitions.isEmpty() && failures.isEmpty() && logDirs.isEmpty()) {
       failures.add("there is nothing to check");
@@ -70,7 +71,8 @@ public final class Checkup {
       Coordinator coordinator,
       List<ReplicaJob> replicas) {
     static BrokerJob of(CheckTargets.Broker broker, CheckRequest request, Progress progress) {
-      ClusterMetadataLog metadata = ClusterMetadataLog.read(broker.paths(), broker.topics());
+      ClusterMetadataLog metadata =
+          ClusterMetadataLog.read(broker.paths(), broker.topics(), request.config().isMigrating());
       Coordinator coordinator = new Coordinator(broker.paths());
       return new BrokerJob(
           broker,

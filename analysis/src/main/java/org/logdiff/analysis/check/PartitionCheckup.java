@@ -204,7 +204,7 @@ final class PartitionCheckup {
       InternalPayloadCheck.of(target.source().partition().topic(), findings).ifPresent(checks::add);
     }
     ReplicaConfig last = configuration.last(findings.context().nodeId());
-    if (last.isCompacted()) {
+    if (last.isCompacted() && last.value(ConfigKey.CLEANUP_POLICY).isKnown()) {
       checks.add(new NullKeyCheck(findings, last.value(ConfigKey.CLEANUP_POLICY)));
     }
     return checks;

@@ -92,9 +92,14 @@ final class ReplicaJob {
 
   private CheckedPartition look(String name, List<String> complaints, SpareThreads spare)
       throws IOException {
+    String topic = target.source().partition().topic();
     TopicConfiguration configuration =
         TopicConfiguration.of(
-            request.config(), metadata, metadata.topic(target.source().partition().topic()));
+            topic,
+            request.config(),
+            metadata,
+            metadata.topic(topic),
+            target.source().logDir().hasCleaned(topic));
     long[] done = {0};
     return new PartitionCheckup(
             target, request.level(), coordinator, metadata, configuration, complaints)

@@ -295,7 +295,8 @@ public final class SlimCollector {
             logDirs,
             asked()
                 .map(directory -> directory.name().partition().topic())
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet()),
+            request.config().isMigrating());
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);

@@ -32,6 +32,18 @@ abstract class ConfigDomain {
     };
   }
 
+  /** As {@code ConfigDef.parseType} reads a BOOLEAN. */
+  static ConfigDomain trueOrFalse() {
+    return new ConfigDomain() {
+      @Override
+      Optional<String> complaint(String text) {
+        return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")
+            ? Optional.empty()
+            : Optional.of("true or false");
+      }
+    };
+  }
+
   /** Decimal numbers from 0 to 1, both included. */
   static ConfigDomain fraction() {
     return new ConfigDomain() {

@@ -1,15 +1,17 @@
 package org.logdiff.analysis.config;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 
 /**
- * The configurations on which it depends what a cleaner keeps and when.
+ * The configurations that decide what a replica keeps, and for how long.
  *
  * <p>Source of names, defaults and bounds: {@code LogConfig}, {@code CleanerConfig}, {@code
  * TransactionLogConfig} and {@code ServerTopicConfigSynonyms}, Kafka 4.4.0. Where earlier releases
@@ -34,7 +36,7 @@ public enum ConfigKey {
   /** Negative for any size. */
   RETENTION_BYTES(
       "retention.bytes", "-1", ConfigDomain.wholeNumber(Long.MIN_VALUE, Long.MAX_VALUE)),
-  /** Of brokers only, as are all that follow. */
+
   PRODUCER_ID_EXPIRATION_MS(
       "producer.id.expiration.ms", "86400000", ConfigDomain.wholeNumber(1, Integer.MAX_VALUE)),
   LOG_CLEANER_DEDUPE_BUFFER_SIZE("log.cleaner.dedupe.buffer.size", "134217728", Bounds.POSITIVE),
@@ -42,7 +44,13 @@ public enum ConfigKey {
       "log.cleaner.io.buffer.load.factor", "0.9", ConfigDomain.fraction()),
   LOG_CLEANER_IO_BUFFER_SIZE(
       "log.cleaner.io.buffer.size", "524288", ConfigDomain.wholeNumber(0, Integer.MAX_VALUE)),
-  LOG_CLEANER_THREADS("log.cleaner.threads", "1", ConfigDomain.wholeNumber(0, Integer.MAX_VALUE));
+  LOG_CLEANER_THREADS("log.cleaner.threads", "1", ConfigDomain.wholeNumber(0, Integer.MAX_VALUE)),
+  UNCLEAN_LEADER_ELECTION_ENABLE(
+      "unclean.leader.election.enable", "false", ConfigDomain.trueOrFalse()),
+  REMOTE_STORAGE_ENABLE("remote.storage.enable", "false", ConfigDomain.trueOrFalse()),
+  /** While it is on, a broker on ZooKeeper keeps its metadata log current (KIP-866). */
+  ZOOKEEPER_METADATA_MIGRATION_ENABLE(
+      "zookeeper.metadata.migration.enable", "false", ConfigDomain.trueOrFalse());
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);
@@ -55,6 +63,16 @@ public enum ConfigKey {
           "log.roll.hours", 3_600_000L,
           "log.retention.minutes", 60_000L,
           "log.retention.hours", 3_600_000L);
+
+  private static final Map<String, ConfigKey> BY_NAME = new TreeMap<>();
+
+  static {
+    for (ConfigKey key : values()) {
+      for (String name : key.names()) {
+        BY_NAME.put(name, key);
+      }
+    }
+  }
 
   private final String kafkaName;
   private final String defaultText;
@@ -78,7 +96,16 @@ public enum ConfigKey {
 
   /** Whether it can be set for a topic. */
   public boolean isOfTopic() {
-    return compareTo(PRODUCER_ID_EXPIRATION_MS) < 0;
+    return switch (this) {
+      case PRODUCER_ID_EXPIRATION_MS,
+          LOG_CLEANER_DEDUPE_BUFFER_SIZE,
+          LOG_CLEANER_IO_BUFFER_LOAD_FACTOR,
+          LOG_CLEANER_IO_BUFFER_SIZE,
+          LOG_CLEANER_THREADS,
+          ZOOKEEPER_METADATA_MIGRATION_ENABLE ->
+          false;
+      default -> true;
+    };
   }
 
   /** The names at a topic, the strongest first. */
@@ -93,7 +120,7 @@ public enum ConfigKey {
 
   /** The names at a broker, the strongest first. */
   public List<String> brokerNames() {
-    return TopicConfigSynonyms.of(kafkaName);
+    return this == REMOTE_STORAGE_ENABLE ? List.of() : TopicConfigSynonyms.of(kafkaName);
   }
 
   /** All names, none twice. */
@@ -105,7 +132,12 @@ public enum ConfigKey {
 
   /** The key that has a name at a topic or a broker. */
   static Optional<ConfigKey> named(String name) {
-    return Arrays.stream(values()).filter(key -> key.names().contains(name)).findFirst();
+    return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** The names of all keys. */
+  static Set<String> allNames() {
+    return Collections.unmodifiableSet(BY_NAME.keySet());
   }
 
   /**

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.config;
 
-/** Where a value is from; the strongest first. */
+/** Where a value is from. {@link TopicConfiguration} says which is the strongest. */
 public enum ConfigOrigin {
-  /** By hand, with {@code --config}. */
+  /** With {@code --config}, by hand or in a file. */
   GIVEN,
   /** Set for the topic in the cluster's metadata. */
   TOPIC,
@@ -14,5 +14,12 @@ public enum ConfigOrigin {
    * Set nowhere that was read: Kafka's default. A broker's properties file, which is not in its log
    * dirs, may say otherwise.
    */
-  DEFAULT
+  DEFAULT,
+  /** What Kafka creates one of its internal topics with. */
+  INTERNAL_TOPIC,
+  /**
+   * Of {@code cleanup.policy}: {@code cleaner-offset-checkpoint} shows that the topic was
+   * compacted.
+   */
+  CLEANER_CHECKPOINT
 }

@@ -1,58 +1,115 @@
 package org.logdiff.analysis.config;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.config.ConfigScope.Level;
+import org.logdiff.analysis.request.NearestNames;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Configuration in a text of any kind that people have at hand: {@code server.properties}, what
  * {@code kafka-configs.sh --describe} and {@code kafka-topics.sh --describe} print, YAML, JSON, the
- * environment of a container, two columns of a spreadsheet. Of all these only names that change
- * something here are read; the rest of a broker's configuration says nothing of cleaning.
+ * environment of a container, two columns of a spreadsheet. One text may describe many topics and
+ * brokers. Only names that change something here are kept.
+ *
+ * <p>Source of the tools' lines: {@code TopicCommand} and {@code ConfigCommand}, Kafka 3.9.1.
  */
 final class ConfigText {
   private static final Pattern NAMED =
       Pattern.compile(
-          "[-{,\\s\"'`]*(?:export\\s+)?([A-Za-z][A-Za-z0-9._]*)[\"'`]?\\s*(?:[=:;,\\t]|\\s)\\s*(.*)");
+          "[-{,\\s\"'`]*(?:export\\s+)?([A-Za-z][A-Za-z0-9._-]*)[\"'`]?\\s*(?:[=:;,\\t]|\\s)\\s*(.*)");
 
   /** As kafka-configs.sh and kafka-topics.sh print several: a comma may be part of a value. */
   private static final Pattern NEXT_PAIR =
       Pattern.compile(",\\s*(?=[\"']?[a-z][a-z0-9.]*[\"']?\\s*[=:])");
 
-  private static final Pattern TOPIC =
-      Pattern.compile("(?:.*[Cc]onfigs for topic |Topic:\\s*)'?([A-Za-z0-9._-]+)'?.*");
+  private static final Pattern TOPIC = Pattern.compile("Topic:\\s*([A-Za-z0-9._-]+)\\s(.*)");
+
+  private static final Pattern PARTITION =
+      Pattern.compile(
+          "\\s*Partition:\\s*(\\d{1,9})\\s+Leader:\\s*(none|-1|\\d{1,9})\\s+Replicas:\\s*([\\d,]*)\\s+Isr:[ ]*([\\d,]*).*");
+
+  /**
+   * What kafka-configs.sh begins an entity with; the older one has its settings in the same line.
+   */
+  private static final Pattern ENTITY =
+      Pattern.compile("(?:\\w+ )?[Cc]onfigs for ([a-z-]+?)s?[ :]'?(.*?)'? (?:are|is)\\b:?(.*)");
+
+  private static final Pattern KAFKA_TOPIC =
+      Pattern.compile("\\bkind[\"']?\\s*:\\s*[\"']?KafkaTopic\\b");
+
+  /** Only a broker's own file has these. */
+  private static final Set<String> OF_BROKER_FILE =
+      Set.of("node.id", "broker.id", "log.dirs", "log.dir", "process.roles", "zookeeper.connect");
 
   private static final Pattern ENVIRONMENT =
       Pattern.compile("(?:KAFKA|CONNECT)_(?:CFG_)?([A-Z0-9_]+)");
 
-  private final Map<String, String> values = new LinkedHashMap<>();
-  private final Map<String, String> topicOf = new LinkedHashMap<>();
-  private String topic = "";
+  private final Map<ConfigScope, Map<String, String>> settings = new LinkedHashMap<>();
+  private final Map<TopicPartition, DescribedPartition> partitions = new LinkedHashMap<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  /** What stands below no heading of a tool, by name. */
+  private final Map<String, String> loose = new LinkedHashMap<>();
+
+  /** Takes the settings below the latest heading of kafka-configs.sh. */
+  private Map<String, String> entity = loose;
 
   private ConfigText() {}
 
   /**
-   * The settings in a text, by name.
+   * Reads a text.
    *
-   * @throws InvalidConfigException if it says nothing that matters here, or says different things
-   *     of different topics
+   * @throws InvalidConfigException if it says nothing that matters here
    */
-  static Map<String, String> read(String text) throws InvalidConfigException {
+  static ConfigText read(String text) throws InvalidConfigException {
     ConfigText read = new ConfigText();
-    for (String line : joined(text)) {
-      read.line(line);
+    if (KAFKA_TOPIC.matcher(text).find()) {
+      read.settings.putAll(KafkaResources.read(text));
+    } else {
+      for (String line : joined(text)) {
+        read.line(line);
+      }
+      read.placeLoose();
     }
-    if (read.values.isEmpty()) {
+    read.settings.forEach(
+        (scope, values) ->
+            values
+                .entrySet()
+                .removeIf(
+                    setting ->
+                        !read.counts(scope, setting.getKey())
+                            || setting.getValue().equals("null")));
+    if (read.settings.isEmpty() && read.partitions.isEmpty()) {
       throw new InvalidConfigException(
-          "holds no setting that matters here, as in cleanup.policy=compact");
+          "holds no setting that matters here, as in cleanup.policy=compact"
+              + read.notes.stream().map(note -> "; " + note).collect(Collectors.joining()));
     }
-    return read.values;
+    return read;
+  }
+
+  /** By name. A scope without settings is a topic or a broker that is known to set nothing. */
+  Map<ConfigScope, Map<String, String>> settings() {
+    return settings;
+  }
+
+  Map<TopicPartition, DescribedPartition> partitions() {
+    return partitions;
+  }
+
+  /** The names that were ignored although they look as if they were meant to count. */
+  Set<String> notes() {
+    return notes;
   }
 
   /** Lines; one that ends with a backslash goes on in the next, as in a properties file. */
@@ -75,37 +132,128 @@ final class ConfigText {
     if (line.isBlank() || "#!".indexOf(line.charAt(0)) >= 0 || line.startsWith("//")) {
       return;
     }
-    Matcher named = TOPIC.matcher(line);
-    if (named.matches()) {
-      topic = named.group(1);
-    }
-    // The older kafka-configs.sh has all in one line.
-    String settings =
-        line.replaceFirst("^Topic:.*?Configs:", "")
-            .replaceFirst("^.*[Cc]onfigs for .* (?:are|is):?", "")
-            .replaceFirst("\\s+sensitive=(true|false).*", "");
-    for (String setting : NEXT_PAIR.split(settings)) {
-      setting(setting);
+    Matcher topic = TOPIC.matcher(line);
+    Matcher heading = ENTITY.matcher(line);
+    if (topic.matches()) {
+      topicLine(topic.group(1), topic.group(2));
+    } else if (heading.matches()) {
+      entity = entity(heading.group(1), heading.group(2));
+      pairs(heading.group(3), entity);
+    } else {
+      // A broker's name below a topic's heading is from a file that was appended.
+      pairs(
+          line.replaceFirst("\\s+sensitive=(true|false).*", ""),
+          line.contains(" sensitive=") || !isOfBrokersOnly(line) ? entity : loose);
     }
   }
 
-  private void setting(String setting) throws InvalidConfigException {
-    Matcher pair = NAMED.matcher(setting);
+  private static boolean isOfBrokersOnly(String line) {
+    Matcher pair = NAMED.matcher(line);
     if (!pair.matches()) {
-      return;
+      return false;
     }
     String name = name(pair.group(1));
-    if (ConfigKey.named(name).isEmpty()) {
-      return;
+    return ConfigKey.named(name).filter(key -> !key.topicNames().contains(name)).isPresent();
+  }
+
+  private void topicLine(String topic, String rest) throws InvalidConfigException {
+    Matcher partition = PARTITION.matcher(rest);
+    int configs = rest.indexOf("Configs:");
+    if (partition.matches()) {
+      partitions.put(
+          new TopicPartition(topic, Integer.parseInt(partition.group(1))),
+          new DescribedPartition(
+              partition.group(2).equals("none") ? -1 : Integer.parseInt(partition.group(2)),
+              nodeIds(partition.group(3)),
+              nodeIds(partition.group(4))));
+    } else if (configs >= 0) {
+      pairs(
+          rest.substring(configs + "Configs:".length()).replaceFirst("\\s+MarkedForDeletion.*", ""),
+          of(ConfigScope.topic(topic)));
+    } else {
+      notes.add("a line about topic " + topic + " is cut short or unknown, and was ignored");
     }
-    String value = value(pair.group(2));
-    String before = values.put(name, value);
-    String topicBefore = topicOf.put(name, topic);
-    if (before != null && !before.equals(value) && !topic.equals(topicBefore)) {
-      throw new InvalidConfigException(
-          "sets %s to %s for %s and to %s for %s; give the settings of one topic at a time"
-              .formatted(name, before, topicBefore, value, topic));
+  }
+
+  private static List<Integer> nodeIds(String list) throws InvalidConfigException {
+    try {
+      return Arrays.stream(list.split(","))
+          .filter(id -> !id.isEmpty())
+          .map(Integer::valueOf)
+          .toList();
+    } catch (NumberFormatException e) {
+      throw new InvalidConfigException(list + " is not a list of broker ids");
     }
+  }
+
+  private Map<String, String> entity(String type, String name) {
+    return switch (type) {
+      case "topic" -> of(ConfigScope.topic(name));
+      case "broker" -> of(new ConfigScope(Level.DYNAMIC_BROKER, name.matches("\\d+") ? name : ""));
+      default -> new LinkedHashMap<>(); // users, clients and groups set nothing of a log
+    };
+  }
+
+  private Map<String, String> of(ConfigScope scope) {
+    return settings.computeIfAbsent(scope, s -> new LinkedHashMap<>());
+  }
+
+  private static void pairs(String text, Map<String, String> into) {
+    for (String setting : NEXT_PAIR.split(text)) {
+      Matcher pair = NAMED.matcher(setting);
+      if (pair.matches()) {
+        into.put(name(pair.group(1)), value(pair.group(2)));
+      }
+    }
+  }
+
+  /**
+   * In a broker's own file all is the broker's. Elsewhere a topic's name is meant for every topic.
+   */
+  private void placeLoose() {
+    String nodeId = loose.getOrDefault("node.id", loose.getOrDefault("broker.id", ""));
+    ConfigScope file = new ConfigScope(Level.BROKER_FILE, nodeId.matches("\\d+") ? nodeId : "");
+    boolean isBrokerFile = OF_BROKER_FILE.stream().anyMatch(loose::containsKey);
+    loose.forEach(
+        (name, value) -> {
+          Optional<ConfigKey> key = ConfigKey.named(name);
+          if (isBrokerFile) {
+            of(file).put(name, value);
+          } else if (key.isPresent()) {
+            of(key.get().brokerNames().contains(name) ? file : ConfigScope.all(Level.TOPIC))
+                .put(name, value);
+          } else {
+            noteNearMiss(name);
+          }
+        });
+  }
+
+  /** Whether Kafka reads a name in that place. */
+  private boolean counts(ConfigScope scope, String name) {
+    Optional<ConfigKey> key = ConfigKey.named(name);
+    if (key.isEmpty()) {
+      noteNearMiss(name);
+      return false;
+    }
+    boolean isTopic = scope.level() == Level.TOPIC;
+    List<String> names = isTopic ? key.get().topicNames() : key.get().brokerNames();
+    if (!names.contains(name)) {
+      notes.add(
+          name
+              + " was ignored, because it is not a setting of "
+              + (isTopic ? "a topic" : "a broker")
+              + (names.isEmpty() ? "" : "; there it is called " + names.get(0)));
+    }
+    return names.contains(name);
+  }
+
+  private void noteNearMiss(String name) {
+    String dotted = name.replaceAll("[_-]", ".");
+    ConfigKey.named(dotted.replaceFirst("^log\\.", ""))
+        .flatMap(key -> key.brokerNames().stream().findFirst())
+        .filter(meant -> dotted.startsWith("log."))
+        .or(() -> NearestNames.mistyped(dotted, ConfigKey.allNames()))
+        .ifPresent(meant -> notes.add(name + " was ignored; did you mean " + meant + "?"));
   }
 
   /** Without a remark behind it, and without what separates it from the next in JSON or a table. */

@@ -1,31 +1,48 @@
 package org.logdiff.analysis.config;
 
-import java.util.Arrays;
+import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
+import org.logdiff.format.TopicPartition;
 
 /**
- * Configuration given by hand: stronger than all else, whichever of its names it is given under.
+ * What was given with {@code --config}: pairs, brokers' files, and descriptions of topics and
+ * brokers. {@link TopicConfiguration} decides which of them counts.
  */
-public final class GivenConfig {
+public final class GivenConfig implements Serializable {
+
+  private static final long serialVersionUID = 1L;
+
   /** Nothing is given. */
-  public static final GivenConfig NONE = new GivenConfig(new EnumMap<>(ConfigKey.class));
+  public static final GivenConfig NONE = new GivenConfig();
 
   /** With a colon only if a blank follows, as people copy it from YAML. */
   private static final Pattern PAIR = Pattern.compile("([^=:]+)(?:=|:\\s)(.*)", Pattern.DOTALL);
 
-  private final Map<ConfigKey, ConfigValue> values;
+  /** By name, each in its key's own unit; in the order in which they were given. */
+  private final LinkedHashMap<ConfigScope, Map<String, String>> settings = new LinkedHashMap<>();
 
-  private GivenConfig(Map<ConfigKey, ConfigValue> values) {
-    this.values = values;
-  }
+  /** By the partition's name. */
+  private final TreeMap<String, DescribedPartition> partitions = new TreeMap<>();
+
+  private final ArrayList<String> notes = new ArrayList<>();
+
+  /** Null if no broker's file was given. */
+  private ConfigScope firstFile;
+
+  private GivenConfig() {}
 
   /**
    * Reads what was given.
@@ -41,9 +58,9 @@ public final class GivenConfig {
   /**
    * Reads what was given.
    *
-   * @param pairs as above; they are stronger than the texts
+   * @param pairs as above
    * @param texts each with settings in any of the forms that {@code server.properties} and Kafka's
-   *     tools have them in
+   *     tools have them in; of two that set the same, the first counts
    * @throws InvalidConfigException as above, or if a text says nothing that matters here
    */
   public static GivenConfig of(Collection<String> pairs, Collection<String> texts)
@@ -54,18 +71,44 @@ public final class GivenConfig {
         add(pair, values);
       }
     }
+    checkLags(values);
+    GivenConfig given = new GivenConfig();
+    values.forEach(
+        (key, value) -> {
+          boolean isOwnName =
+              value.setAs().equals(key.kafkaName()) || key.topicNames().contains(value.setAs());
+          given
+              .of(ConfigScope.all(isOwnName ? Level.OVERRIDE : Level.BROKER_PAIR))
+              .put(value.setAs(), value.text());
+        });
     for (String text : texts) {
-      Map<String, String> settings = ConfigText.read(text);
-      for (ConfigKey key : ConfigKey.values()) {
-        for (String name : key.names()) { // the strongest first
-          if (settings.containsKey(name) && !values.containsKey(key)) {
-            values.put(key, ConfigValue.given(key, key.readGiven(name, settings.get(name)), name));
-          }
+      given.add(ConfigText.read(text));
+    }
+    return given;
+  }
+
+  private Map<String, String> of(ConfigScope scope) {
+    return settings.computeIfAbsent(scope, s -> new TreeMap<>());
+  }
+
+  private void add(ConfigText text) throws InvalidConfigException {
+    for (Map.Entry<ConfigScope, Map<String, String>> scope : text.settings().entrySet()) {
+      Map<String, String> values = of(scope.getKey());
+      if (firstFile == null && scope.getKey().level() == Level.BROKER_FILE) {
+        firstFile = scope.getKey();
+      }
+      for (Map.Entry<String, String> setting : scope.getValue().entrySet()) {
+        String name = setting.getKey();
+        String value = ConfigKey.named(name).orElseThrow().readGiven(name, setting.getValue());
+        String earlier = values.putIfAbsent(name, value);
+        if (earlier != null && !earlier.equals(value)) {
+          notes.add("two files set " + name + "; the first one's value counts: " + earlier);
         }
       }
     }
-    checkLags(values);
-    return new GivenConfig(values);
+    text.partitions()
+        .forEach((name, partition) -> partitions.putIfAbsent(name.toString(), partition));
+    notes.addAll(text.notes());
   }
 
   private static void add(String pair, Map<ConfigKey, ConfigValue> values)
@@ -110,16 +153,72 @@ public final class GivenConfig {
     if (TopicConfigSynonyms.isKnown(name)) {
       return name + " is a configuration of Kafka, but changes nothing here";
     }
-    List<String> names =
-        Arrays.stream(ConfigKey.values()).flatMap(key -> key.names().stream()).toList();
+
     return "there is no configuration \""
         + name
         + "\" here; the nearest are "
-        + String.join(", ", NearestNames.to(name, names));
+        + String.join(", ", NearestNames.to(name, ConfigKey.allNames()));
   }
 
-  /** The value given for a key. */
+  /** The strongest value that was given for a key, for whichever topic or broker. */
   public Optional<ConfigValue> value(ConfigKey key) {
-    return Optional.ofNullable(values.get(key));
+    return settings.keySet().stream()
+        .sorted(Comparator.comparing(ConfigScope::level))
+        .flatMap(scope -> value(scope, key, key.names()).stream())
+        .findFirst();
+  }
+
+  /** Under the first of some names that has one. */
+  Optional<ConfigValue> value(ConfigScope scope, ConfigKey key, List<String> names) {
+    Map<String, String> values = settings.getOrDefault(scope, Map.of());
+    for (String name : names) {
+      if (values.containsKey(name)) {
+        return Optional.of(ConfigValue.given(key, values.get(name), name));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the topic's own settings were given, even if it has none. */
+  boolean describes(String topic) {
+    return settings.containsKey(ConfigScope.topic(topic));
+  }
+
+  /**
+   * The file with that broker's id. Brokers are set up alike, so else one without an id, else the
+   * first.
+   */
+  Optional<ConfigScope> fileOf(Optional<Integer> nodeId) {
+    ConfigScope own = new ConfigScope(Level.BROKER_FILE, nodeId.map(Object::toString).orElse(""));
+    ConfigScope common = ConfigScope.all(Level.BROKER_FILE);
+    return settings.containsKey(own)
+        ? Optional.of(own)
+        : settings.containsKey(common) ? Optional.of(common) : Optional.ofNullable(firstFile);
+  }
+
+  /** A partition's replicas and ISR, if a description has them. */
+  public Optional<DescribedPartition> described(TopicPartition partition) {
+    return Optional.ofNullable(partitions.get(partition.toString()));
+  }
+
+  /** What of the texts was ignored although it looks as if it was meant to count. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /**
+   * Whether a migration to KRaft is said to be going on, so that brokers on ZooKeeper keep their
+   * metadata logs current.
+   */
+  public boolean isMigrating() {
+    return value(ConfigKey.ZOOKEEPER_METADATA_MIGRATION_ENABLE)
+        .filter(ConfigValue::asBoolean)
+        .isPresent();
+  }
+
+  /** All that counts of it; the same for the same input. */
+  @Override
+  public String toString() {
+    return settings + " " + partitions;
   }
 }

@@ -41,4 +41,11 @@ public final class ReplicaConfig {
   public boolean isDeleted() {
     return value(ConfigKey.CLEANUP_POLICY).asPolicies().contains("delete");
   }
+
+  /** Whether it is compacted, or the topic's own policy is unknown. */
+  public boolean mayBeCompacted() {
+    return isCompacted()
+        || value(ConfigKey.CLEANUP_POLICY).certainty()
+            == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT;
+  }
 }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.logdiff.analysis.config.ConfigScope.Level;
+import org.logdiff.analysis.config.ConfigValue.Certainty;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
@@ -13,45 +15,56 @@ import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
 
 /**
- * The configuration of one topic on any of its brokers, at any time: what was given; else what the
- * cluster's metadata sets for the topic, for the broker, for all brokers; else Kafka's default.
+ * The configuration of one topic on any of its brokers, at any time, resolved as a broker does it
+ * ({@code LogConfig.fromProps} over {@code DynamicBrokerConfig}). The strongest first:
  *
- * <p>What a broker's properties file sets is in no log dir, so it is not known: it counts where the
- * origin is {@link ConfigOrigin#DEFAULT}. A setting that is in a snapshot of the metadata counts
- * from ever on, since nothing says when it was made. What the metadata sets to something impossible
- * is passed over and told in {@link #notes()}.
+ * <ol>
+ *   <li>{@code K=V} under the topic's name for it
+ *   <li>the topic's own setting: by the metadata, by a description of it, as Kafka creates it, or
+ *       in a file that names no topic
+ *   <li>the dynamic setting of the broker, then of all brokers
+ *   <li>the broker's file
+ *   <li>Kafka's default
+ * </ol>
+ *
+ * <p>A value says which of the stronger ones could not be read. A setting that is in a snapshot of
+ * the metadata counts from ever on, since nothing says when it was made. What the metadata sets to
+ * something impossible is passed over and told in {@link #notes()}.
  */
 public final class TopicConfiguration {
   private static final long AT_THE_END = Long.MAX_VALUE;
   private static final long FROM_EVER = Long.MIN_VALUE;
 
+  private final String name;
   private final GivenConfig given;
   private final List<ConfigSetting> ofTopic;
   private final List<ConfigSetting> ofBrokers;
   private final boolean isMetadataRead;
+  private final boolean areOwnSettingsKnown;
+  private final boolean wasCleaned;
+
+  /** When the topic was created; {@link #FROM_EVER} if unknown. */
   private final long sinceMs;
 
-  /**
-   * @param ofTopic changes at the topic, in order
-   * @param ofBrokers changes at brokers and for all brokers, in order
-   * @param sinceMs when the topic was created; {@link #FROM_EVER} if unknown
-   */
   private TopicConfiguration(
+      String name,
       GivenConfig given,
-      List<ConfigSetting> ofTopic,
-      List<ConfigSetting> ofBrokers,
-      boolean isMetadataRead,
-      long sinceMs) {
+      Optional<ClusterMetadataLog> metadata,
+      Optional<TopicHistory> topic,
+      boolean wasCleaned) {
+    this.name = name;
     this.given = given;
-    this.ofTopic = ofTopic;
-    this.ofBrokers = ofBrokers;
-    this.isMetadataRead = isMetadataRead;
-    this.sinceMs = sinceMs;
+    this.wasCleaned = wasCleaned;
+    ofTopic = topic.map(TopicHistory::configChanges).orElse(List.of());
+    ofBrokers = metadata.map(ClusterMetadataLog::brokerConfigChanges).orElse(List.of());
+    isMetadataRead = metadata.filter(log -> !log.isSilent()).isPresent();
+    areOwnSettingsKnown = topic.isPresent() || given.describes(name);
+    sinceMs = topic.map(TopicHistory::created).map(TopicConfiguration::fromMs).orElse(FROM_EVER);
   }
 
-  /** Without the cluster's metadata. */
+  /** Of a topic without a name, and without the cluster's metadata. */
   public static TopicConfiguration of(GivenConfig given) {
-    return new TopicConfiguration(given, List.of(), List.of(), false, FROM_EVER);
+    return new TopicConfiguration("", given, Optional.empty(), Optional.empty(), false);
   }
 
   /**
@@ -59,12 +72,26 @@ public final class TopicConfiguration {
    */
   public static TopicConfiguration of(
       GivenConfig given, ClusterMetadataLog metadata, Optional<TopicHistory> topic) {
-    return new TopicConfiguration(
-        given,
-        topic.map(TopicHistory::configChanges).orElse(List.of()),
-        metadata.brokerConfigChanges(),
-        !metadata.isSilent(),
-        topic.map(TopicHistory::created).map(TopicConfiguration::fromMs).orElse(FROM_EVER));
+    return of(topic.map(TopicHistory::name).orElse(""), given, metadata, topic, false);
+  }
+
+  /**
+   * @param topic of which the metadata knows; empty if it does not know it
+   * @param wasCleaned whether a {@code cleaner-offset-checkpoint} has an entry for one of its
+   *     partitions
+   */
+  public static TopicConfiguration of(
+      String name,
+      GivenConfig given,
+      ClusterMetadataLog metadata,
+      Optional<TopicHistory> topic,
+      boolean wasCleaned) {
+    return new TopicConfiguration(name, given, Optional.of(metadata), topic, wasCleaned);
+  }
+
+  /** Whether the metadata or a description has the topic's own settings. */
+  public boolean areOwnSettingsKnown() {
+    return areOwnSettingsKnown;
   }
 
   /** What was given by hand. */
@@ -132,6 +159,9 @@ public final class TopicConfiguration {
                 change -> !KafkaCommands.isPause(change.name(), change.value().orElse("").strip()))
             .toList();
     return lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, key.kafkaName(), AT_THE_END)
+        .or(
+            () ->
+                described(key).filter(value -> !KafkaCommands.isPause(value.setAs(), value.text())))
         .map(ConfigValue::text);
   }
 
@@ -147,20 +177,85 @@ public final class TopicConfiguration {
   }
 
   private ConfigValue valueAt(ConfigKey key, Optional<Integer> nodeId, long timeMs) {
-    Optional<ConfigValue> value = given.value(key);
-    for (String name : key.topicNames()) {
-      value = value.or(() -> lastOf(key, ofTopic, ConfigSetting.Source.TOPIC, null, name, timeMs));
+    Optional<ConfigValue> own =
+        given
+            .value(ConfigScope.all(Level.OVERRIDE), key, key.names())
+            .or(() -> ofTopic(key, timeMs));
+    if (own.isPresent()) {
+      return own.get();
     }
-    for (String name : key.brokerNames()) {
+    Optional<ConfigValue> ofBroker = ofBroker(key, nodeId, timeMs);
+    Certainty certainty =
+        key.isOfTopic() && !areOwnSettingsKnown
+            ? Certainty.UNLESS_TOPIC_SETS_IT
+            : ofBroker.isPresent()
+                    || key.brokerNames().isEmpty()
+                    || given.fileOf(nodeId).isPresent()
+                ? Certainty.KNOWN
+                : Certainty.UNLESS_BROKER_FILE_SETS_IT;
+    ConfigValue value =
+        ofBroker
+            .orElseGet(() -> ConfigValue.of(key, key.defaultText(), ConfigOrigin.DEFAULT))
+            .with(certainty);
+    return isContradictedByCleaner(value)
+        ? ConfigValue.of(key, "compact", ConfigOrigin.CLEANER_CHECKPOINT).with(certainty)
+        : value;
+  }
+
+  /**
+   * Only compacted partitions get an entry in the cleaner's checkpoint. It stays when the policy
+   * changes, so it says nothing where the metadata shows such a change.
+   */
+  private boolean isContradictedByCleaner(ConfigValue value) {
+    return wasCleaned
+        && value.key() == ConfigKey.CLEANUP_POLICY
+        && !value.isKnown()
+        && !value.asPolicies().contains("compact")
+        && ofTopic.stream().noneMatch(change -> change.name().equals(value.key().kafkaName()));
+  }
+
+  private Optional<ConfigValue> ofTopic(ConfigKey key, long timeMs) {
+    Optional<ConfigValue> value = Optional.empty();
+    for (String setAs : key.topicNames()) {
+      value = value.or(() -> lastOf(key, ofTopic, ConfigSetting.Source.TOPIC, null, setAs, timeMs));
+    }
+    return value
+        .or(() -> described(key))
+        .or(() -> areOwnSettingsKnown ? Optional.empty() : InternalTopicConfig.value(name, key))
+        .or(() -> given.value(ConfigScope.all(Level.TOPIC), key, key.topicNames()));
+  }
+
+  private Optional<ConfigValue> described(ConfigKey key) {
+    return given.value(ConfigScope.topic(name), key, key.topicNames());
+  }
+
+  /**
+   * A broker merges its sources name by name, and then takes the strongest name that has a value.
+   */
+  private Optional<ConfigValue> ofBroker(ConfigKey key, Optional<Integer> nodeId, long timeMs) {
+    Optional<ConfigValue> pair =
+        given.value(ConfigScope.all(Level.BROKER_PAIR), key, key.brokerNames());
+    Optional<ConfigValue> value = Optional.empty();
+    for (String setAs : key.brokerNames()) {
+      List<String> names = List.of(setAs);
       if (nodeId.isPresent()) {
         String node = Integer.toString(nodeId.get());
         value =
-            value.or(() -> lastOf(key, ofBrokers, ConfigSetting.Source.BROKER, node, name, timeMs));
+            value
+                .or(() -> lastOf(key, ofBrokers, ConfigSetting.Source.BROKER, node, setAs, timeMs))
+                .or(() -> given.value(new ConfigScope(Level.DYNAMIC_BROKER, node), key, names));
       }
       value =
-          value.or(() -> lastOf(key, ofBrokers, ConfigSetting.Source.CLUSTER, null, name, timeMs));
+          value
+              .or(() -> lastOf(key, ofBrokers, ConfigSetting.Source.CLUSTER, null, setAs, timeMs))
+              .or(() -> given.value(ConfigScope.all(Level.DYNAMIC_BROKER), key, names))
+              .or(
+                  () ->
+                      pair.isPresent()
+                          ? pair.filter(line -> line.setAs().equals(setAs))
+                          : given.fileOf(nodeId).flatMap(file -> given.value(file, key, names)));
     }
-    return value.orElseGet(() -> ConfigValue.ofDefault(key));
+    return value;
   }
 
   /**

@@ -62,6 +62,7 @@ public final class OnlyCopyFindings {
     TopicConfiguration configuration = context.cluster().configuration();
     ReplicaConfig now = configuration.last(replica.nodeId());
     return now.isCompacted()
+        && now.value(ConfigKey.CLEANUP_POLICY).isKnown()
         && !now.isDeleted()
         && configuration.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
             .anyMatch(

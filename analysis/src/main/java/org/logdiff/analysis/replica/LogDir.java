@@ -67,6 +67,11 @@ public record LogDir(
         directory.path().resolve(kind.fileName()), () -> directory.offsetCheckpoint(kind));
   }
 
+  /** Whether the cleaner's checkpoint has an entry for a partition of a topic. */
+  public boolean hasCleaned(String topic) {
+    return cleanerOffsets.filter(checkpoint -> checkpoint.hasTopic(topic)).isPresent();
+  }
+
   /** What a checkpoint says of a partition. */
   public static OptionalLong entry(
       Optional<OffsetCheckpoint> checkpoint, TopicPartition partition) {

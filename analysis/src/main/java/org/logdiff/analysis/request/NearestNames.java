@@ -3,10 +3,12 @@ package org.logdiff.analysis.request;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Offers what somebody may have meant. */
 public final class NearestNames {
   private static final int OFFERED = 3;
+  private static final int MOST_TYPOS = 2;
 
   private NearestNames() {}
 
@@ -18,6 +20,16 @@ public final class NearestNames {
                 .thenComparing(Comparator.naturalOrder()))
         .limit(OFFERED)
         .toList();
+  }
+
+  /** The nearest name, if at most two edits lead to it. */
+  public static Optional<String> mistyped(String typed, Collection<String> names) {
+    return names.stream()
+        .filter(
+            name ->
+                Math.abs(name.length() - typed.length()) <= MOST_TYPOS
+                    && distance(typed, name) <= MOST_TYPOS)
+        .min(Comparator.comparingInt(name -> distance(typed, name)));
   }
 
   /** Levenshtein's distance: single edits from one name to the other. */

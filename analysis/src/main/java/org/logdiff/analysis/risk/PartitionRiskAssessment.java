@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.align.QuietScan;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -109,14 +108,7 @@ public final class PartitionRiskAssessment {
 
   /** Whether a cleaner works on the topic, or may: a silent metadata log says nothing. */
   private boolean isCleaned() {
-    boolean hasCleanerTrace =
-        partition.replicas().stream().anyMatch(replica -> replica.cleanedTo().isPresent());
-    return configs.stream()
-        .anyMatch(
-            config ->
-                config.isCompacted()
-                    || config.value(ConfigKey.CLEANUP_POLICY).origin() == ConfigOrigin.DEFAULT
-                        && (hasCleanerTrace || !configuration.isMetadataRead()));
+    return configs.stream().anyMatch(ReplicaConfig::mayBeCompacted);
   }
 
   /** Returns how many markers are held by data. */

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
@@ -57,10 +55,7 @@ public final class UncleanedDifferences {
   }
 
   private boolean isCleaned(int r) {
-    ReplicaConfig config = configs.get(r);
-    return config.isCompacted()
-        || config.value(ConfigKey.CLEANUP_POLICY).origin() == ConfigOrigin.DEFAULT
-            && partition.replicas().stream().anyMatch(other -> other.cleanedTo().isPresent());
+    return configs.get(r).isCompacted();
   }
 
   /** What another replica lacks of what this one's cleaner has not cleaned. */

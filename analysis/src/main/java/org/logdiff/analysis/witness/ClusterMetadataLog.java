@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
@@ -33,6 +34,7 @@ public final class ClusterMetadataLog {
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
   private final Map<Integer, Integer> metadataVersions;
+  private final Set<Integer> kraftBrokers;
   private final List<NotExamined> notes;
   private final boolean isReadToTheEnd;
 
@@ -44,6 +46,7 @@ public final class ClusterMetadataLog {
     this.brokerEvents = replay.map(r -> List.copyOf(r.state().brokerEvents())).orElse(List.of());
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
+    this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.notes = List.copyOf(notes);
     for (TopicHistory topic : topics) {
       byName.put(topic.name(), topic);
@@ -52,12 +55,36 @@ public final class ClusterMetadataLog {
     this.isReadToTheEnd = replay.filter(r -> r.silence().isEmpty()).isPresent();
   }
 
-  /** Reads what log dirs say of some topics, by name; streams through one copy of the log. */
+  /**
+   * Reads what log dirs say of some topics, by name; streams through one copy of the log. The copy
+   * of a broker on ZooKeeper is not read.
+   */
   public static ClusterMetadataLog read(List<Path> logDirs, Set<String> topics) {
+    return read(logDirs, topics, false);
+  }
+
+  /**
+   * As above.
+   *
+   * @param isMigrating whether to read the copies of brokers on ZooKeeper too. A migration that was
+   *     rolled back leaves them stale (KAFKA-16463).
+   */
+  public static ClusterMetadataLog read(
+      List<Path> logDirs, Set<String> topics, boolean isMigrating) {
     List<NotExamined> notes = new ArrayList<>();
     MetadataReplay best = null;
     for (Copy copy : copies(logDirs, notes)) {
       MetadataReplay replay = MetadataReplay.of(copy.logDir(), copy.directory(), topics::contains);
+      if (!isMigrating
+          && isOnZooKeeper(metaProperties(copy.logDir()), replay.state().kraftBrokers())) {
+        notes.add(
+            new NotExamined(
+                null,
+                copy.directory().path().toString(),
+                "this broker is on ZooKeeper (meta.properties has version 0), so its metadata log may be stale, and nothing was taken from it. If a migration to KRaft is in progress, add --config zookeeper.metadata.migration.enable=true",
+                false));
+        continue;
+      }
       replay
           .silence()
           .ifPresent(
@@ -121,6 +148,32 @@ public final class ClusterMetadataLog {
     }
     copies.sort(Copy.LONGEST_FIRST);
     return copies;
+  }
+
+  private static Optional<MetaProperties> metaProperties(Path logDir) {
+    try {
+      return MetaProperties.read(logDir.resolve(MetaProperties.FILE_NAME)).value();
+    } catch (IOException e) {
+      return Optional.empty(); // whoever reads the log dir's own files says why
+    }
+  }
+
+  /**
+   * Whether a broker is on ZooKeeper. Version 0 of meta.properties alone does not prove it: a
+   * broker keeps that file when it is migrated ({@code KafkaRaftServer.initializeLogDirs}, Kafka
+   * 4.0.2).
+   */
+  public boolean isOnZooKeeper(Optional<MetaProperties> meta) {
+    return isOnZooKeeper(meta, kraftBrokers);
+  }
+
+  private static boolean isOnZooKeeper(Optional<MetaProperties> meta, Set<Integer> kraftBrokers) {
+    return meta.filter(
+            own ->
+                own.version() == 0
+                    && own.nodeId().isPresent()
+                    && !kraftBrokers.contains(own.nodeId().getAsInt()))
+        .isPresent();
   }
 
   /** From where on the witness is silent, and why; and what could not be read. */

@@ -2,9 +2,11 @@ package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.internal.MetadataBody;
@@ -27,6 +29,8 @@ final class MetadataState {
   private final List<BrokerEvent> brokerEvents = new ArrayList<>();
 
   /** Per node: the greatest feature level of {@code metadata.version} that it registered with. */
+  private final Set<Integer> kraftBrokers = new HashSet<>();
+
   private final Map<Integer, Integer> metadataVersions = new HashMap<>();
 
   private int changes;
@@ -159,6 +163,11 @@ final class MetadataState {
   private void broker(MetadataBody body, RecordPoint at) {
     if (body instanceof MetadataBody.RegisterBroker broker) {
       add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
+      if (broker.isMigratingZkBroker()) {
+        kraftBrokers.remove(broker.brokerId());
+      } else {
+        kraftBrokers.add(broker.brokerId());
+      }
       broker.features().stream()
           .filter(feature -> feature.name().equals("metadata.version"))
           .forEach(
@@ -201,6 +210,13 @@ final class MetadataState {
 
   List<BrokerEvent> brokerEvents() {
     return brokerEvents;
+  }
+
+  /**
+   * Those that last registered in KRaft mode, not as brokers on ZooKeeper that are being migrated.
+   */
+  Set<Integer> kraftBrokers() {
+    return kraftBrokers;
   }
 
   Map<Integer, Integer> metadataVersions() {

@@ -96,15 +96,23 @@ class ConfigTextTest {
   }
 
   @Test
-  void severalTopics() {
+  void severalTopics() throws Exception {
+    GivenConfig given =
+        GivenConfig.of(
+            List.of(),
+            List.of("Topic: foo\tConfigs: retention.ms=5\nTopic: bar\tConfigs: retention.ms=6"));
     assertEquals(
-        "sets retention.ms to 5 for foo and to 6 for bar; give the settings of one topic at a time",
-        assertThrows(
-                InvalidConfigException.class,
-                () ->
-                    given(
-                        "Topic: foo\tConfigs: retention.ms=5\nTopic: bar\tConfigs: retention.ms=6"))
-            .getMessage());
+        "5",
+        given
+            .value(ConfigScope.topic("foo"), ConfigKey.RETENTION_MS, List.of("retention.ms"))
+            .orElseThrow()
+            .text());
+    assertEquals(
+        "6",
+        given
+            .value(ConfigScope.topic("bar"), ConfigKey.RETENTION_MS, List.of("retention.ms"))
+            .orElseThrow()
+            .text());
   }
 
   @Test

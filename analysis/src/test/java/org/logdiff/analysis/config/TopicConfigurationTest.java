@@ -55,9 +55,10 @@ class TopicConfigurationTest {
     return TopicConfiguration.of(given, metadata, metadata.topic("foo"));
   }
 
-  /** Every key, and every set of places at which it is set. */
+  /** Every key that has more than two values, and every set of places at which it is set. */
   static Stream<Arguments> places() {
     return Stream.of(ConfigKey.values())
+        .filter(key -> !key.defaultText().equals("false"))
         .flatMap(key -> IntStream.range(0, 16).mapToObj(set -> new Arguments(key, set)));
   }
 
@@ -146,14 +147,14 @@ class TopicConfigurationTest {
     assertEquals("33", segmentMs(configuration, 3, 1_060));
     assertEquals(
         List.of(
-            "1000 Kafka's default",
+            "1000 Kafka's default, unless server.properties sets it",
             "1010 set for the topic",
             "1040 set for the topic",
             "1060 set for broker 3 as log.roll.ms"),
         history(configuration, 3));
     assertEquals(
         List.of(
-            "1000 Kafka's default",
+            "1000 Kafka's default, unless server.properties sets it",
             "1010 set for the topic",
             "1040 set for the topic",
             "1060 set for all brokers as log.roll.ms"),

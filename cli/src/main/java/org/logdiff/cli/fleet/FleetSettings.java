@@ -5,20 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.select.PartitionSelection;
 
 /**
  * What decides the rows, beside the evidence.
  *
- * @param config each as name=value
  * @param known fingerprints, sorted
  * @param build of this program
  */
 public record FleetSettings(
     List<String> partitions,
     List<String> topicGlobs,
-    List<String> config,
+    GivenConfig config,
     List<String> known,
     String build)
     implements Serializable {
@@ -28,10 +26,6 @@ public record FleetSettings(
 
   /** Of all partitions: that a cluster lacks a topic is no failure. */
   ComparisonRequest.Builder request(Path cluster) {
-    try {
-      return ComparisonRequest.builder().broker(cluster).config(GivenConfig.of(config));
-    } catch (InvalidConfigException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return ComparisonRequest.builder().broker(cluster).config(config);
   }
 }

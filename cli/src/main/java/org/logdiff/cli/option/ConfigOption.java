@@ -24,8 +24,8 @@ public final class ConfigOption {
       description =
           "A setting of the topic or the brokers, as in cleanup.policy=compact or segment.ms=24h,"
               + " or a file with some: server.properties, or what kafka-configs.sh or"
-              + " kafka-topics.sh --describe print. Stronger than __cluster_metadata. May be"
-              + " repeated.")
+              + " kafka-topics.sh --describe print, or KafkaTopic resources. Only K=V with a topic's"
+              + " key overrides the topic's own setting. May be repeated.")
   private List<String> config = new ArrayList<>();
 
   /**
@@ -48,7 +48,10 @@ public final class ConfigOption {
         }
       }
       last = "";
-      return GivenConfig.of(pairs, texts);
+      GivenConfig given = GivenConfig.of(pairs, texts);
+      // The names in them have only letters, digits and punctuation.
+      given.notes().forEach(note -> command.getErr().println("logdiff: --config: " + note));
+      return given;
     } catch (InvalidConfigException e) {
       throw new ParameterException(command, "--config" + last + ": " + e.getMessage());
     } catch (IOException e) {

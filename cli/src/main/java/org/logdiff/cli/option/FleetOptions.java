@@ -6,8 +6,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.file.OutputFile;
@@ -38,10 +36,7 @@ public final class FleetOptions {
       return new FleetSettings(
           selection.partitions(),
           selection.topicGlobs(),
-          Stream.of(ConfigKey.values())
-              .flatMap(key -> given.value(key).stream())
-              .map(value -> value.key().kafkaName() + "=" + value.text())
-              .toList(),
+          given,
           known == null
               ? List.of()
               : KnownFindings.read(known, LocalDate.now(ZoneOffset.UTC), remarks).stream()

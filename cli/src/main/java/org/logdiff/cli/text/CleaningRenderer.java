@@ -9,6 +9,7 @@ import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.SegmentTotals;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.cli.console.Paint;
@@ -53,17 +54,22 @@ public final class CleaningRenderer {
             + " on "
             + report.replica().orElseThrow().name()
             + ": "
-            + outcome(report.passes()));
+            + outcome(report));
   }
 
   /** There is no pass if the first one broke off, as for want of a place to write to. */
-  private static String outcome(List<PassResult> passes) {
+  private static String outcome(CleaningReport report) {
+    List<PassResult> passes = report.passes();
     if (passes.isEmpty()) {
       return "the cleaner's pass was not replayed";
     }
     PassResult first = passes.get(0);
     if (first.obstacle().isPresent()) {
       return "the cleaner's pass cannot be replayed";
+    }
+    if (first.range().choice() == CleaningRange.Choice.NOT_COMPACTED
+        && policy(report).certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
+      return "it is not known whether the topic is compacted";
     }
     return first.isPass() ? "the cleaner would make a pass" : "the cleaner would make no pass";
   }
@@ -107,8 +113,11 @@ public final class CleaningRenderer {
     }
     page.paragraph(
         INDENT,
-        "everything else at Kafka's defaults; what the broker's properties file sets is to be given"
-            + " with --config");
+        values.stream().anyMatch(v -> v.certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)
+            ? "for everything else Kafka's defaults are assumed; give the topic's settings (kafka-topics.sh --describe) and server.properties with --config"
+            : values.stream().allMatch(ConfigValue::isKnown)
+                ? "everything else at Kafka's defaults"
+                : "for everything else Kafka's defaults are assumed; give the broker's server.properties with --config");
   }
 
   private static void pass(CleaningReport report, int number, Page page) throws IOException {
@@ -116,7 +125,7 @@ public final class CleaningRenderer {
     page.blank();
     page.heading(0, Style.STRONG, "Pass " + (number + 1));
     range(pass.range(), page);
-    page.paragraph(INDENT, choice(pass.range()));
+    page.paragraph(INDENT, choice(pass.range(), policy(report)));
     if (pass.obstacle().isPresent()) {
       page.paragraph(
           INDENT,
@@ -164,7 +173,7 @@ public final class CleaningRenderer {
             + stop);
   }
 
-  private static String choice(CleaningRange range) {
+  private static String choice(CleaningRange range, ConfigValue policy) {
     String ratio =
         String.format(
             Locale.ROOT,
@@ -183,8 +192,9 @@ public final class CleaningRenderer {
           case NOTHING_DIRTY ->
               ": there is nothing to clean, and no pass, until more segments are closed";
           case NOT_COMPACTED ->
-              ": cleanup.policy does not say compact, so there is no pass; with --config"
-                  + " cleanup.policy=compact there may be";
+              ": with "
+                  + policy.inWords()
+                  + " there is no pass; with --config cleanup.policy=compact there may be";
         };
   }
 
@@ -230,5 +240,12 @@ public final class CleaningRenderer {
             : "; "
                 + Phrases.count(segment.horizonsSet(), "delete horizon", "delete horizons")
                 + " set");
+  }
+
+  static ConfigValue policy(CleaningReport report) {
+    return report.config().stream()
+        .filter(value -> value.key() == ConfigKey.CLEANUP_POLICY)
+        .findFirst()
+        .orElseThrow();
   }
 }

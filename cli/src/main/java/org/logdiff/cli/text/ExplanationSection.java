@@ -43,7 +43,7 @@ final class ExplanationSection {
                   + "; this replica never had it, or was truncated.");
       case NO_PASS, BEYOND_PASS -> {
         say(AbsentRecord.orPresent(report));
-        say(UntouchedOffset.reason(explanation));
+        say(UntouchedOffset.reason(explanation, CleaningRenderer.policy(report)));
       }
       case NO_BATCH -> say(AbsentRecord.withoutBatch(report));
       case NO_RECORD -> {

@@ -2,16 +2,17 @@ package org.logdiff.cli.text;
 
 import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.Explanation;
+import org.logdiff.analysis.config.ConfigValue;
 
 /** Why no pass comes to an offset now, in words. */
 final class UntouchedOffset {
   private UntouchedOffset() {}
 
   /** Of an offset within the log that the pass leaves alone. */
-  static String reason(Explanation explanation) {
+  static String reason(Explanation explanation, ConfigValue policy) {
     CleaningRange range = explanation.pass().range();
     if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
-      return "No cleaner touches it: cleanup.policy does not say compact.";
+      return "With " + policy.inWords() + " no cleaner touches it.";
     }
     if (explanation.pass().obstacle().isPresent()) {
       return "The pass that would decide breaks off: " + explanation.pass().obstacle().get() + ".";

@@ -85,6 +85,13 @@ public record OffsetCheckpoint(SortedMap<TopicPartition, Long> offsets) {
     return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
   }
 
+  /** Whether it has an entry for a partition of a topic. */
+  public boolean hasTopic(String topic) {
+    return !offsets
+        .subMap(new TopicPartition(topic, 0), new TopicPartition(topic, Integer.MAX_VALUE))
+        .isEmpty();
+  }
+
   private static OffsetCheckpoint of(CheckpointText text, Damages damages) {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     for (TextLine line : text.entries()) {
