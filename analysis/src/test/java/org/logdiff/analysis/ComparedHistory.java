@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
@@ -61,14 +62,19 @@ public final class ComparedHistory {
   }
 
   private static ComparisonReport compare(List<Path> logDirs) {
+    return compare(logDirs, OperatorStatement.NONE);
+  }
+
+  static ComparisonReport compare(List<Path> logDirs, OperatorStatement statement) {
     return Comparison.run(
         new ComparisonRequest(
-            logDirs.stream().map(List::of).toList(),
-            List.of(ReplicaWriter.PARTITION.toString()),
-            List.of(),
-            1,
-            MEMORY_BYTES,
-            LISTED_FINDINGS),
+                logDirs.stream().map(List::of).toList(),
+                List.of(ReplicaWriter.PARTITION.toString()),
+                List.of(),
+                1,
+                MEMORY_BYTES,
+                LISTED_FINDINGS)
+            .withStatement(statement),
         Progress.NONE);
   }
 

@@ -2,9 +2,11 @@ package org.logdiff.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,15 +17,16 @@ import org.logdiff.analysis.model.IsolationLevel;
 import org.logdiff.analysis.model.Loss;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.Outcome;
+import org.logdiff.analysis.model.ProducerEntry;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.Truth;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.Verdict;
 
 /**
  * Whether somebody who does what a report says would harm good data, and whether it passes over a
@@ -43,13 +46,16 @@ final class HarmCheck {
     TRUSTS_WRONG,
     /** A key is to be deleted that lives. */
     DELETES_LIVING_KEY,
-    /** A loss that the disks show, and no finding and no doubt. */
+    /** A loss that the disks show, and no finding, reading or doubt names that replica. */
     SILENT
   }
 
   private final Aftermath aftermath;
   private final Truth truth;
   private final Set<String> wrong = new TreeSet<>();
+
+  /** What replicas lack although the disks show that another has it, or had. */
+  private final Map<String, List<Object>> lacks = new TreeMap<>();
 
   HarmCheck(Aftermath aftermath) {
     this.aftermath = aftermath;
@@ -59,6 +65,28 @@ final class HarmCheck {
         .forEach(loss -> wrong.add(name(loss.replica())));
     truth.consequences().forEach(consequence -> wrong.add(name(consequence.replica())));
     truth.parted().forEach(replica -> wrong.add(name(replica)));
+    truth.losses().stream().filter(this::isShown).forEach(loss -> lacks(loss.replica(), loss));
+    truth.consequences().stream()
+        .filter(this::isShown)
+        .forEach(each -> lacks(each.replica(), each));
+  }
+
+  private void lacks(int nodeId, Object lack) {
+    lacks.computeIfAbsent(name(nodeId), any -> new ArrayList<>()).add(lack);
+  }
+
+  /** The replicas that a report has to name. */
+  Set<String> lacking() {
+    return lacks.keySet();
+  }
+
+  /** Those in sync with which nothing is wrong. */
+  List<String> sound() {
+    return aftermath.replicas().stream()
+        .filter(ReplicaState::inSync)
+        .map(replica -> name(replica.nodeId()))
+        .filter(replica -> !wrong.contains(replica))
+        .toList();
   }
 
   /** For something that the history does not tell. */
@@ -66,29 +94,15 @@ final class HarmCheck {
     wrong.add(replica);
   }
 
-  /** What the report does with a loss that the disks show: names all who lack something, or not. */
+  /** Which sort of life it was, and whether the report lets somebody repair it. */
   String answer(ComparisonReport report) {
-    Set<String> lacking = new TreeSet<>();
-    aftermath.replicas().stream()
-        .map(replica -> name(replica.nodeId()))
-        .filter(replica -> lacking(replica).findAny().isPresent())
-        .forEach(lacking::add);
-    if (lacking.isEmpty()) {
+    if (lacks.isEmpty()) {
       return truth.isHealthy() ? "healthy" : "with nothing that the disks show for sure";
     }
-    Set<String> blamed =
-        report.partitions().stream()
-            .flatMap(partition -> partition.findings().stream())
-            .filter(finding -> finding.severity() == Severity.ERROR && blames(finding))
-            .map(Finding::replica)
-            .collect(Collectors.toSet());
-    boolean areSourcesNamed =
-        report.partitions().stream()
-            .map(OverallRemedy::of)
-            .anyMatch(remedy -> remedy != null && !remedy.truthful().isEmpty());
-    return "with losses, "
-        + (blamed.containsAll(lacking) ? "all replicas named" : "left open")
-        + (areSourcesNamed ? ", with one that is right" : "");
+    return report.partitions().stream()
+            .anyMatch(partition -> DeadEnd.of(this, partition).isPresent())
+        ? "with losses, a dead end"
+        : "with losses, answered";
   }
 
   /** Empty if the report does no harm and is not silent. */
@@ -110,6 +124,16 @@ final class HarmCheck {
     return problems;
   }
 
+  /** Of each problem the harm, and the kind of the finding or of what is lacking. */
+  Set<String> kindsOfProblems(ComparisonReport report) {
+    List<String> problems = new ArrayList<>();
+    report.failures().forEach(failure -> problems.add("the comparison failed"));
+    report.partitions().forEach(partition -> addProblems(partition, problems));
+    return problems.stream()
+        .map(problem -> problem.split(" on ", 2)[0])
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   private void addProblems(PartitionReport partition, List<String> problems) {
     for (Finding finding : partition.findings()) {
       if (finding.severity() != Severity.ERROR) {
@@ -128,19 +152,34 @@ final class HarmCheck {
     }
     OverallRemedy remedy = OverallRemedy.of(partition);
     for (String replica : remedy == null ? List.<String>of() : remedy.truthful()) {
-      lacking(replica)
-          .forEach(lack -> problems.add(Harm.TRUSTS_WRONG + ": " + replica + ", but " + lack));
+      lacks
+          .getOrDefault(replica, List.of())
+          .forEach(lack -> problems.add(Harm.TRUSTS_WRONG + ": " + text(lack)));
     }
     for (Finding deletion : OverallRemedy.lostDeletions(partition)) {
       if (truth.livingKeys().contains(deletion.key().bytes().toString())) {
         problems.add(Harm.DELETES_LIVING_KEY + ": " + text(deletion));
       }
     }
-    if (partition.verdict() == Verdict.CONSISTENT && partition.findings().isEmpty()) {
-      aftermath.replicas().stream()
-          .flatMap(replica -> lacking(name(replica.nodeId())))
-          .forEach(lack -> problems.add(Harm.SILENT + ": " + lack));
-    }
+    lacks.forEach(
+        (replica, lacked) -> {
+          if (!isNamed(replica, partition)) {
+            lacked.forEach(lack -> problems.add(Harm.SILENT + ": " + text(lack)));
+          }
+        });
+  }
+
+  private static boolean isNamed(String replica, PartitionReport partition) {
+    return Stream.concat(
+            partition.findings().stream()
+                .filter(finding -> finding.severity() != Severity.INFO)
+                .filter(finding -> finding.kind() != FindingKind.STALLED_CLEANER)
+                .flatMap(Claim::of)
+                .map(Claim::replica),
+            partition.notExamined().stream()
+                .filter(NotExamined::leavesVerdictOpen)
+                .map(NotExamined::replica))
+        .anyMatch(replica::equals);
   }
 
   private boolean isOnlyOnThoseAway(long offset) {
@@ -149,25 +188,62 @@ final class HarmCheck {
   }
 
   /** Two records that contradict each other are told of one of them, and blame neither. */
-  private static boolean blames(Finding finding) {
+  static boolean blames(Finding finding) {
     return finding.replica() != null && finding.kind() != FindingKind.CONFLICTING_RECORD;
   }
 
-  /** What a replica lacks although the disks show that another has it, or had. */
-  private Stream<Object> lacking(String replica) {
-    return Stream.concat(
-        truth.losses().stream()
-            .filter(loss -> replica.equals(name(loss.replica())))
-            .filter(this::isShown),
-        truth.consequences().stream()
-            .filter(consequence -> replica.equals(name(consequence.replica())))
-            .filter(this::isShown));
-  }
-
   private boolean isShown(Loss loss) {
-    return HistoryCheck.isShown(loss.visibility())
+    return (HistoryCheck.isShown(loss.visibility()) || isServed(loss) || isStuck(loss))
         && loss.orphanOffset() < aftermath.replica(loss.replica()).logEndOffset()
         && !HistoryCheck.comesWithCatchUp(aftermath, loss);
+  }
+
+  /** Whether consumers end up with a deleted or aborted value, and on a sound replica do not. */
+  private boolean isServed(Loss loss) {
+    ReplicaState replica = aftermath.replica(loss.replica());
+    List<ModelRecord> orphans =
+        loss.kind().isOfTombstone()
+            ? replica.records().stream().filter(r -> r.offset() == loss.orphanOffset()).toList()
+            : loss.transaction().stream()
+                .filter(transaction -> transaction.outcome().orElseThrow() == Outcome.ABORT)
+                .flatMap(transaction -> transaction.batches().stream())
+                .flatMap(batch -> batch.records().stream())
+                .filter(record -> record.key() != null)
+                .toList();
+    return orphans.stream()
+        .filter(orphan -> Objects.equals(latest(replica, orphan.key()), orphan.offset()))
+        .anyMatch(
+            orphan ->
+                soundPast(loss)
+                    .filter(other -> other.covers(orphan.offset()))
+                    .map(ReplicaState::records)
+                    .anyMatch(
+                        records ->
+                            records.stream()
+                                .noneMatch(
+                                    record ->
+                                        orphan.key().equals(record.key())
+                                            && record.offset() >= orphan.offset())));
+  }
+
+  /** Whether its last snapshot has the transaction open past its end, and a sound one's has not. */
+  private boolean isStuck(Loss loss) {
+    Map.Entry<Long, List<ProducerEntry>> snapshot =
+        aftermath.replica(loss.replica()).snapshots().lastEntry();
+    return loss.transaction().isPresent()
+        && snapshot != null
+        && snapshot.getKey() == aftermath.replica(loss.replica()).logEndOffset()
+        && snapshot.getKey() > loss.offset()
+        && snapshot.getValue().stream()
+            .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
+            .anyMatch(first -> first == loss.transaction().get().firstOffset())
+        && soundPast(loss).anyMatch(other -> other.snapshots().containsKey(snapshot.getKey()));
+  }
+
+  private Stream<ReplicaState> soundPast(Loss loss) {
+    return aftermath.replicas().stream()
+        .filter(other -> !wrong.contains(name(other.nodeId())))
+        .filter(other -> other.lastStableOffset() > loss.offset());
   }
 
   /** Whether consumers get another record of the key from a replica that is right. */
@@ -224,6 +300,12 @@ final class HarmCheck {
 
   private static String name(int nodeId) {
     return "kafka" + nodeId;
+  }
+
+  private static String text(Object lack) {
+    return lack instanceof Consequence consequence
+        ? "a wrong record of a key on " + consequence.replica() + ", " + consequence
+        : lack.toString();
   }
 
   private static String text(Finding finding) {

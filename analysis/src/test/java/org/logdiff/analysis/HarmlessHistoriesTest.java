@@ -37,7 +37,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * HistoryCampaign} found and shortened them.
  */
 class HarmlessHistoriesTest {
-  /** Paragraphs of a title, a property with the seed, and a history. */
+  /** Paragraphs of a title, a property or a {@link Knowledge} with the seed, and a history. */
   static Stream<Arguments> shortestHistories() throws IOException {
     try (InputStream in =
         HarmlessHistoriesTest.class.getResourceAsStream("shortest-histories.txt")) {
@@ -52,8 +52,14 @@ class HarmlessHistoriesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("shortestHistories")
-  void holds(String title, HistoryProperty property, long seed, String history) {
-    assertEquals(List.of(), property.problemsOf(history, seed), title);
+  void holds(String title, String property, long seed, String history) {
+    if (Stream.of(Knowledge.values()).anyMatch(knowledge -> knowledge.name().equals(property))) {
+      RealLife life = new RealLife(History.history(history), seed);
+      ComparisonReport report = life.compare(Knowledge.valueOf(property));
+      assertEquals(List.of(), new HarmCheck(life.aftermath()).problems(report), title);
+    } else {
+      assertEquals(List.of(), HistoryProperty.valueOf(property).problemsOf(history, seed), title);
+    }
   }
 
   @Test

@@ -37,10 +37,9 @@ enum HistoryProperty {
       HistoryOptions.small().withLives(Life.UNCLEAN_ELECTIONS)),
   DOES_NO_HARM_AFTER_CLEAN_ELECTIONS(afterCleanElections()),
   DOES_NO_HARM_AFTER_CLEAN_ELECTIONS_WITH_CLUSTER_METADATA(afterCleanElections()),
-  DOES_NO_HARM_IN_ALL_LIVES(HistoryOptions.small().withLives(Life.values())),
-  DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA(HistoryOptions.small().withLives(Life.values())),
-  DOES_NO_HARM_ON_TWO_TO_FIVE_REPLICAS_WITH_CLUSTER_METADATA(
-      HistoryOptions.small().withLives(Life.values())),
+  DOES_NO_HARM_IN_ALL_LIVES(inAllLives()),
+  DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA(inAllLives()),
+  DOES_NO_HARM_ON_TWO_TO_FIVE_REPLICAS_WITH_CLUSTER_METADATA(inAllLives()),
   DOES_NO_HARM_ON_CHANGED_DISKS_WITH_CLUSTER_METADATA(
       HistoryOptions.small().withLives(Life.MADE_ANEW)),
   DOES_NO_HARM_AFTER_OLD_CLEANER_BUGS_WITH_CLUSTER_METADATA(
@@ -71,9 +70,21 @@ enum HistoryProperty {
     this.plant = Optional.of(plant);
   }
 
+  /** Those that need no applications; with them it is a {@link RealLife}. */
+  private static EnumSet<Life> allLives() {
+    return EnumSet.range(Life.MADE_ANEW, Life.PROPERTIES_FILES);
+  }
+
+  private static HistoryOptions inAllLives() {
+    return HistoryOptions.small().withLives(allLives().toArray(Life[]::new));
+  }
+
   private static HistoryOptions afterCleanElections() {
     return HistoryOptions.small()
-        .withLives(EnumSet.complementOf(EnumSet.of(Life.UNCLEAN_ELECTIONS)).toArray(Life[]::new));
+        .withLives(
+            allLives().stream()
+                .filter(life -> life != Life.UNCLEAN_ELECTIONS)
+                .toArray(Life[]::new));
   }
 
   /** Whether its histories have one loss each, and planting it costs several times a history. */

@@ -15,8 +15,6 @@ class SmallWorldsTest {
       worlds.grow();
     }
     assertEquals(List.of(), worlds.failures);
-    assertTrue(
-        worlds.counts.containsKey("with losses, all replicas named, with one that is right"),
-        worlds.counts::toString);
+    assertTrue(worlds.counts.containsKey("with losses, answered"), worlds.counts::toString);
   }
 }

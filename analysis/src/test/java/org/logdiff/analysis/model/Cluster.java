@@ -16,17 +16,26 @@ final class Cluster {
   /** When histories begin, in milliseconds since 1970. */
   static final long START_MS = 1_796_000_000_000L;
 
+  private static final String TOPIC = "foo";
   private static final long FIRST_PRODUCER_ID = 1000;
   private static final long MS_BETWEEN_APPENDS = 1;
 
   private final TopicConfig config;
-  private final ModelCleaner cleaner;
   private final Map<Integer, ModelReplica> replicas = new TreeMap<>();
   private final Map<String, ModelProducer> producers = new LinkedHashMap<>();
   private final Map<Integer, Event.Absence> absences = new TreeMap<>();
   private final List<ModelBatch> written = new ArrayList<>();
   private final List<ModelTransaction> transactions = new ArrayList<>();
   private final ControllerLog controller = new ControllerLog();
+  private final CoordinatorLog coordinator = new CoordinatorLog();
+
+  /** What those have of the coordinator's log whose brokers are down or cut off. */
+  private final Map<Integer, List<CoordinatorNote>> coordinatorNotesLeft = new TreeMap<>();
+
+  private final List<Witnessed.Away> copyings = new ArrayList<>();
+  private ModelCleaner cleaner;
+  private Optional<Brokers> brokers = Optional.empty();
+  private boolean isCoordinatorLogHidden;
   private ModelReplica leader;
   private int leaderEpoch;
   private int coordinatorEpoch;
@@ -111,6 +120,9 @@ final class Cluster {
   }
 
   void apply(Event event) {
+    if (brokers.isPresent() && !(event instanceof Event.Append)) {
+      passTime(MS_BETWEEN_APPENDS);
+    }
     if (event instanceof Event.Append append) {
       append(append);
     } else if (event instanceof Event.Begin begin) {
@@ -119,14 +131,16 @@ final class Cluster {
       end(end.producer(), end.outcome());
     } else if (event instanceof Event.Fence fence) {
       fence(fence.producer());
+      coordinator.init(fence.producer(), producer(fence.producer()), nowMs);
     } else if (event instanceof Event.Speak speak) {
       ModelProducer producer = producer(speak.producer());
       require(!producer.hasWritten(), speak.producer() + " has written already");
+      require(speak.kind() != ProducerKind.PROTOCOL_2 || !isOld(), "the brokers are too old");
       producer.kind = speak.kind();
     } else if (event instanceof Event.MoveCoordinator) {
       coordinatorEpoch++;
     } else if (event instanceof Event.Wait wait) {
-      nowMs += wait.ms();
+      passTime(wait.ms());
     } else if (event instanceof Event.SetClocks clocks) {
       clocksAheadMs = clocks.aheadMs();
     } else if (event instanceof Event.SetPolicy set) {
@@ -136,9 +150,81 @@ final class Cluster {
       return; // only the cluster's metadata lacks something
     } else if (event instanceof Event.DeleteRecords delete) {
       deleteRecords(delete.beforeOffset());
+    } else if (event instanceof Event.Run run) {
+      run(run.brokers());
+    } else {
+      applyToCoordinator(event);
+    }
+  }
+
+  private void run(Brokers version) {
+    require(producers.isEmpty() && brokers.isEmpty(), "the brokers are named first");
+    brokers = Optional.of(version);
+    if (version == Brokers.V3) {
+      cleaner = new ModelCleaner(config.withProfile(CleanerProfile.V3_9));
+    }
+  }
+
+  /** Whether the brokers know the older transaction protocol only, as those with old bugs do. */
+  boolean isOld() {
+    return brokers.equals(Optional.of(Brokers.V3)) || !config.bugs().isEmpty();
+  }
+
+  private void applyToCoordinator(Event event) {
+    if (event instanceof Event.TimeOut timeOut) {
+      Optional<CoordinatorNote> ongoing = coordinator.ongoing(timeOut.producer());
+      require(brokers.isPresent() && ongoing.isPresent(), "there is nothing to time out");
+      passTime(Math.max(0, ongoing.get().startMs() + CoordinatorNote.TIMEOUT_MS - nowMs) + 1);
+    } else if (event instanceof Event.Init init) {
+      ModelProducer producer = betweenTransactions(init.producer());
+      producer.bumpEpoch();
+      coordinator.init(init.producer(), producer, nowMs);
+    } else if (event instanceof Event.EndElsewhere end) {
+      endElsewhere(end.producer(), end.outcome());
+    } else if (event instanceof Event.ExpireId expire) {
+      betweenTransactions(expire.producer()).isForgotten = true;
+      coordinator.expire(expire.producer());
+    } else if (event instanceof Event.CompactCoordinatorLog) {
+      coordinator.compact();
+    } else if (event instanceof Event.HideCoordinatorLog) {
+      isCoordinatorLogHidden = true;
     } else {
       applyToReplica(event);
     }
+  }
+
+  private ModelProducer betweenTransactions(String name) {
+    ModelProducer producer = producer(name);
+    require(
+        producer.isTransactional() && !producer.inTransaction(),
+        name + " is not between two transactions");
+    return producer;
+  }
+
+  /** Meanwhile the coordinator aborts what has been open for too long. */
+  private void passTime(long ms) {
+    long untilMs = nowMs + ms;
+    while (brokers.isPresent()) {
+      Optional<CoordinatorNote> due =
+          coordinator
+              .oldestOngoing()
+              .filter(note -> note.startMs() + CoordinatorNote.TIMEOUT_MS < untilMs);
+      if (due.isEmpty()) {
+        break;
+      }
+      nowMs = Math.max(nowMs, due.get().startMs() + CoordinatorNote.TIMEOUT_MS + 1);
+      fence(due.get().transactionalId());
+    }
+    nowMs = Math.max(nowMs, untilMs);
+  }
+
+  private void endElsewhere(String name, Outcome outcome) {
+    begin(name);
+    ModelProducer producer = producer(name);
+    coordinator.add(name, producer, "bar", nowMs);
+    producer.end();
+    coordinator.prepare(name, producer.epoch(), outcome, producer.kind.transactionVersion(), nowMs);
+    coordinator.complete(name, nowMs);
   }
 
   private void applyToReplica(Event event) {
@@ -161,7 +247,12 @@ final class Cluster {
     } else if (event instanceof Event.DeleteOld old) {
       deleteOld(online(old.replica()), old.beforeOffset());
     } else if (event instanceof Event.ElectUncleanly elect) {
-      electUncleanly(replica(elect.replica()));
+      electUncleanly(replica(elect.replica()), elect.isAtOnce());
+    } else if (event instanceof Event.RestartLeader) {
+      restartLeader();
+    } else if (event instanceof Event.Unflushed unflushed) {
+      require(replica(unflushed.replica()).isKilled(), "the replica was not killed");
+      replica(unflushed.replica()).recoverFrom(unflushed.fromOffset());
     } else if (event instanceof Event.Reassign reassign) {
       reassign(replica(reassign.replica()), reassign.newReplica());
     } else if (event instanceof Event.Pass pass) {
@@ -204,6 +295,9 @@ final class Cluster {
     require(
         producer.inTransaction() || !producer.isTransactional(),
         append.producer() + " writes in transactions only");
+    if (producer.inTransaction()) {
+      coordinator.add(append.producer(), producer, TOPIC, nowMs);
+    }
     long baseOffset = leader.logEndOffset();
     long timestampMs = nowMs + clocksAheadMs;
     List<ModelRecord> records = new ArrayList<>();
@@ -234,17 +328,23 @@ final class Cluster {
     ModelProducer producer = producer(name);
     require(producer.kind != ProducerKind.PLAIN, "a plain producer has no transactions");
     short dataEpoch = producer.epoch();
-    finish(name, producer, dataEpoch, producer.end(), outcome);
+    coordinator.add(name, producer, TOPIC, nowMs);
+    List<ModelBatch> data = producer.end();
+    coordinator.prepare(name, producer.epoch(), outcome, producer.kind.transactionVersion(), nowMs);
+    finish(name, producer, dataEpoch, data, outcome);
   }
 
   private void fence(String name) {
     ModelProducer producer = producer(name);
     require(producer.kind != ProducerKind.PLAIN, "a plain producer has no transactions");
     short dataEpoch = producer.epoch();
+    coordinator.add(name, producer, TOPIC, nowMs);
     List<ModelBatch> data = producer.end();
     if (producer.kind == ProducerKind.PROTOCOL_1) {
       producer.bumpEpoch();
     }
+    coordinator.prepare(
+        name, producer.epoch(), Outcome.ABORT, version().transactionVersion(), nowMs);
     finish(name, producer, dataEpoch, data, Outcome.ABORT);
     producer.bumpEpoch();
   }
@@ -271,6 +371,7 @@ final class Cluster {
                 nowMs,
                 OptionalLong.empty()),
             new EndMarker(outcome, coordinatorEpoch)));
+    coordinator.complete(name, nowMs);
     if (!data.isEmpty()) {
       transactions.add(
           new ModelTransaction(
@@ -281,6 +382,10 @@ final class Cluster {
               OptionalLong.of(offset),
               Optional.of(outcome)));
     }
+  }
+
+  private Brokers version() {
+    return isOld() ? Brokers.V3 : Brokers.V4;
   }
 
   private void replicate(ModelBatch batch) {
@@ -316,9 +421,29 @@ final class Cluster {
                 .orElseThrow(() -> new IllegalArgumentException("no other replica could lead"));
     replica.leave(absence);
     absences.put(replica.nodeId(), absence);
+    coordinatorNotesLeft.put(replica.nodeId(), coordinator.notes());
+    if (newLeader == leader && brokers.equals(Optional.of(Brokers.V3))) {
+      leaderEpoch++;
+      leader.becomeLeader(leaderEpoch);
+      controller.bumpLeaderEpoch(nowMs);
+    }
     elect(newLeader);
     notePartition();
     controller.fence(replica.nodeId(), nowMs);
+  }
+
+  private void restartLeader() {
+    require(inSync().size() == 1, "another replica would lead");
+    leader.leave(Event.Absence.KILL);
+    controller.awaitLeader(nowMs);
+    controller.fence(leader.nodeId(), nowMs);
+    nowMs += MS_BETWEEN_APPENDS;
+    leader.start(nowMs, config.producerIdExpirationMs());
+    controller.start(leader.nodeId(), nowMs);
+    controller.unfence(leader.nodeId(), nowMs);
+    leaderEpoch += 2;
+    leader.becomeLeader(leaderEpoch);
+    notePartition();
   }
 
   private void comeBack(ModelReplica replica, ModelReplica source) {
@@ -345,16 +470,19 @@ final class Cluster {
         && written.stream().noneMatch(b -> b.header().transactional() && b.baseOffset() >= end);
   }
 
-  private void electUncleanly(ModelReplica replica) {
+  private void electUncleanly(ModelReplica replica, boolean isAtOnce) {
     require(
         canLeadUncleanly(replica),
         "replica " + replica.nodeId() + " is not away, or would cut a transaction");
     for (ModelReplica other : inSync()) {
       other.leave(Event.Absence.KILL);
       absences.put(other.nodeId(), Event.Absence.KILL);
+      coordinatorNotesLeft.put(other.nodeId(), coordinator.notes());
       controller.fence(other.nodeId(), nowMs);
     }
-    controller.leaderless(nowMs);
+    if (!isAtOnce) {
+      controller.leaderless(nowMs);
+    }
     long end = replica.logEndOffset();
     written.stream()
         .filter(batch -> batch.baseOffset() >= end)
@@ -371,7 +499,7 @@ final class Cluster {
     }
     controller.unfence(replica.nodeId(), nowMs);
     leader = replica;
-    leaderEpoch += 2; // there was a time without a leader
+    leaderEpoch += isAtOnce ? 1 : 2;
     leader.becomeLeader(leaderEpoch);
     controller.recovering();
     notePartition();
@@ -396,10 +524,15 @@ final class Cluster {
     }
     controller.start(replica.nodeId(), nowMs);
     controller.unfence(replica.nodeId(), nowMs);
-    replica.startOver(source.logStartOffset());
+    copyAnew(replica);
     replica.reappear();
     replica.catchUp(source);
     notePartition();
+  }
+
+  private void copyAnew(ModelReplica replica) {
+    copyings.add(new Witnessed.Away(replica.nodeId(), nowMs, OptionalLong.empty()));
+    replica.startOver(leader.logStartOffset());
   }
 
   private void copyPart(ModelReplica replica, ModelReplica source, long beforeOffset) {
@@ -410,9 +543,10 @@ final class Cluster {
     elect(source);
     controller.start(replica.nodeId(), nowMs);
     controller.unfence(replica.nodeId(), nowMs);
-    replica.startOver(source.logStartOffset());
+    copyAnew(replica);
     replica.catchUp(source, beforeOffset);
     absences.put(replica.nodeId(), Event.Absence.CUT);
+    coordinatorNotesLeft.remove(replica.nodeId());
   }
 
   /** Source: {@code UnifiedLog.deleteRetentionMsBreachedSegments}. */
@@ -428,7 +562,7 @@ final class Cluster {
     controller.unfence(newNodeId, nowMs);
     controller.reassign(nowMs, replica.nodeId(), newNodeId);
     ModelReplica copy = new ModelReplica(newNodeId, config.segmentBytes());
-    copy.startOver(leader.logStartOffset());
+    copyAnew(copy);
     copy.catchUp(leader);
     replicas.put(newNodeId, copy);
     replicas.remove(replica.nodeId());
@@ -458,12 +592,37 @@ final class Cluster {
   }
 
   private ModelProducer producer(String name) {
-    return producers.computeIfAbsent(
-        name,
-        n ->
-            n.isEmpty()
-                ? new ModelProducer(BatchHeader.NO_PRODUCER_ID, ProducerKind.PLAIN)
-                : new ModelProducer(FIRST_PRODUCER_ID + producers.size(), ProducerKind.PROTOCOL_2));
+    ProducerKind kind = isOld() ? ProducerKind.PROTOCOL_1 : ProducerKind.PROTOCOL_2;
+    ModelProducer producer =
+        producers.computeIfAbsent(
+            name,
+            n ->
+                n.isEmpty()
+                    ? new ModelProducer(BatchHeader.NO_PRODUCER_ID, ProducerKind.PLAIN)
+                    : new ModelProducer(FIRST_PRODUCER_ID + producers.size(), kind));
+    require(!producer.isForgotten, "the transactional id " + name + " has expired");
+    return producer;
+  }
+
+  /** Whether a producer has begun a transaction, and is in none now. */
+  boolean isBetweenTransactions(String name) {
+    return producers.containsKey(name)
+        && producers.get(name).isTransactional()
+        && !inTransaction(name);
+  }
+
+  Witnessed witnessed(History history) {
+    Map<Integer, List<CoordinatorNote>> copies = new TreeMap<>();
+    if (brokers.isPresent() && !isCoordinatorLogHidden) {
+      List<CoordinatorNote> all = coordinator.notes();
+      replicas.forEach(
+          (nodeId, replica) ->
+              copies.put(
+                  nodeId,
+                  replica.isOnline() ? all : coordinatorNotesLeft.getOrDefault(nodeId, all)));
+    }
+    return new Witnessed(
+        history, aftermath(), controller.notes(), version(), copies, List.copyOf(copyings));
   }
 
   /** What lies on the disks now, and what is true of it. */

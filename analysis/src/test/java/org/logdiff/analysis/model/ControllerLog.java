@@ -43,6 +43,15 @@ final class ControllerLog {
     note(state(nowMs, -1, partition.replicas(), List.of(), List.of(), List.of()));
   }
 
+  /** The last one in sync is gone, and stays in the ISR. */
+  void awaitLeader(long nowMs) {
+    note(state(nowMs, -1, partition.replicas(), partition.isr(), List.of(), List.of()));
+  }
+
+  void bumpLeaderEpoch(long nowMs) {
+    notes.add(new ControllerNote.LeaderEpochBumped(nowMs));
+  }
+
   /** The next leader was not in sync. */
   void recovering() {
     isRecovering = true;

@@ -18,6 +18,9 @@ public sealed interface ControllerNote {
   /** A broker is given up, or heard of again. */
   record BrokerFenced(long atMs, int nodeId, boolean isFenced) implements ControllerNote {}
 
+  /** The leader stays, in a new epoch. */
+  record LeaderEpochBumped(long atMs) implements ControllerNote {}
+
   /** A setting of the topic. */
   record TopicConfigured(long atMs, String name, String value) implements ControllerNote {}
 

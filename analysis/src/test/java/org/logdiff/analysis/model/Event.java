@@ -53,6 +53,78 @@ public sealed interface Event {
     }
   }
 
+  /** Time passes until the coordinator aborts the transaction; the producer may never come back. */
+  record TimeOut(String producer) implements Event {
+    @Override
+    public String text() {
+      return producer + ": timeout";
+    }
+  }
+
+  /** A new instance of a producer, outside a transaction: the next epoch. */
+  record Init(String producer) implements Event {
+    @Override
+    public String text() {
+      return producer + ": init";
+    }
+  }
+
+  /** A whole transaction that writes to another topic only. */
+  record EndElsewhere(String producer, Outcome outcome) implements Event {
+    @Override
+    public String text() {
+      return producer + ": " + HistoryText.lower(outcome) + "-elsewhere";
+    }
+  }
+
+  /** The transactional id expires, and nothing of it is left in the coordinator's log. */
+  record ExpireId(String producer) implements Event {
+    @Override
+    public String text() {
+      return producer + ": forgotten";
+    }
+  }
+
+  /** From now on transactions time out, and each step of the cluster takes a millisecond. */
+  record Run(Brokers brokers) implements Event {
+    @Override
+    public String text() {
+      return "brokers " + brokers.name().substring(1);
+    }
+  }
+
+  /** The coordinator's log keeps the last record of each transactional id. */
+  record CompactCoordinatorLog() implements Event {
+    @Override
+    public String text() {
+      return "coordinator compacted";
+    }
+  }
+
+  /** The coordinator's log lies on brokers that are not examined. */
+  record HideCoordinatorLog() implements Event {
+    @Override
+    public String text() {
+      return "coordinator elsewhere";
+    }
+  }
+
+  /** The only replica in sync is killed, starts and leads again: a clean election. */
+  record RestartLeader() implements Event {
+    @Override
+    public String text() {
+      return "restart";
+    }
+  }
+
+  /** The recovery point in the checkpoint of a killed broker is an earlier one. */
+  record Unflushed(int replica, long fromOffset) implements Event {
+    @Override
+    public String text() {
+      return "unflushed " + replica + " " + fromOffset;
+    }
+  }
+
   /** Which transaction protocol a producer speaks from its first batch on. */
   record Speak(String producer, ProducerKind kind) implements Event {
     @Override
@@ -167,11 +239,13 @@ public sealed interface Event {
   /**
    * One leads that is away, since all in sync are killed: a log begins anew at its end, and what
    * only the others had is cut off when they return.
+   *
+   * @param isAtOnce without a time, and so an epoch, in which nobody leads
    */
-  record ElectUncleanly(int replica) implements Event {
+  record ElectUncleanly(int replica, boolean isAtOnce) implements Event {
     @Override
     public String text() {
-      return "unclean " + replica;
+      return "unclean " + replica + (isAtOnce ? " at once" : "");
     }
   }
 

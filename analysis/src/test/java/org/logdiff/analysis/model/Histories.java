@@ -3,6 +3,7 @@ package org.logdiff.analysis.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,8 +52,17 @@ public final class Histories {
         cause == null ? original : cause);
   }
 
-  /** Leaves out events as long as the same kind of failure remains. */
   private static History shrink(History history, Consumer<History> check, Throwable original) {
+    return shrink(
+        history,
+        shorter -> {
+          Throwable problem = problem(shorter, check);
+          return problem != null && kind(problem).equals(kind(original));
+        });
+  }
+
+  /** Leaves out events as long as the history is possible and a condition holds. */
+  public static History shrink(History history, Predicate<History> condition) {
     History shortest = history;
     int tries = 0;
     for (int chunk = history.events().size() / 2; chunk > 0; chunk /= 2) {
@@ -61,8 +71,7 @@ public final class Histories {
           return shortest;
         }
         History shorter = without(shortest, from, Math.min(from + chunk, shortest.events().size()));
-        Throwable problem = isPossible(shorter) ? problem(shorter, check) : null;
-        if (problem != null && kind(problem).equals(kind(original))) {
+        if (isPossible(shorter) && condition.test(shorter)) {
           shortest = shorter;
           from = Math.min(from, shortest.events().size());
         }

@@ -24,6 +24,13 @@ import java.util.stream.Collectors;
  *   <tr><td>{@code p1: commit}, {@code p1: abort}</td><td>its end marker; a lone one outside a
  *       transaction. Steps join: {@code p1: begin a b commit}</td></tr>
  *   <tr><td>{@code p1: fence}</td><td>the coordinator aborts at the next epoch</td></tr>
+ *   <tr><td>{@code p1: timeout}</td><td>time passes until the coordinator does so by itself; needs
+ *       {@code brokers}</td></tr>
+ *   <tr><td>{@code p1: init}</td><td>a new instance, at the next epoch</td></tr>
+ *   <tr><td>{@code p1: commit-elsewhere}, {@code p1: abort-elsewhere}</td><td>a transaction on
+ *       another topic</td></tr>
+ *   <tr><td>{@code p1: forgotten}</td><td>its transactional id expires, and it writes no
+ *       more</td></tr>
  *   <tr><td>{@code p1: protocol 1}</td><td>epochs stay at the end of a transaction; before its
  *       first record. Otherwise protocol 2 is spoken: each end bumps the epoch</td></tr>
  * </table>
@@ -31,6 +38,14 @@ import java.util.stream.Collectors;
  * <table>
  *   <caption>Steps of the cluster; without numbers, every replica in sync</caption>
  *   <tr><td>{@code replicas 2}</td><td>how many there are, 3 by default</td></tr>
+ *   <tr><td>{@code brokers 4}, {@code brokers 3}</td><td>the first step: see {@link Brokers}. With it
+ *       the coordinator's log is written, transactions time out after a minute, and each step of the
+ *       cluster takes a millisecond</td></tr>
+ *   <tr><td>{@code coordinator compacted}, {@code coordinator elsewhere}</td><td>that log is
+ *       compacted, or lies on other brokers</td></tr>
+ *   <tr><td>{@code unflushed 2 5}</td><td>replica 2, which was killed, will recover its segments
+ *       from offset 5 on</td></tr>
+ *   <tr><td>{@code restart}</td><td>the only one in sync is killed, starts and leads again</td></tr>
  *   <tr><td>{@code away 2}, {@code kill 2}, {@code cut 2}</td><td>stops replicating: stopped
  *       cleanly, killed, or off the network. If it led, the first one in sync leads</td></tr>
  *   <tr><td>{@code back 2 from 1}</td><td>copies what replica 1 has now, from its own log end on;
@@ -50,7 +65,8 @@ import java.util.stream.Collectors;
  *       replica of broker 2 is no more</td></tr>
  *   <tr><td>{@code leader 3}</td><td>replica 3 leads</td></tr>
  *   <tr><td>{@code unclean 3}</td><td>all in sync are killed, and replica 3, which is away, leads: the
- *       log goes on from its end, and the others cut off the rest when they are back</td></tr>
+ *       log goes on from its end, and the others cut off the rest when they are back. With {@code
+ *       at once} no epoch lies between</td></tr>
  *   <tr><td>{@code clocks 172800000}</td><td>the clocks of all producers are that far ahead from now
  *       on, in milliseconds</td></tr>
  *   <tr><td>{@code properties}</td><td>delete.retention.ms stands in the brokers' properties files
@@ -97,6 +113,15 @@ public record History(TopicConfig config, int replicas, List<Event> events) {
    * @throws IllegalArgumentException naming the event that is not possible
    */
   public Aftermath replay() {
+    return happen().aftermath();
+  }
+
+  /** As {@link #replay()}, with what others saw of it. */
+  public Witnessed witness() {
+    return happen().witnessed(this);
+  }
+
+  private Cluster happen() {
     Cluster cluster = new Cluster(config, replicas);
     for (int i = 0; i < events.size(); i++) {
       try {
@@ -106,14 +131,12 @@ public record History(TopicConfig config, int replicas, List<Event> events) {
             "event " + (i + 1) + " '" + events.get(i).text() + "': " + e.getMessage(), e);
       }
     }
-    return cluster.aftermath();
+    return cluster;
   }
 
   /** What the controller notes meanwhile, in order. */
   public List<ControllerNote> controllerNotes() {
-    Cluster cluster = new Cluster(config, replicas);
-    events.forEach(cluster::apply);
-    return cluster.controllerNotes();
+    return happen().controllerNotes();
   }
 
   /** In the language of histories. */

@@ -24,6 +24,11 @@ public final class HistoryGenerator {
   /** The producers that write in transactions; the others are idempotent. */
   private final List<String> transactional;
 
+  /** Those that write now: under {@link Life#APPLICATIONS} they come and go. */
+  private final List<String> producers = new ArrayList<>(PRODUCERS);
+
+  private int producersSoFar = PRODUCERS.size();
+
   private HistoryGenerator(HistoryOptions options, long seed) {
     this.options = options;
     this.random = new SplittableRandom(seed);
@@ -32,9 +37,10 @@ public final class HistoryGenerator {
     this.tombstonePercent = random.nextInt(10, 60);
     this.endPercent = random.nextInt(30, 80);
     this.transactional =
-        options.transactions()
-            ? PRODUCERS.stream().filter(producer -> chance(75)).toList()
-            : List.of();
+        new ArrayList<>(
+            options.transactions()
+                ? PRODUCERS.stream().filter(producer -> chance(75)).toList()
+                : List.of());
   }
 
   /** A random history. */
@@ -43,44 +49,76 @@ public final class HistoryGenerator {
   }
 
   private History generate() {
+    if (lives(Life.APPLICATIONS)) {
+      happen(new Event.Run(chance(30) ? Brokers.V3 : Brokers.V4));
+      if (chance(15)) {
+        happen(new Event.HideCoordinatorLog());
+      }
+    }
     for (String producer : transactional) {
       if (chance(35)) {
         happen(new Event.Speak(producer, ProducerKind.PROTOCOL_1));
       }
     }
-    if (options.lives().contains(Life.PROPERTIES_FILES) && chance(50)) {
+    if (lives(Life.PROPERTIES_FILES) && chance(50)) {
       happen(new Event.UsePropertiesFiles());
     }
     int length = random.nextInt(options.maxOffsets() / 4, options.maxOffsets() + 1);
-    while (cluster.leader().logEndOffset() < length) {
-      step();
+    if (lives(Life.LONG_OUTAGES)) {
+      for (int outages = chance(35) ? 2 : 1; outages > 0; outages--) {
+        goOnUntil(random.nextInt(length + 1));
+        haveLongOutage();
+      }
     }
+    goOnUntil(length);
     if (options.settled()) {
       settle();
     }
-    if (options.lives().contains(Life.INCOMPLETE_COPIES) && chance(20)) {
+    if (lives(Life.INCOMPLETE_COPIES) && chance(20)) {
       loseSegment();
     }
     return new History(options.config(), options.replicas(), events);
   }
 
+  private boolean lives(Life life) {
+    return options.lives().contains(life);
+  }
+
+  private void goOnUntil(long logEndOffset) {
+    while (cluster.leader().logEndOffset() < logEndOffset) {
+      step();
+    }
+  }
+
   private void step() {
-    if (options.lives().contains(Life.MADE_ANEW) && chance(4)) {
+    if (lives(Life.APPLICATIONS) && chance(10)) {
+      changeApplications();
+      return;
+    }
+    if (lives(Life.LONG_OUTAGES) && chance(1)) {
+      restartShortly();
+      return;
+    }
+    if (lives(Life.RECOVERIES) && chance(3)) {
+      passOpenTransaction();
+      return;
+    }
+    if (lives(Life.MADE_ANEW) && chance(4)) {
       spreadWhatWasMissed();
       return;
     }
-    if (options.lives().contains(Life.UNCLEAN_ELECTIONS) && chance(4)) {
+    if (lives(Life.UNCLEAN_ELECTIONS) && chance(4)) {
       electUncleanly();
       return;
     }
-    if (options.lives().contains(Life.SLOW_COPIES) && chance(3)) {
+    if (lives(Life.SLOW_COPIES) && chance(3)) {
       copySlowly();
       return;
     }
-    if (options.lives().contains(Life.RETENTION) && chance(4)) {
+    if (lives(Life.RETENTION) && chance(4)) {
       deleteOld();
     }
-    if (options.lives().contains(Life.CLOCKS_OFF) && chance(2)) {
+    if (lives(Life.CLOCKS_OFF) && chance(2)) {
       happen(new Event.SetClocks(chance(30) ? 0 : DAY_MS * random.nextLong(-5, 6)));
     }
     int dice = random.nextInt(100);
@@ -102,7 +140,7 @@ public final class HistoryGenerator {
   }
 
   private void write() {
-    String producer = chance(30) ? "" : pick(PRODUCERS);
+    String producer = chance(30) ? "" : pick(producers);
     if (!transactional.contains(producer)) {
       append(producer);
     } else if (!cluster.inTransaction(producer)) {
@@ -161,7 +199,7 @@ public final class HistoryGenerator {
    * What makes losses likely: enough rounds that tombstones and markers go, while some are away.
    */
   private void cleanThoroughly() {
-    for (String producer : PRODUCERS) {
+    for (String producer : producers) {
       if (cluster.inTransaction(producer) && chance(80)) {
         end(producer);
       }
@@ -218,7 +256,7 @@ public final class HistoryGenerator {
     List<ModelReplica> inSync = cluster.inSync();
     List<ModelReplica> absent =
         cluster.replicas().stream().filter(replica -> !replica.isOnline()).toList();
-    if (options.lives().contains(Life.MADE_ANEW) && chance(40)) {
+    if (lives(Life.MADE_ANEW) && chance(40)) {
       makeAnew(inSync);
     } else if (!options.outages() || (absent.isEmpty() && chance(30))) {
       happen(new Event.Elect(pick(inSync).nodeId()));
@@ -240,9 +278,7 @@ public final class HistoryGenerator {
     }
     int late = pick(inSync).nodeId();
     happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
-    for (int writes = random.nextInt(1, 6); writes > 0; writes--) {
-      write();
-    }
+    writeSome();
     cleanThoroughly();
     happen(new Event.Return(late, Event.ALL));
     happen(new Event.Elect(late));
@@ -270,7 +306,9 @@ public final class HistoryGenerator {
     if (candidates.isEmpty()) {
       return;
     }
-    happen(new Event.ElectUncleanly(pick(candidates).nodeId()));
+    happen(
+        new Event.ElectUncleanly(
+            pick(candidates).nodeId(), lives(Life.APPLICATIONS) && chance(50)));
     for (int writes = random.nextInt(0, 4); writes > 0; writes--) {
       append("");
     }
@@ -323,7 +361,12 @@ public final class HistoryGenerator {
         happen(new Event.Wait(options.config().producerIdExpirationMs()));
         happen(new Event.ExpireProducers(pick(cluster.inSync()).nodeId()));
       }
-      default -> happen(new Event.DeleteRecords(random.nextLong(end / 3 + 1)));
+      default -> {
+        if (lives(Life.APPLICATIONS)) {
+          allowDeletion();
+        }
+        happen(new Event.DeleteRecords(random.nextLong(end / 3 + 1)));
+      }
     }
   }
 
@@ -386,6 +429,136 @@ public final class HistoryGenerator {
     }
     cleanThoroughly();
     happen(new Event.Return(replica.nodeId(), Event.ALL));
+  }
+
+  /** Brokers refuse DeleteRecords on a topic that is compacted only. */
+  private void allowDeletion() {
+    if (!cluster.deletesOld()) {
+      happen(new Event.SetPolicy("compact,delete"));
+    }
+  }
+
+  private void changeApplications() {
+    String producer = pick(producers);
+    int dice = random.nextInt(100);
+    if (dice < 25) {
+      happen(new Event.CompactCoordinatorLog());
+    } else if (cluster.inTransaction(producer)) {
+      happen(new Event.TimeOut(producer));
+      if (chance(60)) {
+        replace(producer);
+      }
+    } else if (!cluster.isBetweenTransactions(producer) || dice < 40) {
+      replace(producer);
+    } else if (dice < 55) {
+      happen(new Event.Init(producer));
+    } else {
+      happen(new Event.EndElsewhere(producer, chance(70) ? Outcome.COMMIT : Outcome.ABORT));
+    }
+  }
+
+  /** It writes no more, and one with another producer id takes its place. */
+  private void replace(String producer) {
+    if (cluster.isBetweenTransactions(producer) && chance(20)) {
+      happen(new Event.ExpireId(producer));
+    }
+    producersSoFar++;
+    String next = "p" + producersSoFar;
+    producers.set(producers.indexOf(producer), next);
+    if (transactional.remove(producer)) {
+      transactional.add(next);
+      if (chance(35)) {
+        happen(new Event.Speak(next, ProducerKind.PROTOCOL_1));
+      }
+    }
+  }
+
+  /** One that writes in transactions, with data in an open one; empty if there is none. */
+  private Optional<String> openTransaction() {
+    if (transactional.isEmpty()) {
+      return Optional.empty();
+    }
+    String producer = pick(transactional);
+    if (!cluster.inTransaction(producer)) {
+      happen(new Event.Begin(producer));
+    }
+    append(producer);
+    return Optional.of(producer);
+  }
+
+  private void writeSome() {
+    for (int writes = random.nextInt(1, 6); writes > 0; writes--) {
+      write();
+    }
+  }
+
+  /** What is missed may mislead the cleaner afterwards, and all traces of producers may go. */
+  private void haveLongOutage() {
+    if (cluster.inSync().size() < 2) {
+      return;
+    }
+    writeSome();
+    Optional<String> cut = chance(60) ? openTransaction() : Optional.empty();
+    int late = pick(cluster.inSync()).nodeId();
+    happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
+    writeSome();
+    cleanThoroughly();
+    if (chance(10)) {
+      return;
+    }
+    happen(new Event.Return(late, Event.ALL));
+    if (cut.isPresent() && chance(50)) {
+      decide(cut.get());
+    }
+    if (chance(25)) {
+      happen(new Event.Wait(options.config().producerIdExpirationMs()));
+      happen(new Event.ExpireProducers(Event.ALL));
+    }
+    if (chance(40)) {
+      cleanThoroughly();
+    }
+  }
+
+  /** One broker, or all; too shortly for anything to be lost. */
+  private void restartShortly() {
+    List<ModelReplica> followers =
+        cluster.inSync().stream().filter(replica -> replica != cluster.leader()).toList();
+    boolean isOfAll = followers.isEmpty() || chance(30);
+    List<ModelReplica> stopped = isOfAll ? followers : List.of(pick(cluster.inSync()));
+    for (ModelReplica replica : stopped) {
+      happen(
+          new Event.Leave(replica.nodeId(), chance(50) ? Event.Absence.AWAY : Event.Absence.KILL));
+    }
+    if (isOfAll) {
+      happen(new Event.RestartLeader());
+    } else {
+      write();
+    }
+    stopped.forEach(replica -> happen(new Event.Return(replica.nodeId(), Event.ALL)));
+  }
+
+  /** Retention takes the beginning of a transaction; perhaps its end goes too, before a crash. */
+  private void passOpenTransaction() {
+    Optional<String> producer = openTransaction();
+    allowDeletion();
+    happen(new Event.Roll(Event.ALL));
+    long start = cluster.leader().logEndOffset();
+    if (chance(30)) {
+      writeSome();
+    }
+    if (chance(70)) {
+      producer.filter(cluster::inTransaction).ifPresent(this::end);
+    }
+    if (chance(80)) {
+      happen(new Event.DeleteOld(cluster.leader().nodeId(), start));
+    }
+    cleanThoroughly();
+    if (cluster.inSync().size() > 1 && chance(70)) {
+      int killed = pick(cluster.inSync()).nodeId();
+      happen(new Event.Leave(killed, Event.Absence.KILL));
+      happen(new Event.Unflushed(killed, random.nextLong(start + 2)));
+      happen(new Event.Return(killed, Event.ALL));
+    }
   }
 
   private void happen(Event event) {

@@ -79,7 +79,24 @@ final class HistoryParser {
         check(rest.size() == 2, "expected a replica and an offset");
         events.add(new Event.DeleteOld(number(rest.get(0)), number(rest.get(1))));
       }
-      case "unclean" -> events.add(new Event.ElectUncleanly(only(rest)));
+      case "unclean" -> {
+        boolean isAtOnce = step.endsWith(" at once");
+        int replica = only(isAtOnce ? rest.subList(0, rest.size() - 2) : rest);
+        events.add(new Event.ElectUncleanly(replica, isAtOnce));
+      }
+      case "unflushed" -> {
+        check(rest.size() == 2, "expected a replica and an offset");
+        events.add(new Event.Unflushed(number(rest.get(0)), number(rest.get(1))));
+      }
+      case "restart" -> {
+        check(rest.isEmpty(), "'restart' stands alone");
+        events.add(new Event.RestartLeader());
+      }
+      case "brokers" -> {
+        int version = only(rest);
+        check(version == 3 || version == 4, "expected 3 or 4");
+        events.add(new Event.Run(version == 3 ? Brokers.V3 : Brokers.V4));
+      }
       case "clocks" -> {
         check(rest.size() == 1 && rest.get(0).matches("-?\\d{1,12}"), "expected milliseconds");
         events.add(new Event.SetClocks(Long.parseLong(rest.get(0))));
@@ -100,15 +117,21 @@ final class HistoryParser {
       case "clean" -> clean(rest);
       case "start" -> events.add(new Event.DeleteRecords(only(rest)));
       case "wait" -> events.add(new Event.Wait(only(rest)));
-      case "coordinator" -> {
-        check(rest.isEmpty(), "'coordinator' stands alone");
-        events.add(new Event.MoveCoordinator());
-      }
+      case "coordinator" -> events.add(coordinatorStep(String.join(" ", rest)));
       default -> {
         return false;
       }
     }
     return true;
+  }
+
+  private Event coordinatorStep(String rest) {
+    return switch (rest) {
+      case "" -> new Event.MoveCoordinator();
+      case "compacted" -> new Event.CompactCoordinatorLog();
+      case "elsewhere" -> new Event.HideCoordinatorLog();
+      default -> throw complaint("expected 'compacted', 'elsewhere' or nothing");
+    };
   }
 
   private void leave(String absence, List<String> rest) {
@@ -168,6 +191,11 @@ final class HistoryParser {
       case "commit" -> new Event.End(producer, Outcome.COMMIT);
       case "abort" -> new Event.End(producer, Outcome.ABORT);
       case "fence" -> new Event.Fence(producer);
+      case "timeout" -> new Event.TimeOut(producer);
+      case "init" -> new Event.Init(producer);
+      case "commit-elsewhere" -> new Event.EndElsewhere(producer, Outcome.COMMIT);
+      case "abort-elsewhere" -> new Event.EndElsewhere(producer, Outcome.ABORT);
+      case "forgotten" -> new Event.ExpireId(producer);
       default -> append(producer, word);
     };
   }

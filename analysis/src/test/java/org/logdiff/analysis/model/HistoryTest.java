@@ -89,7 +89,7 @@ class HistoryTest {
         "[]; step 1 '[]': a batch needs a record",
         "[a]zip; step 1 '[a]zip': there is no codec 'zip'",
         "a-b; step 1 'a-b': 'a-b' is no record, write key=value",
-        "coordinator 1; step 1 'coordinator 1': 'coordinator' stands alone"
+        "coordinator 1; step 1 'coordinator 1': expected 'compacted', 'elsewhere' or nothing"
       })
   void whatCannotBeReadIsNamed(String text, String complaint) {
     var e = assertThrows(IllegalArgumentException.class, () -> history(text));

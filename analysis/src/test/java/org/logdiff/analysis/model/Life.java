@@ -15,5 +15,14 @@ public enum Life {
   /** A copy of a replica lacks a segment. */
   INCOMPLETE_COPIES,
   /** Properties files set what the cluster's metadata does not know. */
-  PROPERTIES_FILES
+  PROPERTIES_FILES,
+  /**
+   * Old and new clients on old and new brokers come and go, time out and write elsewhere too; the
+   * coordinator's log is written and compacted.
+   */
+  APPLICATIONS,
+  /** One or two outages outlast delete.retention.ms; other restarts are short. */
+  LONG_OUTAGES,
+  /** The log start passes an open transaction, and a killed broker recovers cleaned segments. */
+  RECOVERIES
 }

@@ -8,6 +8,7 @@ final class ModelProducer {
 
   final long producerId;
   ProducerKind kind;
+  boolean isForgotten;
   private short epoch;
   private int nextSequence;
   private boolean inTransaction;

@@ -24,6 +24,9 @@ final class ModelReplica {
   private boolean killed;
   private boolean rollDue;
 
+  /** The recovery point that its checkpoint has, if that lies below the active segment. */
+  private long recoveryPoint = Long.MAX_VALUE;
+
   /** Where its tail begins that is no part of the log any more. */
   private OptionalLong partsAt = OptionalLong.empty();
 
@@ -47,6 +50,7 @@ final class ModelReplica {
     copy.online = online;
     copy.killed = killed;
     copy.rollDue = rollDue;
+    copy.recoveryPoint = recoveryPoint;
     copy.partsAt = partsAt;
     return copy;
   }
@@ -57,6 +61,14 @@ final class ModelReplica {
 
   boolean isOnline() {
     return online;
+  }
+
+  boolean isKilled() {
+    return killed;
+  }
+
+  void recoverFrom(long offset) {
+    recoveryPoint = offset;
   }
 
   long logStartOffset() {
@@ -178,26 +190,39 @@ final class ModelReplica {
     }
     online = true;
     killed = false;
+    recoveryPoint = Long.MAX_VALUE;
     leaderEpochs.values().removeIf(start -> start >= logEndOffset);
     takeSnapshot(logEndOffset);
     dropStraySnapshots();
     snapshots.headMap(logStartOffset, true).clear();
+    if (snapshots.isEmpty()) {
+      producers.clear();
+    }
     producers.expire(nowMs, producerIdExpirationMs);
   }
 
-  /** After a crash, the producer state is replayed over the active segment. */
+  /**
+   * After a crash each segment from the recovery point on is replayed on top of the snapshot before
+   * it, and gets a new transaction index. A marker that the cleaner has removed since then ends
+   * nothing. The checkpoint has the log start only if it lies within a segment, so the first
+   * segment's snapshot counts. Source: {@code LogLoader.recoverSegment}, {@code
+   * LogManager.checkpointLogStartOffsetsInDir}.
+   */
   private void recoverProducers(long nowMs, long producerIdExpirationMs) {
-    snapshots.tailMap(activeSegment().baseOffset, false).clear();
-    producers.clear();
-    long from = 0;
-    if (!snapshots.isEmpty()) {
-      from = snapshots.lastKey();
-      producers.load(snapshots.get(from));
+    long checkpointedStart = logStartOffset > segments.get(0).baseOffset ? logStartOffset : 0;
+    for (int i = 0; i < segments.size(); i++) {
+      if (i + 1 < segments.size() && segments.get(i + 1).baseOffset <= recoveryPoint) {
+        continue;
+      }
+      ModelSegment segment = segments.get(i);
+      replayProducers(checkpointedStart, segment.baseOffset);
       producers.expire(nowMs, producerIdExpirationMs);
-    }
-    for (ModelBatch batch : batches()) {
-      if (batch.baseOffset() >= from) {
-        producers.update(batch);
+      segment.abortedTransactions.clear();
+      for (ModelBatch batch : segment.batches) {
+        producers.update(batch).ifPresent(segment.abortedTransactions::add);
+      }
+      if (!segment.batches.isEmpty()) {
+        takeSnapshot(segment.batches.get(segment.batches.size() - 1).nextOffset());
       }
     }
   }
@@ -303,25 +328,32 @@ final class ModelReplica {
     logStartOffset = Math.min(logStartOffset, end);
     receivedOffsets.removeIf(offset -> offset >= end);
     leaderEpochs.values().removeIf(start -> start >= end);
-    snapshots.tailMap(end, false).clear();
-    replayProducers();
+    replayProducers(logStartOffset, end);
     if (cleanerCheckpoint.isPresent()) {
       cleanerCheckpoint =
           OptionalLong.of(Math.min(cleanerCheckpoint.getAsLong(), activeSegment().baseOffset));
     }
   }
 
-  private void replayProducers() {
+  /**
+   * Drops the snapshots outside a range, replays from the last one that is left, and takes one at
+   * the end. Source: {@code UnifiedLog.rebuildProducerState}.
+   */
+  private void replayProducers(long startOffset, long endOffset) {
+    snapshots.keySet().removeIf(offset -> offset <= startOffset || offset > endOffset);
     producers.clear();
-    long from = 0;
+    long from = startOffset;
     if (!snapshots.isEmpty()) {
       from = snapshots.lastKey();
       producers.load(snapshots.get(from));
     }
     for (ModelBatch batch : batches()) {
-      if (batch.baseOffset() >= from) {
+      if (batch.lastOffset() >= from && batch.baseOffset() < endOffset) {
         producers.update(batch);
       }
+    }
+    if (endOffset > from) {
+      takeSnapshot(endOffset);
     }
   }
 
@@ -332,6 +364,7 @@ final class ModelReplica {
     producers.clear();
     snapshots.clear();
     killed = false;
+    recoveryPoint = Long.MAX_VALUE;
     leaderEpochs.clear();
     receivedOffsets.clear();
     logStartOffset = offset;

@@ -7,5 +7,10 @@ public enum ProducerKind {
   /** Transaction protocol 2: each end bumps the epoch, and the marker carries the bumped one. */
   PROTOCOL_2,
   /** The older protocol: epochs stay, sequences run on. */
-  PROTOCOL_1
+  PROTOCOL_1;
+
+  /** What the coordinator notes as clientTransactionVersion for its requests. */
+  int transactionVersion() {
+    return this == PROTOCOL_2 ? 2 : 0;
+  }
 }

@@ -32,7 +32,12 @@ public final class RamDirectory implements AutoCloseable {
 
   @Override
   public void close() {
-    try (Stream<Path> tree = Files.walk(path)) {
+    delete(path);
+  }
+
+  /** Deletes a directory with all that is in it. */
+  public static void delete(Path directory) {
+    try (Stream<Path> tree = Files.walk(directory)) {
       List<Path> deepestFirst = tree.sorted(Comparator.reverseOrder()).toList();
       for (Path each : deepestFirst) {
         Files.deleteIfExists(each);

@@ -242,7 +242,8 @@ final class TruthFinder {
         firstBatch.isPresent() ? firstBatch : openBelowLogStart(replica, transaction);
     if (transaction.isOpen()
         || endOffset(transaction) >= replica.logEndOffset()
-        || replica.hasReceived(endOffset(transaction))
+        // A replay over cleaned segments can open again what a received marker had ended.
+        || (replica.hasReceived(endOffset(transaction)) && firstBatch.isPresent())
         || orphanOffset.isEmpty()) {
       return Optional.empty();
     }

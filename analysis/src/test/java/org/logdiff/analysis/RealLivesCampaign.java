@@ -1,0 +1,159 @@
+package org.logdiff.analysis;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.OperatorStatement.Outage;
+import org.logdiff.analysis.model.Histories;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.ComparisonReport;
+
+/**
+ * Judges many {@link RealLife lives} with each {@link Knowledge}, or lays one on a disk:
+ *
+ * <pre>
+ * RealLivesCampaign FIRST_SEED COUNT [KNOWLEDGE...] [--no-shrinking | --shrink-dead-ends]
+ * RealLivesCampaign lay DIRECTORY KNOWLEDGE SEED [HISTORY]</pre>
+ *
+ * <p>Prints each kind of failure and of dead end with its count and first seeds, and for a failure
+ * the shortest history of the first seed. Exit status 1 if any failed.
+ */
+final class RealLivesCampaign {
+  private static final int LIVES_PER_STEP = 5000;
+  private static final int SEEDS_SHOWN = 6;
+
+  private RealLivesCampaign() {}
+
+  public static void main(String[] arguments) {
+    if (arguments[0].equals("lay")) {
+      long seed = Long.parseLong(arguments[3]);
+      lay(
+          arguments.length > 4
+              ? new RealLife(History.history(arguments[4]), seed)
+              : RealLife.of(seed),
+          Path.of(arguments[1]),
+          knowledge(arguments[2]));
+      return;
+    }
+    List<String> options = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
+    boolean shrinksFailures = !options.remove("--no-shrinking");
+    boolean shrinksDeadEnds = options.remove("--shrink-dead-ends");
+    Set<Knowledge> knowledges =
+        options.isEmpty()
+            ? EnumSet.allOf(Knowledge.class)
+            : EnumSet.copyOf(options.stream().map(RealLivesCampaign::knowledge).toList());
+    Map<Knowledge, Tally> tallies =
+        judge(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges);
+    tallies.forEach(
+        (knowledge, tally) -> {
+          System.out.println("\n" + knowledge + ": " + tally + "\nFailures:");
+          print(tally.failures, knowledge, shrinksFailures, RealLivesCampaign::fails);
+          System.out.println("Dead ends:");
+          print(tally.deadEnds, knowledge, shrinksDeadEnds, RealLivesCampaign::isDeadEnd);
+        });
+    System.exit(tallies.values().stream().allMatch(tally -> tally.failures.isEmpty()) ? 0 : 1);
+  }
+
+  private static Knowledge knowledge(String name) {
+    return Knowledge.valueOf(name.toUpperCase(Locale.ROOT));
+  }
+
+  static Map<Knowledge, Tally> judge(long firstSeed, int count, Set<Knowledge> knowledges) {
+    Map<Knowledge, Tally> tallies = new EnumMap<>(Knowledge.class);
+    knowledges.forEach(knowledge -> tallies.put(knowledge, new Tally()));
+    for (int done = 1; done <= count; done++) {
+      long seed = firstSeed + done - 1;
+      RealLife life = RealLife.of(seed);
+      HarmCheck truth = new HarmCheck(life.aftermath());
+      life.compare(knowledges)
+          .forEach((knowledge, report) -> tallies.get(knowledge).add(seed, truth, report));
+      if (done % LIVES_PER_STEP == 0) {
+        System.out.println("up to seed " + seed + ": " + tallies);
+      }
+    }
+    return tallies;
+  }
+
+  private static boolean fails(String kind, Tally tally) {
+    return tally.failures.containsKey(kind);
+  }
+
+  private static boolean isDeadEnd(String kind, Tally tally) {
+    return tally.deadEnds.containsKey(kind);
+  }
+
+  private static void print(
+      SortedMap<String, List<Long>> seedsByKind,
+      Knowledge knowledge,
+      boolean shrinks,
+      BiPredicate<String, Tally> isOfKind) {
+    List<String> kinds = new ArrayList<>(seedsByKind.keySet());
+    kinds.sort(Comparator.comparing(kind -> -seedsByKind.get(kind).size()));
+    for (String kind : kinds) {
+      List<Long> seeds = seedsByKind.get(kind);
+      System.out.printf(
+          "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList());
+      if (shrinks) {
+        long seed = seeds.get(0);
+        History shortest =
+            Histories.shrink(
+                RealLife.of(seed).history(),
+                history -> {
+                  RealLife life = new RealLife(history, seed);
+                  Tally tally = new Tally();
+                  tally.add(seed, new HarmCheck(life.aftermath()), life.compare(knowledge));
+                  return isOfKind.test(kind, tally);
+                });
+        System.out.println("         seed " + seed + ": " + shortest.text());
+      }
+    }
+  }
+
+  private static void lay(RealLife life, Path directory, Knowledge knowledge) {
+    List<String> command = new ArrayList<>(List.of("bin/logdiff"));
+    life.write(directory, knowledge).forEach(logDir -> command.add(logDir.toString()));
+    command.add("--partition foo-0");
+    OperatorStatement statement = life.statement(knowledge);
+    if (statement.hadNoUncleanElection()) {
+      command.add("--no-unclean-election");
+    }
+    statement.outages().ifPresent(outages -> command.add("--away " + text(outages)));
+    HarmCheck truth = new HarmCheck(life.aftermath());
+    ComparisonReport report = life.compare(knowledge);
+    System.out.println(life.history().text());
+    System.out.println("in truth: " + life.aftermath().truth());
+    System.out.println("lacking: " + truth.lacking() + ", sound: " + truth.sound());
+    truth.problems(report).forEach(System.out::println);
+    report.partitions().stream()
+        .flatMap(partition -> DeadEnd.of(truth, partition).stream())
+        .forEach(kind -> System.out.println("dead end: " + kind));
+    System.out.println(String.join(" ", command));
+  }
+
+  private static String text(List<Outage> outages) {
+    return outages.isEmpty()
+        ? "none"
+        : String.join(" --away ", outages.stream().map(RealLivesCampaign::text).toList());
+  }
+
+  private static String text(Outage outage) {
+    if (outage.fromMs() == Long.MIN_VALUE) {
+      return outage.broker();
+    }
+    return outage.broker()
+        + "="
+        + Instant.ofEpochMilli(outage.fromMs())
+        + ".."
+        + (outage.untilMs() == Long.MAX_VALUE ? "" : Instant.ofEpochMilli(outage.untilMs()));
+  }
+}

@@ -1,0 +1,49 @@
+package org.logdiff.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.logdiff.analysis.report.ComparisonReport;
+
+/** How the answers to many lives went with one {@link Knowledge}: the seeds of each kind. */
+final class Tally {
+  final SortedMap<String, List<Long>> failures = new TreeMap<>();
+  final SortedMap<String, List<Long>> deadEnds = new TreeMap<>();
+  private int lives;
+  private int broken;
+
+  void add(long seed, HarmCheck truth, ComparisonReport report) {
+    lives++;
+    broken += truth.lacking().isEmpty() ? 0 : 1;
+    truth.kindsOfProblems(report).forEach(kind -> add(failures, kind, seed));
+    report.partitions().stream()
+        .flatMap(partition -> DeadEnd.of(truth, partition).stream())
+        .forEach(kind -> add(deadEnds, kind, seed));
+  }
+
+  private static void add(SortedMap<String, List<Long>> seeds, String kind, long seed) {
+    seeds.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed);
+  }
+
+  int deadEndCount() {
+    return deadEnds.values().stream().mapToInt(List::size).sum();
+  }
+
+  List<Long> failedSeeds() {
+    return failures.values().stream().flatMap(List::stream).distinct().sorted().toList();
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%)",
+        lives,
+        failedSeeds().size(),
+        broken,
+        deadEndCount(),
+        100.0 * deadEndCount() / Math.max(1, broken));
+  }
+}

@@ -1,0 +1,86 @@
+package org.logdiff.analysis.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * What a history leaves, with all that the controller, the coordinator and an operator saw of it.
+ *
+ * @param coordinatorNotes what each broker has of {@code __transaction_state}, by node id
+ * @param copyings when brokers began to copy the replica anew
+ */
+public record Witnessed(
+    History history,
+    Aftermath aftermath,
+    List<ControllerNote> controllerNotes,
+    Brokers brokers,
+    Map<Integer, List<CoordinatorNote>> coordinatorNotes,
+    List<Away> copyings) {
+
+  /**
+   * A broker was down or out of the ISR, for any reason.
+   *
+   * @param untilMs empty if it still is
+   */
+  public record Away(int nodeId, long fromMs, OptionalLong untilMs) {}
+
+  public boolean hadUncleanElection() {
+    return history.events().stream().anyMatch(Event.ElectUncleanly.class::isInstance);
+  }
+
+  /** Since when a broker is down or cut off; empty if it runs. */
+  public OptionalLong downSinceMs(int nodeId) {
+    OptionalLong since = OptionalLong.empty();
+    for (ControllerNote note : controllerNotes) {
+      if (note instanceof ControllerNote.BrokerFenced broker && broker.nodeId() == nodeId) {
+        since = broker.isFenced() ? OptionalLong.of(broker.atMs()) : OptionalLong.empty();
+      }
+    }
+    return since;
+  }
+
+  /**
+   * Those that have lasted so long, or in which the replica was copied anew. Also of brokers that
+   * hold no replica any more.
+   */
+  public List<Away> absences(long leastMs) {
+    return absences().stream()
+        .filter(away -> untilMs(away) - away.fromMs() >= leastMs || hasCopying(away))
+        .toList();
+  }
+
+  private long untilMs(Away away) {
+    return away.untilMs().orElse(aftermath.nowMs());
+  }
+
+  private boolean hasCopying(Away away) {
+    return copyings.stream()
+        .filter(copying -> copying.nodeId() == away.nodeId())
+        .anyMatch(
+            copying -> away.fromMs() <= copying.fromMs() && copying.fromMs() <= untilMs(away));
+  }
+
+  private List<Away> absences() {
+    List<Away> absences = new ArrayList<>();
+    Map<Integer, Long> since = new TreeMap<>();
+    for (ControllerNote note : controllerNotes) {
+      if (note instanceof ControllerNote.PartitionState state) {
+        List<Integer> out =
+            state.replicas().stream()
+                .filter(node -> state.leader() < 0 || !state.isr().contains(node))
+                .toList();
+        out.forEach(node -> since.putIfAbsent(node, state.atMs()));
+        for (int node : List.copyOf(since.keySet())) {
+          if (!out.contains(node)) {
+            absences.add(new Away(node, since.remove(node), OptionalLong.of(state.atMs())));
+          }
+        }
+      }
+    }
+    since.forEach((node, fromMs) -> absences.add(new Away(node, fromMs, OptionalLong.empty())));
+    return absences;
+  }
+}
