@@ -158,7 +158,7 @@ final class PartitionJob {
                 partition.topic(),
                 topicId,
                 replicas,
-                () -> witnesses.coordinatorOf(partition),
+                protocols -> witnesses.coordinatorOf(partition, protocols),
                 witnesses.siblings().wordFor(partition),
                 cluster,
                 request.statement(),

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.sibling.Siblings;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.MarkerTime;
@@ -105,13 +106,20 @@ final class Witnesses {
   }
 
   /** The transaction coordinators' word on the transactions of a partition. */
-  synchronized CoordinatorWord coordinatorOf(TopicPartition partition) {
+  synchronized CoordinatorWord coordinatorOf(
+      TopicPartition partition, ProducerProtocols protocols) {
     if (coordinator == null) {
       coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
     }
     TransactionCoordinatorLog read = coordinator;
     return (producerId, dataEpoch, firstTimestamp, lastTimestamp) ->
-        read.outcomeOf(producerId, dataEpoch, firstTimestamp, lastTimestamp, partition)
+        read.outcomeOf(
+                producerId,
+                dataEpoch,
+                firstTimestamp,
+                lastTimestamp,
+                partition,
+                () -> protocols.speaksProtocol2(producerId, dataEpoch))
             .map(Witnesses::decision);
   }
 

@@ -51,7 +51,8 @@ final class Coordinator {
             producer.openEpoch,
             producer.openFirstTimestamp,
             producer.openLastTimestamp,
-            partition)
+            partition,
+            () -> producer.speaksProtocol2)
         .filter(outcome -> outcome.markerTime().isPresent())
         .filter(outcome -> outcome.markerTime().get().completedMs().isPresent())
         .map(
@@ -61,6 +62,16 @@ final class Coordinator {
                     outcome.assumptions(),
                     outcome.exhibits(),
                     outcome.markerTime().get().completedMs().getAsLong()))
+        .or(
+            () ->
+                log.endOfEpoch(producer.producerId, producer.openEpoch)
+                    .map(
+                        entry ->
+                            new Ended(
+                                entry.statement(),
+                                List.of(),
+                                entry.exhibits(),
+                                entry.timestampMs())))
         .or(() -> bySiblings(producer, partition, logEndMs));
   }
 

@@ -74,9 +74,7 @@ final class ProducerReplay {
     /** Offset of the last batch or full marker of this producer. */
     long seenOffset = NONE;
 
-    /**
-     * Whether an end of a transaction was seen to raise the epoch and the producer to go on at it.
-     */
+    /** Whether a COMMIT has raised the epoch, and no end has kept it since. */
     boolean speaksProtocol2;
 
     /** Whether a batch ever had a lower producer epoch than one before it. */
@@ -257,9 +255,11 @@ final class ProducerReplay {
     State state = at(batch);
     state.coordinatorEpoch = batch.coordinatorEpoch();
     if (state.isOpen()) {
-      state.speaksProtocol2 |=
-          batch.kind() == ProducerEvent.Kind.COMMIT
-              && batch.header().producerEpoch() == state.openEpoch + 1;
+      int above = batch.header().producerEpoch() - state.openEpoch;
+      state.speaksProtocol2 =
+          above != 0
+              && (state.speaksProtocol2
+                  || (above == 1 && batch.kind() == ProducerEvent.Kind.COMMIT));
       state.openEpochOffset = NONE;
       openByFirstOffset.remove(state.openFirstOffset);
       state.openFirstOffset = NONE;

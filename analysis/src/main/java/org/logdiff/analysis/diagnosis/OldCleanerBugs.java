@@ -92,7 +92,7 @@ public final class OldCleanerBugs {
       int replica, TransactionPart part, List<OffsetRange> candidates, Optional<Boolean> isCommit) {
     List<Suspicion> suspicions = new ArrayList<>();
     if (candidates.isEmpty()
-        || transactions.ledger().speaksProtocol2(part.producerId())
+        || transactions.ledger().speaksProtocol2(part.producerId(), part.producerEpoch())
         || context.cluster().isOfKRaftSince(lastTimestamp(part))) {
       return suspicions;
     }

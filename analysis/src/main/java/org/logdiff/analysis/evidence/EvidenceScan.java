@@ -38,6 +38,7 @@ import org.logdiff.analysis.transaction.DeletedBatches;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -103,7 +104,9 @@ public final class EvidenceScan implements AutoCloseable {
     ranges = withMisplaced(lineage.ranges());
     word =
         new SecondOpinion(
-            survey.hasTransactions() ? request.coordinator().get() : CoordinatorWord.SILENT,
+            survey.hasTransactions()
+                ? request.coordinator().apply(new ProducerProtocols(survey.events))
+                : CoordinatorWord.SILENT,
             request.siblings());
     long[] stable = readTransactions();
     PartitionContext context =

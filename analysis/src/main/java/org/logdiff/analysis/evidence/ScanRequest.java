@@ -3,18 +3,18 @@ package org.logdiff.analysis.evidence;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.ProducerProtocols;
 
 /**
  * What to scan, and with what.
  *
  * @param topicId null if unknown
  * @param replicas at least two, opened
- * @param coordinator asked only if the partition has transactions
+ * @param coordinator asked only if the partition has transactions, with what their batches show
  * @param siblings asked only about transactions that something suspicious depends on
  * @param mostKeys suspicious ones that are worked out
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
@@ -24,7 +24,7 @@ public record ScanRequest(
     String topic,
     String topicId,
     List<Replica> replicas,
-    Supplier<CoordinatorWord> coordinator,
+    Function<ProducerProtocols, CoordinatorWord> coordinator,
     CoordinatorWord siblings,
     ClusterWord cluster,
     OperatorStatement statement,

@@ -73,6 +73,7 @@ public final class PartitionFindings {
           MissingSegmentFinding.of(
               context.partition(), context.topicId(), missing.replica(), missing.segment()));
     }
+    new GapLaw(replicas, ranges).enforce(findings, notes);
     noteKeysLeftOut(evidence.suspects());
     noteLostWitnesses(findings);
     noteKeptData();

@@ -41,14 +41,13 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
 
   /**
    * Whether the producer spoke protocol 2 at an epoch. A later epoch proves nothing: it may have
-   * been upgraded since.
+   * been upgraded since. A client of the older protocol can go on at the epoch of the ABORT that
+   * timed it out.
    */
   static boolean isOneTransaction(List<Trace> traces, int epoch) {
     boolean goesOn = traces.stream().anyMatch(trace -> trace.hasDataOf(epoch + 1));
     return traces.stream()
-            .noneMatch(
-                trace ->
-                    trace.hasDataOf(epoch) && trace.hasMarkerOf(epoch) && trace.marker().isCommit())
+            .noneMatch(trace -> trace.isCommittedAtOwn(epoch) || trace.isCommittedAtOwn(epoch + 1))
         && traces.stream()
             .filter(Trace::endsOneEpochAbove)
             .anyMatch(

@@ -34,6 +34,11 @@ public record Trace(
     return marker != null && marker.epoch == epoch;
   }
 
+  /** As only the older protocol ends a transaction. */
+  boolean isCommittedAtOwn(int epoch) {
+    return hasDataOf(epoch) && hasMarkerOf(epoch) && marker.isCommit();
+  }
+
   /** As protocol 2 ends each transaction, and the older one those of a producer that it fences. */
   boolean endsOneEpochAbove() {
     return data != null && hasMarkerOf(data.epoch + 1);

@@ -112,8 +112,9 @@ public final class InheritedLosses {
     long before = next.map(ProducerEvent::firstOffset).orElse(ranges.get(witness).end());
     boolean isProven =
         end.filter(e -> e.kind() == ProducerEvent.Kind.COMMIT)
-            .filter(e -> e.producerEpoch() == entry.epoch() + 1)
-            .isPresent();
+                .filter(e -> e.producerEpoch() == entry.epoch() + 1)
+                .isPresent()
+            && !ledger.speaksOlderProtocolAround(entry.producerId(), entry.epoch());
     Candidates gaps = isProven ? Candidates.NONE : gapsBetween(after, before);
     List<OffsetRange> places = new ArrayList<>(gaps.ranges());
     end.ifPresent(e -> places.add(new OffsetRange(e.firstOffset(), e.firstOffset())));

@@ -96,7 +96,7 @@ public final class MarkerJudge {
     boolean isOwnGravestone =
         end.kind().isEmpty()
             && end.producerEpoch() == transaction.producerEpoch() + 1
-            && ledger.speaksProtocol2(transaction.producerId());
+            && ledger.speaksProtocol2(transaction.producerId(), transaction.producerEpoch());
     boolean isProven =
         isOwnGravestone
             || part.outcome() == Outcomes.Outcome.COMMITTED
@@ -228,7 +228,7 @@ public final class MarkerJudge {
     }
     int witness = others != 0 ? Integer.numberOfTrailingZeros(others) : isBumped ? -1 : q;
     long after =
-        isBumped && !ledger.speaksProtocol2(part.producerId())
+        isBumped && !ledger.speaksProtocol2(part.producerId(), part.producerEpoch())
             ? lastOffsetOn(q, part)
             : part.lastOffset();
     long before = part.nextOffset();

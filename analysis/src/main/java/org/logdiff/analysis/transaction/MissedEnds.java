@@ -33,7 +33,7 @@ final class MissedEnds {
       List<MissedEnd> ofReplica = new ArrayList<>();
       for (int p = 0; p < byProducer.producerCount(); p++) {
         long producerId = byProducer.producerId(p);
-        add(r, byProducer.of(producerId), ledger.speaksProtocol2(producerId), ofReplica);
+        add(r, byProducer.of(producerId), ofReplica);
       }
       ofReplica.sort(Comparator.comparingLong(MissedEnd::before).reversed());
       missed.add(ofReplica);
@@ -41,7 +41,7 @@ final class MissedEnds {
     return missed;
   }
 
-  private void add(int r, List<ProducerEvent> events, boolean isProtocol2, List<MissedEnd> missed) {
+  private void add(int r, List<ProducerEvent> events, List<MissedEnd> missed) {
     long[] previousEnds = previousEnds(events);
     long nextMarkerMs = -1;
     long wrongEnd = -1;
@@ -59,10 +59,7 @@ final class MissedEnds {
                 || (event.kind() == ProducerEvent.Kind.GRAVESTONE && !hasFull(events, i));
         // Not for ABORTs: OutcomeDecisions weighs those, and so much that is unseen weighs nothing.
         boolean isWrongEndGone =
-            kind == ProducerEvent.Kind.COMMIT
-                && !isHere
-                && wrongEnd < 0
-                && hidesNextEnd(events, i, isProtocol2);
+            kind == ProducerEvent.Kind.COMMIT && !isHere && wrongEnd < 0 && hidesNextEnd(events, i);
         if (mayBeOfKind
             && (wrongEnd > event.firstOffset() || isWrongEndGone)
             && ranges.get(r).covers(event.firstOffset())) {
@@ -89,7 +86,7 @@ final class MissedEnds {
       // Of a transaction that others still have data of, only the end needs a place.
       boolean isDataElsewhere = before != null && isGoneHere(r, before);
       if (wrongEnd >= 0
-          && mayHideEnd(before, event, isProtocol2)
+          && mayHideEnd(before, event)
           && ledger
               .gapsBetween(after, event.firstOffset(), 2)
               .haveRoomFor(isDataElsewhere ? 1 : 2)) {
@@ -116,14 +113,14 @@ final class MissedEnds {
   /**
    * Whether another end may have followed an event, before the next one, and be gone everywhere.
    */
-  private boolean hidesNextEnd(List<ProducerEvent> events, int i, boolean isProtocol2) {
+  private boolean hidesNextEnd(List<ProducerEvent> events, int i) {
     ProducerEvent event = events.get(i);
     int next = i + 1;
     while (next < events.size() && events.get(next).firstOffset() == event.firstOffset()) {
       next++;
     }
     return next < events.size()
-        && mayHideEnd(event, events.get(next), isProtocol2)
+        && mayHideEnd(event, events.get(next))
         && ledger.hasGapBetween(event.lastOffset(), events.get(next).firstOffset());
   }
 
@@ -146,9 +143,8 @@ final class MissedEnds {
    * Whether a transaction of which nothing is left, not even its end, may have lain between, if
    * there is room for a record and an end.
    */
-  private static boolean mayHideEnd(
-      ProducerEvent before, ProducerEvent event, boolean isProtocol2) {
-    if (before == null || !isProtocol2) {
+  private boolean mayHideEnd(ProducerEvent before, ProducerEvent event) {
+    if (before == null || !ledger.speaksProtocol2(before.producerId(), before.producerEpoch())) {
       return true;
     }
     int most = event.kind() == ProducerEvent.Kind.DATA ? 0 : 1;

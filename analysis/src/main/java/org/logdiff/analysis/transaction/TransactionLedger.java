@@ -3,7 +3,6 @@ package org.logdiff.analysis.transaction;
 import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -25,8 +24,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   private final CoordinatorWord coordinator;
   private final EventsByProducer byProducer;
 
-  /** The producers, by number, that are seen to bump their epoch with each end. */
-  private final BitSet ofProtocol2 = new BitSet();
+  /** By number of producer. */
+  private final ProducerProtocol[] protocols;
 
   /** The transactions, producer by producer. */
   private final TransactionTable table;
@@ -67,9 +66,11 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     }
     table = new TransactionTable(memory);
     firsts = new int[byProducer.producerCount() + 1];
+    protocols = new ProducerProtocol[byProducer.producerCount()];
     for (int p = 0; p < byProducer.producerCount(); p++) {
       ProducerLedger producer = new ProducerLedger(p);
-      ofProtocol2.set(p, producer.speaksProtocol2());
+      protocols[p] = new ProducerProtocol();
+      producer.events.forEach(protocols[p]::add);
       producer.findTransactions();
       firsts[p + 1] = table.size();
     }
@@ -357,10 +358,16 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     return from + ProducerEvents.firstAbove(events.subList(from, to), offset);
   }
 
-  /** Whether a producer is seen to bump its epoch with each end. */
-  public boolean speaksProtocol2(long producerId) {
+  /** Whether a producer is seen to have had one transaction only at an epoch. */
+  public boolean speaksProtocol2(long producerId, short epoch) {
     int producer = byProducer.numberOf(producerId);
-    return producer >= 0 && ofProtocol2.get(producer);
+    return producer >= 0 && protocols[producer].isProtocol2(epoch);
+  }
+
+  /** Whether an end one above an epoch may be of the older protocol, by what else is seen. */
+  boolean speaksOlderProtocolAround(long producerId, short epoch) {
+    int producer = byProducer.numberOf(producerId);
+    return producer >= 0 && protocols[producer].isOlderAround(epoch);
   }
 
   /** Offsets between two, exclusive, at which no replica has a batch. */
@@ -438,27 +445,6 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
           i++;
         }
       }
-    }
-
-    /** A COMMIT one epoch above its data, or data at the epoch that an end has bumped. */
-    private boolean speaksProtocol2() {
-      ProducerEvent data = null;
-      ProducerEvent bump = null;
-      for (ProducerEvent event : events) {
-        if (event.kind() == ProducerEvent.Kind.DATA) {
-          if (bump != null && event.producerEpoch() == bump.producerEpoch()) {
-            return true;
-          }
-          data = event;
-          bump = null;
-        } else if (data != null && event.producerEpoch() == data.producerEpoch() + 1) {
-          if (event.kind() == ProducerEvent.Kind.COMMIT) {
-            return true;
-          }
-          bump = event;
-        }
-      }
-      return false;
     }
 
     private int afterData(int start) {
@@ -602,7 +588,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
           isBumped
               || (end.isPresent()
                   && end.get().producerEpoch() > epoch
-                  && ofProtocol2.get(producer));
+                  && protocols[producer].isProtocol2(epoch));
       List<TransactionPart> result = new ArrayList<>();
       List<DataRange> current = new ArrayList<>();
       for (DataRange range : data) {
@@ -627,10 +613,13 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
         Optional<TransactionEnd> end,
         long nextOffset,
         long afterTransaction) {
+      long lastOffset = data.get(data.size() - 1).lastOffset();
       long first = data.get(0).lastTimestamp();
       long last = data.get(data.size() - 1).lastTimestamp();
       Optional<CoordinatorWord.Decision> decision =
-          coordinator.decision(producerId, epoch, first, last);
+          coordinator
+              .decision(producerId, epoch, first, last)
+              .filter(said -> !isOverruled(said, lastOffset, end));
       if (decision.isPresent() && decision.get().confidence() != Confidence.INFERRED) {
         return new TransactionPart(
             producerId,
@@ -652,7 +641,6 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
             decision,
             nextOffset);
       }
-      long lastOffset = data.get(data.size() - 1).lastOffset();
       String proof = proof(epoch, lastOffset, end.get());
       Outcome outcome =
           proof == null
@@ -670,17 +658,27 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
           nextOffset);
     }
 
+    /**
+     * Whether a marker of the other kind follows the data with no offset missing between. That one
+     * has ended it, whatever the coordinator decided: an operator can abort a transaction by hand.
+     */
+    private boolean isOverruled(
+        CoordinatorWord.Decision decision, long lastOffset, Optional<TransactionEnd> end) {
+      return end.flatMap(TransactionEnd::kind)
+              .filter(kind -> (kind == ProducerEvent.Kind.COMMIT) != decision.isCommit())
+              .isPresent()
+          && !hidesEnd(lastOffset, end.get().offset());
+    }
+
     /** Why an end is the end of this data, or null if that is not proven. */
     private String proof(short epoch, long lastOffset, TransactionEnd end) {
       if (end.kind().isEmpty()) {
         return null;
       }
-      boolean isBump = end.producerEpoch() == epoch + 1;
-      if (isBump && end.kind().get() == ProducerEvent.Kind.COMMIT) {
-        return "a COMMIT one epoch above the data ends just that data";
-      }
-      if (isBump && ofProtocol2.get(producer)) {
-        return "the producer bumps its epoch at each end, and this ABORT is one above the data";
+      if (end.producerEpoch() == epoch + 1 && protocols[producer].isProtocol2(epoch)) {
+        return end.kind().get() == ProducerEvent.Kind.COMMIT
+            ? "a COMMIT one epoch above the data ends just that data"
+            : "the producer bumps its epoch at each end, and this ABORT is one above the data";
       }
       return hidesEnd(lastOffset, end.offset())
           ? null

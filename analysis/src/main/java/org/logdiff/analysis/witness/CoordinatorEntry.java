@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import java.util.List;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.internal.TransactionStatus;
@@ -58,7 +59,43 @@ public record CoordinatorEntry(
     return state.partitions();
   }
 
-  /** Whether every end of a transaction raises the epoch, as in transaction protocol 2. */
+  /**
+   * Whether all transactions of a producer epoch had ended by then, and had their markers written.
+   * A PREPARE can be of a higher epoch while markers are still to be written.
+   *
+   * @param earlierProducerId this entry's, or the one that its transactional id had before
+   */
+  public boolean isAfterEpoch(long earlierProducerId, short epoch) {
+    return (producerId() != earlierProducerId || producerEpoch() > epoch) && !status().isPrepare();
+  }
+
+  /** Where it lies in one of the log dirs. */
+  public List<Exhibit> exhibits() {
+    return sightings.stream()
+        .limit(1)
+        .map(
+            sighting ->
+                new Exhibit(
+                    sighting.logDir().getFileName().toString(),
+                    sighting.file(),
+                    sighting.position(),
+                    sighting.length(),
+                    offset,
+                    "the coordinator: " + status()))
+        .toList();
+  }
+
+  /** What it says of the producer's epoch, as the beginning of a sentence. */
+  public String statement() {
+    return "the transaction coordinator's log has %s for producer %d at epoch %d (transactional id %s)"
+        .formatted(status(), producerId(), producerEpoch(), transactionalId());
+  }
+
+  /**
+   * Whether it was written by the rules of transaction protocol 2, under which an end raises the
+   * epoch. That is the client's protocol only in ONGOING and in a COMMIT: a coordinator that aborts
+   * by itself notes the cluster's {@code transaction.version}, and EMPTY repeats the entry before.
+   */
   public boolean speaksProtocol2() {
     return state.clientTransactionVersion() >= 2;
   }

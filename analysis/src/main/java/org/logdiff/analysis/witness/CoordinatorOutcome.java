@@ -1,6 +1,5 @@
 package org.logdiff.analysis.witness;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,7 +35,7 @@ public record CoordinatorOutcome(
     ONLY_TRANSACTION,
     /** Several can be meant, and all of them ended alike; no entry can be missing. */
     ALL_ENDED_ALIKE,
-    /** The end raised the epoch by one (protocol 2), so it ended the data of the epoch before. */
+    /** The client spoke protocol 2, so the end one epoch above the data is that of all of it. */
     EPOCH_BUMP,
     /** Only this one fits the times of the data. */
     TIMES
@@ -53,22 +52,7 @@ public record CoordinatorOutcome(
 
   /** Where its entries lie, one place for each. */
   public List<Exhibit> exhibits() {
-    List<Exhibit> exhibits = new ArrayList<>();
-    for (CoordinatorEntry entry : entries) {
-      entry.sightings().stream()
-          .findFirst()
-          .ifPresent(
-              sighting ->
-                  exhibits.add(
-                      new Exhibit(
-                          sighting.logDir().getFileName().toString(),
-                          sighting.file(),
-                          sighting.position(),
-                          sighting.length(),
-                          entry.offset(),
-                          "the coordinator: " + entry.status())));
-    }
-    return exhibits;
+    return entries.stream().flatMap(entry -> entry.exhibits().stream()).toList();
   }
 
   /** How it is known: by Kafka's rules, or under an assumption about clocks as well. */

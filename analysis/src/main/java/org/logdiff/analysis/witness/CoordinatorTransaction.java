@@ -14,7 +14,8 @@ import org.logdiff.format.internal.TransactionStatus;
  * <p>Of its epoch: ONGOING carries that of the data. Under protocol 2 PREPARE and COMPLETE carry
  * one more, and so does the marker. Under the older protocol they carry the data's, unless the
  * coordinator has fenced the producer (a timeout, or a new instance of it): then the ABORT carries
- * one more. Brokers of 4.0.0 fenced under protocol 2 with two more (KAFKA-19367). Source: {@code
+ * one more. With {@code transaction.version=2}, brokers of 4.0.0 fenced any client with two more
+ * (KAFKA-19367). Source: {@code
  * org.apache.kafka.coordinator.transaction.TransactionMetadata.prepareAbortOrCommit}, {@code
  * prepareFenceProducerEpoch}, Kafka 4.4.0; checked against records of its brokers.
  *
@@ -109,7 +110,17 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
     return partitions().map(known -> known.contains(partition)).orElse(true);
   }
 
-  boolean speaksProtocol2() {
-    return last().speaksProtocol2();
+  /**
+   * Whether its client spoke protocol 2; empty if only an ABORT of that version is left, which the
+   * coordinator also writes when it times out or fences a client of the older protocol. Source:
+   * {@code TransactionCoordinator.abortTimedOutTransactions} and {@code handleInitProducerId},
+   * Kafka 4.0.2 and 4.2.1.
+   */
+  Optional<Boolean> clientSpeaksProtocol2() {
+    CoordinatorEntry first = first();
+    boolean isAbort = !first.status().isCommit().orElse(true);
+    return isAbort && first.speaksProtocol2()
+        ? Optional.empty()
+        : Optional.of(first.speaksProtocol2());
   }
 }

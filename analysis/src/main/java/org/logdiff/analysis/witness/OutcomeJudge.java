@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 
@@ -23,8 +24,9 @@ import org.logdiff.format.internal.TransactionStatus;
  * <caption>When it is a proof</caption>
  * <tr><td>ONLY_TRANSACTION</td><td>nothing can hide, one candidate, and it has ended</td></tr>
  * <tr><td>ALL_ENDED_ALIKE</td><td>nothing can hide, several candidates, one kind of end</td></tr>
- * <tr><td>EPOCH_BUMP</td><td>something may hide, one candidate, its end is of protocol 2 and lies
- * one above the data's epoch: no other end leads from one epoch to the next</td></tr>
+ * <tr><td>EPOCH_BUMP</td><td>something may hide, one candidate, its end lies one above the data's
+ * epoch, and its client spoke protocol 2: then the epoch had no other transaction. Of a client of
+ * the older protocol such an end is that of the epoch's last transaction only</td></tr>
  * <tr><td>TIMES</td><td>else, if all that can fit the data's times ended alike, hidden ones
  * included. A producer begins a transaction only when the end of the last one is decided; so data
  * was made after the decision before and before its own</td></tr>
@@ -58,13 +60,19 @@ final class OutcomeJudge {
   private final long firstTimestampMs;
   private final long lastTimestampMs;
   private final TopicPartition partition;
+  private final BooleanSupplier batchesShowProtocol2;
 
+  /**
+   * @param batchesShowProtocol2 whether the producer's batches show protocol 2 at the data's epoch
+   */
   OutcomeJudge(
       ProducerHistory history,
       short dataEpoch,
       long firstTimestampMs,
       long lastTimestampMs,
-      TopicPartition partition) {
+      TopicPartition partition,
+      BooleanSupplier batchesShowProtocol2) {
+    this.batchesShowProtocol2 = batchesShowProtocol2;
     this.history = history;
     this.dataEpoch = dataEpoch;
     this.firstTimestampMs = firstTimestampMs;
@@ -117,9 +125,24 @@ final class OutcomeJudge {
 
   private boolean isBumpedEnd(CoordinatorTransaction txn) {
     return txn.isCommit().isPresent()
-        && txn.speaksProtocol2()
+        && txn.last().speaksProtocol2()
         && txn.last().producerId() == txn.producerId()
-        && txn.last().producerEpoch() == dataEpoch + 1;
+        && txn.last().producerEpoch() == dataEpoch + 1
+        && isOfProtocol2(txn);
+  }
+
+  private boolean isOfProtocol2(CoordinatorTransaction txn) {
+    return txn.clientSpeaksProtocol2()
+        .orElseGet(() -> goesOnUnderProtocol2() || batchesShowProtocol2.getAsBoolean());
+  }
+
+  /** After a fence or a timeout, a new instance of the producer begins one epoch higher still. */
+  private boolean goesOnUnderProtocol2() {
+    return history.transactions().stream()
+        .anyMatch(
+            next ->
+                next.clientSpeaksProtocol2().orElse(false)
+                    && next.dataEpochs().contains((short) (dataEpoch + 1)));
   }
 
   private static boolean endAlike(List<Candidate> candidates) {
@@ -270,7 +293,7 @@ final class OutcomeJudge {
       List<String> because) {
     List<CoordinatorTransaction> of = candidates.stream().map(Candidate::txn).toList();
     List<String> assumptions = new ArrayList<>(because);
-    if (of.stream().anyMatch(txn -> !txn.speaksProtocol2())) {
+    if (of.stream().anyMatch(txn -> !isOfProtocol2(txn))) {
       assumptions.add(NO_LATE_BATCH);
     }
     if (history.isEndKnown() && !isEpochOver()) {

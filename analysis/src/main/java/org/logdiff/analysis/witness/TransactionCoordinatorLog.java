@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
@@ -121,6 +122,7 @@ public final class TransactionCoordinatorLog {
           previous >= 0
               && previous != producerId
               && entry.producerEpoch() == 0
+              && entry.speaksProtocol2()
               && entry.status().isComplete();
       if (isMovedOn && isAskedFor.test(previous)) {
         byProducer.computeIfAbsent(previous, id -> new ArrayList<>()).add(entry);
@@ -166,11 +168,47 @@ public final class TransactionCoordinatorLog {
       long firstDataTimestampMs,
       long lastDataTimestampMs,
       TopicPartition partition) {
+    return outcomeOf(
+        producerId, dataEpoch, firstDataTimestampMs, lastDataTimestampMs, partition, () -> false);
+  }
+
+  /**
+   * The same for a caller that has read the producer's batches. An ABORT does not tell which
+   * protocol the client spoke, and so whether its epoch had other transactions.
+   *
+   * @param batchesShowProtocol2 whether they show protocol 2 at the data's epoch; asked if needed
+   */
+  public Optional<CoordinatorOutcome> outcomeOf(
+      long producerId,
+      short dataEpoch,
+      long firstDataTimestampMs,
+      long lastDataTimestampMs,
+      TopicPartition partition,
+      BooleanSupplier batchesShowProtocol2) {
     ProducerHistory history = histories.get(producerId);
     return history == null
         ? Optional.empty()
-        : new OutcomeJudge(history, dataEpoch, firstDataTimestampMs, lastDataTimestampMs, partition)
+        : new OutcomeJudge(
+                history,
+                dataEpoch,
+                firstDataTimestampMs,
+                lastDataTimestampMs,
+                partition,
+                batchesShowProtocol2)
             .judge();
+  }
+
+  /**
+   * The first entry by which all transactions of a producer epoch had ended, in whichever way, and
+   * had their markers written; empty if none shows that.
+   */
+  public Optional<CoordinatorEntry> endOfEpoch(long producerId, short epoch) {
+    ProducerHistory history = histories.get(producerId);
+    return history == null || !history.isConsistent()
+        ? Optional.empty()
+        : history.entries().stream()
+            .filter(entry -> entry.isAfterEpoch(producerId, epoch))
+            .findFirst();
   }
 
   /** The producer ids that a transactional id has had, as far as entries are left. */

@@ -26,6 +26,7 @@ final class Coordinator {
   private long nextOffset;
   private long nowMs = 1_000_000;
   private int protocol;
+  private int clusterVersion;
   private long producerId = FIRST_PRODUCER_ID;
   private int epoch = -1;
   private long startMs = -1;
@@ -33,6 +34,13 @@ final class Coordinator {
 
   Coordinator(int protocol) {
     this.protocol = protocol;
+    this.clusterVersion = protocol;
+  }
+
+  /** Whatever the client speaks, the cluster has transaction.version=2. */
+  Coordinator onNewBrokers() {
+    clusterVersion = 2;
+    return this;
   }
 
   List<Written> written() {
@@ -60,6 +68,7 @@ final class Coordinator {
 
   Coordinator protocol(int newProtocol) {
     protocol = newProtocol;
+    clusterVersion = Math.max(clusterVersion, newProtocol);
     return this;
   }
 
@@ -99,12 +108,21 @@ final class Coordinator {
 
   /** The coordinator itself aborts: a timeout, or a new instance in the middle of a transaction. */
   Coordinator fence() {
-    return end(false, 1);
+    return abortByItself(1);
   }
 
   /** As {@link #fence} by brokers 4.0.0 under protocol 2. */
   Coordinator fenceOf400() {
-    return end(false, 2);
+    return abortByItself(2);
+  }
+
+  /** It notes the cluster's version then, not the client's. */
+  private Coordinator abortByItself(int bump) {
+    int ofClient = protocol;
+    protocol = clusterVersion;
+    end(false, bump);
+    protocol = ofClient;
+    return this;
   }
 
   private Coordinator end(boolean isCommit, int bump) {
@@ -139,7 +157,7 @@ final class Coordinator {
   }
 
   private Coordinator write(TransactionStatus status, long id, int producerEpoch, long previous) {
-    boolean isFlexible = protocol >= 1;
+    boolean isFlexible = clusterVersion >= 1;
     written.add(
         new Written(
             nextOffset++,

@@ -34,6 +34,9 @@ class OutcomeJudgePropertyTest {
     History(long seed) {
       random = new Random(seed);
       coordinator = new Coordinator(random.nextBoolean() ? 2 : 0);
+      if (random.nextBoolean()) {
+        coordinator.onNewBrokers();
+      }
       skewMs = random.nextInt(4) == 0 ? random.nextInt(4_000) - 2_000 : random.nextInt(20) - 10;
       coordinator.others(random.nextInt(3)).init();
       for (int i = random.nextInt(7); i >= 0; i--) {
@@ -91,7 +94,15 @@ class OutcomeJudgePropertyTest {
       switch (random.nextInt(5)) {
         case 0, 1 -> coordinator.commit();
         case 2, 3 -> coordinator.abort();
-        default -> coordinator.fence();
+        default -> fence();
+      }
+    }
+
+    /** The producer may go on at the epoch of the ABORT, or a new instance of it one above. */
+    private void fence() {
+      coordinator.fence();
+      if (random.nextBoolean()) {
+        coordinator.init();
       }
     }
 
@@ -193,6 +204,6 @@ class OutcomeJudgePropertyTest {
 
   private static Optional<CoordinatorOutcome> ask(
       ProducerHistory history, short epoch, long firstMs, long lastMs, TopicPartition partition) {
-    return new OutcomeJudge(history, epoch, firstMs, lastMs, partition).judge();
+    return new OutcomeJudge(history, epoch, firstMs, lastMs, partition, () -> false).judge();
   }
 }

@@ -26,7 +26,8 @@ class OutcomeJudgeTest {
             (short) dataEpoch,
             firstMs < 0 ? -1 : T0 + firstMs,
             lastMs < 0 ? -1 : T0 + lastMs,
-            FOO)
+            FOO,
+            () -> false)
         .judge();
   }
 
@@ -135,6 +136,46 @@ class OutcomeJudgeTest {
     assertOutcome(true, Basis.EPOCH_BUMP, ask(history, 1));
     assertEquals(1, ask(history, 1).orElseThrow().assumptions().size());
     assertEquals(Optional.empty(), ask(history, 0));
+  }
+
+  @Test
+  void theAbortOfAnOlderClientThatTimedOutSpeaksOfItsLastTransactionOnly() {
+    Coordinator coordinator =
+        older()
+            .onNewBrokers()
+            .begin("foo-0")
+            .commit()
+            .after(5_000)
+            .begin("foo-0")
+            .after(3_000)
+            .fence();
+    ProducerHistory history = last(coordinator);
+    assertTrue(history.entries().get(0).speaksProtocol2());
+    assertEquals(Optional.empty(), ask(history, 0));
+    assertEquals(Optional.empty(), ask(history, 0, 100, 100), "of the one that was committed");
+    assertOutcome(false, Basis.TIMES, ask(history, 0, 6_000, 6_500));
+    assertEquals(Optional.empty(), ask(without(coordinator, List.of(0, 1, 2, 3), true), 0));
+  }
+
+  @Test
+  void anAbortProvesItsWholeEpochIfSomethingElseShowsProtocol2() {
+    Coordinator coordinator = protocol2().begin("foo-0").after(5).abort();
+    assertEquals(Optional.empty(), ask(last(coordinator), 0));
+    assertOutcome(false, Basis.EPOCH_BUMP, ask(without(coordinator, List.of(0), true), 0));
+    assertOutcome(
+        false,
+        Basis.EPOCH_BUMP,
+        new OutcomeJudge(last(coordinator), (short) 0, -1, -1, FOO, () -> true).judge());
+    coordinator.after(5).begin("foo-0");
+    assertOutcome(false, Basis.EPOCH_BUMP, ask(without(coordinator, List.of(0, 1, 2), true), 0));
+  }
+
+  @Test
+  void aNewClientThatFencesAnOlderOneShowsNothingOfItsProtocol() {
+    Coordinator coordinator =
+        older().onNewBrokers().begin("foo-0").commit().after(9).begin("foo-0").fence();
+    coordinator.protocol(2).init().after(9).begin("foo-0").commit();
+    assertEquals(Optional.empty(), ask(without(coordinator, List.of(0, 1, 2, 3, 4, 5), true), 0));
   }
 
   @Test

@@ -164,9 +164,11 @@ final class StandstillSection {
         + word.lastEntry().producerEpoch()
         + " as its last entry, written at "
         + Phrases.time(word.lastEntry().lastUpdateMs())
-        + (word.lastEntry().status() == TransactionStatus.ONGOING
-            ? ""
-            : ": nothing that would end it");
+        + (word.isEpochOver(transaction)
+            ? ". So this transaction has ended, and this replica lacks its marker; the entry does not tell whether that was a COMMIT or an ABORT"
+            : word.lastEntry().status() == TransactionStatus.ONGOING
+                ? ""
+                : ": nothing that would end it");
   }
 
   private static List<String> steps(TopicPartition partition, ListedTransaction transaction) {

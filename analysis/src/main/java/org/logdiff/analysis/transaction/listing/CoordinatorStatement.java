@@ -23,4 +23,14 @@ public record CoordinatorStatement(
       long producerId, CoordinatorEntry lastEntry, Optional<CoordinatorOutcome> outcome) {
     this(producerId, lastEntry, outcome, Optional.empty());
   }
+
+  /**
+   * Whether the last entry shows that a transaction of the producer has ended, in whichever way.
+   */
+  public boolean isEpochOver(ListedTransaction transaction) {
+    return transaction
+        .data()
+        .filter(data -> lastEntry.isAfterEpoch(producerId, data.lastEpoch()))
+        .isPresent();
+  }
 }
