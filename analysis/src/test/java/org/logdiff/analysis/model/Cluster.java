@@ -121,7 +121,7 @@ final class Cluster {
 
   void apply(Event event) {
     if (brokers.isPresent() && !(event instanceof Event.Append)) {
-      passTime(MS_BETWEEN_APPENDS);
+      nowMs += MS_BETWEEN_APPENDS;
     }
     if (event instanceof Event.Append append) {
       append(append);
