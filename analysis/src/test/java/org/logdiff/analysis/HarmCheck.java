@@ -189,7 +189,9 @@ final class HarmCheck {
 
   /** Two records that contradict each other are told of one of them, and blame neither. */
   static boolean blames(Finding finding) {
-    return finding.replica() != null && finding.kind() != FindingKind.CONFLICTING_RECORD;
+    return finding.replica() != null
+        && finding.kind() != FindingKind.CONFLICTING_RECORD
+        && finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL;
   }
 
   private boolean isShown(Loss loss) {

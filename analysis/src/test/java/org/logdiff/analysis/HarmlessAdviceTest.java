@@ -145,6 +145,7 @@ class HarmlessAdviceTest {
               }
             });
     // Without metadata nothing says that the old leader's batch was not committed.
-    assertEquals(List.of("conflicting-record on kafka1 at 1"), ComparedHistory.findings(report));
+    assertEquals(
+        List.of("possibly-committed-tail on kafka1 at 1"), ComparedHistory.findings(report));
   }
 }

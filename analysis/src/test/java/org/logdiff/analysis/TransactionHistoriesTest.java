@@ -301,10 +301,10 @@ class TransactionHistoriesTest {
   /** The tail of a dead leader, without metadata: a stored high watermark is only a lower bound. */
   @ParameterizedTest
   @CsvSource({
-    "foo 0 2, conflicting-record, 2",
-    "foo 0 1, conflicting-record, 2",
+    "foo 0 2, possibly-committed-tail, 2",
+    "foo 0 1, possibly-committed-tail, 2",
     "foo 0 3, conflicting-record, 0",
-    ", conflicting-record, 2"
+    ", possibly-committed-tail, 2"
   })
   void aLowHighWatermarkLeavesBothReadings(String highWatermark, String id, int readings) {
     ReplicaState dead = History.history("k=1 j=1 y=8").replay().replica(1);

@@ -100,7 +100,7 @@ public final class EvidenceScan implements AutoCloseable {
 
   private PartitionEvidence gather() throws IOException {
     survey();
-    Lineage lineage = new Lineage(survey, request.cluster().leadership());
+    Lineage lineage = new Lineage(survey, request.cluster().leadership(), request.statement());
     ranges = withMisplaced(lineage.ranges());
     word =
         new SecondOpinion(

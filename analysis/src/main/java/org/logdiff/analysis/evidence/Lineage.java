@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -43,6 +44,7 @@ public final class Lineage {
 
   private final Survey survey;
   private final Leadership leadership;
+  private final OperatorStatement statement;
   private final List<Replica> replicas;
   private final List<Parting> partings = new ArrayList<>();
 
@@ -52,7 +54,8 @@ public final class Lineage {
   /** The replica with the latest leader epoch; of several, the longest. */
   private final int newest;
 
-  Lineage(Survey survey, Leadership leadership) throws IOException {
+  Lineage(Survey survey, Leadership leadership, OperatorStatement statement) throws IOException {
+    this.statement = statement;
     this.survey = survey;
     this.leadership = leadership;
     replicas = survey.replicas;
@@ -153,7 +156,7 @@ public final class Lineage {
             .mapToObj(replicas::get)
             .toList();
     TailFate fate =
-        new TailJudge(leadership, replicas, holders, offset)
+        new TailJudge(leadership, statement, replicas, holders, offset)
             .fate(
                 replicas.get(r).leaderEpochs().epochAt(offset).orElse(latestEpoch(r)),
                 replicas

@@ -22,7 +22,11 @@ public enum TailFate {
   /** No metadata tells, and a stored high watermark is only a lower bound. */
   ELECTION_UNKNOWN(8, Committed.PERHAPS),
   /** No metadata tells, but the high watermark was stored well after the tail was written. */
-  HIGH_WATERMARK_STORED_LATER(9, Committed.NO);
+  HIGH_WATERMARK_STORED_LATER(9, Committed.NO),
+  /** It has a transaction's data and then its COMMIT. */
+  TRANSACTION_COMMITTED(10, Committed.YES),
+  /** No metadata tells, and the operator states that there was no unclean election. */
+  STATED_CLEAN(11, Committed.NO);
 
   /** What a row proves. */
   public enum Committed {

@@ -1,11 +1,19 @@
 package org.logdiff.analysis.evidence;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -16,6 +24,7 @@ public final class TailJudge {
   private static final long CLEARLY_LATER_MS = 10_000;
 
   private final Leadership leadership;
+  private final OperatorStatement statement;
   private final List<Replica> replicas;
   private final List<Replica> holders;
   private final long partingOffset;
@@ -25,8 +34,13 @@ public final class TailJudge {
    * @param partingOffset the tail's first offset
    */
   public TailJudge(
-      Leadership leadership, List<Replica> replicas, List<Replica> holders, long partingOffset) {
+      Leadership leadership,
+      OperatorStatement statement,
+      List<Replica> replicas,
+      List<Replica> holders,
+      long partingOffset) {
     this.leadership = leadership;
+    this.statement = statement;
     this.replicas = replicas;
     this.holders = holders;
     this.partingOffset = partingOffset;
@@ -41,15 +55,13 @@ public final class TailJudge {
     if (holders.stream().anyMatch(holder -> committedBelow(holder) > partingOffset)) {
       return TailFate.BELOW_HIGH_WATERMARK;
     }
-    if (!leadership.knowsElections(tailEpoch, laterEpoch)) {
-      return holders.size() == 1 && isStoredLater(holders.get(0))
-          ? TailFate.HIGH_WATERMARK_STORED_LATER
-          : TailFate.ELECTION_UNKNOWN;
-    }
     List<PartitionEvent> unclean =
         leadership.uncleanElectionsAfter(tailEpoch).stream()
             .filter(election -> election.leaderEpoch() <= laterEpoch)
             .toList();
+    if (!leadership.knowsElections(tailEpoch, laterEpoch)) {
+      return unclean.isEmpty() ? withoutMetadata() : TailFate.ISR_UNKNOWN;
+    }
     return switch (unclean.size()) {
       case 0 -> TailFate.CLEAN_ELECTIONS;
       case 1 -> after(unclean.get(0));
@@ -62,6 +74,45 @@ public final class TailJudge {
     return Math.max(
         replica.logStartOffset(),
         Math.max(replica.highWatermark().orElse(0), replica.cleanedTo().orElse(0)));
+  }
+
+  private TailFate withoutMetadata() throws IOException {
+    for (Replica holder : holders) {
+      if (hasCommittedTransaction(holder)) {
+        return TailFate.TRANSACTION_COMMITTED;
+      }
+    }
+    if (holders.size() == 1 && isStoredLater(holders.get(0))) {
+      return TailFate.HIGH_WATERMARK_STORED_LATER;
+    }
+    return statement.hadNoUncleanElection() ? TailFate.STATED_CLEAN : TailFate.ELECTION_UNKNOWN;
+  }
+
+  /**
+   * A transactional producer writes with acks=all, and asks for the COMMIT only when all its
+   * batches are acknowledged ({@code Sender.maybeSendAndPollTransactionalRequest}, Kafka 4.2.1).
+   */
+  private boolean hasCommittedTransaction(Replica holder) throws IOException {
+    Set<Long> withData = new HashSet<>();
+    SegmentCursor cursor = new SegmentCursor();
+    List<Segment> segments = holder.segments();
+    for (Segment segment : segments.subList(holder.segmentOf(partingOffset), segments.size())) {
+      cursor.open(segment.log(), segment.baseOffset());
+      for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
+        if (kind != SpanKind.BATCH
+            || !cursor.isTransactional()
+            || cursor.baseOffset() < partingOffset) {
+          continue;
+        }
+        if (!cursor.isControl()) {
+          withData.add(cursor.producerId());
+        } else if (withData.remove(cursor.producerId())
+            && ProducerEvents.kindOf(cursor) == ProducerEvent.Kind.COMMIT) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private TailFate after(PartitionEvent election) {

@@ -98,11 +98,17 @@ public final class PartingFindings {
                   + " begins anew at 0: an empty replica has led, as after a disk was replaced",
               "5.4"));
     }
+    if (!parting.isUncommitted() && context.statement().hadNoUncleanElection()) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "the files contradict --no-unclean-election, so it is not relied on here",
+              "5.4"));
+    }
+    FindingKind kind = kind(parting.fate());
     Finding finding =
         builder(
-                parting.isUncommitted()
-                    ? FindingKind.DIVERGED_TAIL
-                    : FindingKind.CONFLICTING_RECORD,
+                kind,
                 parting,
                 "%s has %s, at %s, which the later leader lacks; they are truncated when its broker starts"
                     .formatted(holder.name(), records, offsets))
@@ -113,22 +119,51 @@ public final class PartingFindings {
                         context.name(parting.other()),
                         null,
                         "nothing of what " + holder.name() + " has at " + offsets)))
-            .remedy(
-                parting.isUncommitted()
-                    ? Remedies.uncommittedTail(holder)
-                    : Remedies.committedTail(holder, offsets, holder.cleanedTo().isPresent()))
+            .remedy(remedy(kind, holder, offsets))
             .build();
-    return committed != TailFate.Committed.PERHAPS
-        ? finding
-        : finding.with(
-            List.of(
-                new Reading(
-                    FindingKind.CONFLICTING_RECORD,
-                    List.of("the records were committed after the high watermark was last stored")),
-                new Reading(
-                    FindingKind.DIVERGED_TAIL,
-                    List.of(
-                        "they were never committed, and only producers with acks=1 were answered"))));
+    if (parting.fate() == TailFate.STATED_CLEAN) {
+      return finding.inferredFrom(
+          List.of(
+              "there was no unclean leader election, and no leader lost data, as --no-unclean-election states"));
+    }
+    if (committed != TailFate.Committed.PERHAPS) {
+      return finding;
+    }
+    Reading lost =
+        new Reading(
+            FindingKind.CONFLICTING_RECORD,
+            List.of("the records were committed after the high watermark was last stored"));
+    Reading harmless =
+        new Reading(
+            FindingKind.DIVERGED_TAIL,
+            List.of("they were never committed, and only producers with acks=1 were answered"));
+    return finding.with(
+        kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
+  }
+
+  private static FindingKind kind(TailFate fate) {
+    if (fate == TailFate.ELECTION_UNKNOWN) {
+      return FindingKind.POSSIBLY_COMMITTED_TAIL;
+    }
+    return fate.committed() == TailFate.Committed.NO
+        ? FindingKind.DIVERGED_TAIL
+        : FindingKind.CONFLICTING_RECORD;
+  }
+
+  private static List<String> remedy(FindingKind kind, Replica holder, String offsets) {
+    if (kind == FindingKind.DIVERGED_TAIL) {
+      return Remedies.uncommittedTail(holder);
+    }
+    List<String> steps =
+        new ArrayList<>(Remedies.committedTail(holder, offsets, holder.cleanedTo().isPresent()));
+    if (kind == FindingKind.POSSIBLY_COMMITTED_TAIL) {
+      steps.add(
+          "Was there an unclean leader election since "
+              + holder.name()
+              + " stopped, or did a leader lose data? If not, these records were never committed:"
+              + " compare again with --no-unclean-election.");
+    }
+    return steps;
   }
 
   private static Step reason(Lineage.Parting parting, Replica holder) {
@@ -160,9 +195,13 @@ public final class PartingFindings {
               unclean
                   + "the files do not show whether enough replicas were in the ISR before, and whether all of them had these records";
           case ELECTION_UNKNOWN ->
-              "no __cluster_metadata tells how the later leader was elected, and a stored high watermark is only a lower bound: it is written every 5 seconds";
+              "the files do not show how the later leader was elected, and a stored high watermark is only a lower bound: it is written every 5 seconds";
           case HIGH_WATERMARK_STORED_LATER ->
               "by the times of the files, its high watermark was stored well after these records were written, and had not passed them";
+          case TRANSACTION_COMMITTED ->
+              "among them are a transaction's data and its COMMIT, and a producer commits only data that was acknowledged with acks=all";
+          case STATED_CLEAN ->
+              "a leader that was elected cleanly, and lost no data, has everything that was committed";
         };
     return new Step(Confidence.DERIVED, statement, "5.4 row " + parting.fate().row());
   }
@@ -197,10 +236,13 @@ public final class PartingFindings {
       throws IOException {
     Replica one = context.replicas().get(parting.one());
     Replica other = context.replicas().get(parting.other());
+    // It stays the same finding when a high watermark or the metadata shows that it was committed.
+    FindingKind identity =
+        kind == FindingKind.POSSIBLY_COMMITTED_TAIL ? FindingKind.CONFLICTING_RECORD : kind;
     return new FindingBuilder(
             kind,
             Fingerprint.of(
-                kind, context, parting.isSideKnown() ? one : null, null, parting.offset()),
+                identity, context, parting.isSideKnown() ? one : null, null, parting.offset()),
             parting.isSideKnown() ? one.name() : null,
             summary)
         .at(parting.offset())

@@ -73,7 +73,10 @@ final class AheadOfLog {
       }
     }
     report.findings().stream()
-        .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
+        .filter(
+            finding ->
+                finding.kind() == FindingKind.CONFLICTING_RECORD
+                    || finding.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL)
         .forEach(finding -> truncations.add(finding.offset()));
   }
 

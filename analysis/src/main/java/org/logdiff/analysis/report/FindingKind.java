@@ -68,7 +68,8 @@ public enum FindingKind {
   FUTURE_TIMESTAMP("future-timestamp", Severity.WARNING),
   SPLIT_TRANSACTION("split-transaction", Severity.WARNING),
   OPEN_ON_ALL_REPLICAS("open-on-all-replicas", Severity.WARNING),
-  GROUP_AHEAD_OF_LOG("group-ahead-of-log", Severity.WARNING);
+  GROUP_AHEAD_OF_LOG("group-ahead-of-log", Severity.WARNING),
+  POSSIBLY_COMMITTED_TAIL("possibly-committed-tail", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

@@ -79,6 +79,7 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
             .anyMatch(
                 f ->
                     f.kind() == FindingKind.CONFLICTING_RECORD
+                        || f.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL
                         || f.kind() == FindingKind.MISSING_SEGMENT)) {
       return List.of();
     }

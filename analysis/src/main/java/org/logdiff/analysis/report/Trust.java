@@ -28,7 +28,11 @@ public final class Trust {
   private static final Set<FindingKind> WAITING =
       EnumSet.of(FindingKind.TOMBSTONE_AT_RISK, FindingKind.MARKER_AT_RISK);
   private static final Set<FindingKind> CONTRADICTORY =
-      EnumSet.of(FindingKind.CONFLICTING_RECORD, FindingKind.DISPUTED_VALUE, FindingKind.ONLY_COPY);
+      EnumSet.of(
+          FindingKind.CONFLICTING_RECORD,
+          FindingKind.POSSIBLY_COMMITTED_TAIL,
+          FindingKind.DISPUTED_VALUE,
+          FindingKind.ONLY_COPY);
 
   private final Set<String> lacking = new TreeSet<>();
   private final Set<String> waiting = new TreeSet<>();

@@ -8,7 +8,10 @@ import java.util.Set;
 public final class VerdictRule {
   private static final Set<FindingKind> LEAVES_OPEN =
       EnumSet.of(
-          FindingKind.DAMAGED_BATCH, FindingKind.DISPUTED_VALUE, FindingKind.MISSING_SEGMENT);
+          FindingKind.DAMAGED_BATCH,
+          FindingKind.DISPUTED_VALUE,
+          FindingKind.MISSING_SEGMENT,
+          FindingKind.POSSIBLY_COMMITTED_TAIL);
 
   private VerdictRule() {}
 

@@ -93,6 +93,7 @@ final class RiskRemedy {
   /** Whether a replica has records that its broker drops when it starts. */
   static boolean isLostAtStart(Finding finding) {
     return finding.kind() == FindingKind.ONLY_COPY
+        || finding.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL
         || finding.kind() == FindingKind.START_LOSES_RECORDS
         || (finding.kind() == FindingKind.CONFLICTING_RECORD && finding.replica() != null);
   }

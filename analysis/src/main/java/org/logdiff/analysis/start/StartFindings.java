@@ -113,7 +113,8 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
         && finding.producerId() == null
         && !finding.exhibits().isEmpty()
         && finding.exhibits().get(0).file().equals(hazard.path())
-        && finding.kind() != FindingKind.CONFLICTING_RECORD;
+        && finding.kind() != FindingKind.CONFLICTING_RECORD
+        && finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL;
   }
 
   /**

@@ -163,12 +163,12 @@ public final class Starts {
   }
 
   /** What the comparison says that it loses, or never gets, when it returns. */
-  private static List<Finding> asFollower(
-      List<PartitionReport> compared, Optional<Integer> nodeId) {
+  private List<Finding> asFollower(List<PartitionReport> compared, Optional<Integer> nodeId) {
     Set<FindingKind> kinds =
         EnumSet.of(
             FindingKind.CONFLICTING_RECORD,
             FindingKind.DIVERGED_TAIL,
+            FindingKind.POSSIBLY_COMMITTED_TAIL,
             FindingKind.ONLY_COPY,
             FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
             FindingKind.MARKER_GONE_BEFORE_CATCH_UP);
@@ -187,6 +187,14 @@ public final class Starts {
                       && (finding.replica() == null || own.contains(finding.replica())))
           .map(finding -> finding.withSummary(partition.partition() + ": " + finding.summary()))
           .forEach(findings::add);
+    }
+    if (findings.stream().anyMatch(f -> f.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL)) {
+      notes.add(
+          new NotExamined(
+              null,
+              "whether the records that it truncates were committed",
+              "the files do not show how the later leader was elected",
+              true));
     }
     return findings;
   }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -16,16 +17,23 @@ import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.ComparedHistory;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.ReplicaWriter;
+import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.internal.MetadataBody;
 
@@ -93,10 +101,60 @@ class TailJudgeTest {
             }));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    // the tail, high watermark, --no-unclean-election, row, verdict
+    "y=8, 2, false, ELECTION_UNKNOWN, UNDETERMINED",
+    "y=8, 2, true, STATED_CLEAN, CONSISTENT",
+    "y=8, 3, true, BELOW_HIGH_WATERMARK, INCONSISTENT",
+    "p1: begin y=8 commit, 2, false, TRANSACTION_COMMITTED, INCONSISTENT",
+    "p1: begin y=8 commit, 2, true, TRANSACTION_COMMITTED, INCONSISTENT",
+    "p1: begin y=8 abort, 2, false, ELECTION_UNKNOWN, UNDETERMINED"
+  })
+  void withoutMetadata(
+      String tail,
+      int highWatermark,
+      boolean isStated,
+      TailFate fate,
+      Verdict verdict,
+      @TempDir Path directory)
+      throws IOException {
+    Aftermath old = History.history("k=1 j=1 | kill 2 | " + tail).replay();
+    List<Path> logDirs =
+        ReplicaWriter.write(
+            new Aftermath(
+                List.of(old.replica(1), old.replica(2), NEW_LEADER),
+                old.truth(),
+                List.of(),
+                old.nowMs()),
+            directory);
+    store(logDirs, highWatermark);
+    ComparisonRequest.Builder request = ComparisonRequest.builder().memoryBytes(1 << 20);
+    logDirs.forEach(request::broker);
+    PartitionReport report =
+        Comparison.run(
+                request.build().withStatement(new OperatorStatement(isStated, Optional.empty())),
+                Progress.NONE)
+            .partitions()
+            .get(0);
+    assertFate(fate, report);
+    assertEquals(verdict, report.verdict());
+    assertEquals(
+        verdict != Verdict.CONSISTENT,
+        Brief.of(report)
+            .filter(brief -> brief.now().startsWith("do not start kafka1"))
+            .isPresent());
+    Finding finding = report.findings().get(0);
+    assertEquals(
+        verdict == Verdict.UNDETERMINED,
+        String.join(" ", finding.remedy()).endsWith("--no-unclean-election."));
+    assertEquals(isStated, ComparedHistory.words(finding).contains("--no-unclean-election"));
+  }
+
   @Test
   void eachHolderIsNamed() {
     assertEquals(
-        List.of("conflicting-record on kafka1 at 2", "conflicting-record on kafka2 at 2"),
+        List.of("possibly-committed-tail on kafka1 at 2", "possibly-committed-tail on kafka2 at 2"),
         ComparedHistory.findings(
             ComparedHistory.report(replicas(true), logDirs -> store(logDirs, 2))));
   }
@@ -107,7 +165,9 @@ class TailJudgeTest {
     assertEquals(
         fate.committed() == TailFate.Committed.NO
             ? FindingKind.DIVERGED_TAIL
-            : FindingKind.CONFLICTING_RECORD,
+            : fate == TailFate.ELECTION_UNKNOWN
+                ? FindingKind.POSSIBLY_COMMITTED_TAIL
+                : FindingKind.CONFLICTING_RECORD,
         finding.kind());
     assertEquals(fate.committed() == TailFate.Committed.PERHAPS ? 2 : 0, finding.readings().size());
   }
