@@ -393,6 +393,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- Nor does fuzzing: see bin/fuzz. -->
+      <id>fuzz</id>
+      <modules>
+        <module>verification/fuzz</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Spark is some hundred megabytes of downloads: see docs/fleet.md. -->
       <id>spark</id>
       <modules>
