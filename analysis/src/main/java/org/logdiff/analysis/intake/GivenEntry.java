@@ -1,7 +1,11 @@
 package org.logdiff.analysis.intake;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.StandIns;
 
 /**
  * What became of something that was given: a path, or an entry of a log dir.
@@ -28,6 +32,20 @@ public record GivenEntry(Path path, Use use, String why, boolean mayHideFault) {
 
   static GivenEntry notUsed(Path path, String why, boolean mayHideFault) {
     return new GivenEntry(path, Use.NOT_USED, why, mayHideFault);
+  }
+
+  /** What unpacking has to say of an archive; empty if it is none, or there is nothing to say. */
+  static Optional<GivenEntry> ofArchive(Path path, Path shown) {
+    return StandIns.at(shown)
+        .filter(archive -> !archive.trouble().isEmpty() || !archive.remarks().isEmpty())
+        .map(
+            archive ->
+                new GivenEntry(
+                    path,
+                    Use.USED_WITH_REMARK,
+                    Stream.concat(archive.trouble().stream(), archive.remarks().stream())
+                        .collect(Collectors.joining("; ")),
+                    !archive.trouble().isEmpty()));
   }
 
   /** For the list of what was not examined, or not as it was given. */

@@ -137,7 +137,9 @@ public final class Intake {
         put(GivenEntry.notUsed(path, "", true));
         return List.of(unknown);
       }
-      if (!entry.isDirectory() && StandIns.unpack(shown, shown).isEmpty()) {
+      if (!entry.isDirectory()
+          && (StandIns.unpack(shown, shown).isEmpty()
+              || !ReadOnlyFile.describe(shown).isDirectory())) {
         put(GivenEntry.used(path));
         return List.of(new Place(shown, Place.Kind.UNKNOWN));
       }
@@ -166,7 +168,6 @@ public final class Intake {
   }
 
   private static GivenEntry entryOf(Path path, Path shown, List<Place> found) {
-    List<String> trouble = StandIns.at(shown).map(StandIns.StandIn::trouble).orElse(List.of());
     String what =
         found.size() == 1
                 && (found.get(0).path().equals(path) || SlimCopies.isOne(found.get(0).path()))
@@ -178,11 +179,14 @@ public final class Intake {
                     .collect(Collectors.joining(", "))
                 + (found.size() > 12 ? " and more" : "")
                 + (found.size() == 1 ? ", which is taken" : ", which are taken one by one");
-    if (!trouble.isEmpty()) {
-      return new GivenEntry(
-          path, GivenEntry.Use.USED_WITH_REMARK, String.join("; ", trouble), true);
+    Optional<GivenEntry> archive = GivenEntry.ofArchive(path, shown);
+    if (what.isEmpty()) {
+      return archive.orElse(GivenEntry.used(path));
     }
-    return what.isEmpty() ? GivenEntry.used(path) : GivenEntry.usedAs(path, what);
+    return archive
+        .map(
+            told -> new GivenEntry(path, told.use(), what + "; " + told.why(), told.mayHideFault()))
+        .orElse(GivenEntry.usedAs(path, what));
   }
 
   /** Gives the directories that people have renamed the names that a broker gives. */

@@ -13,7 +13,7 @@ import org.logdiff.format.layout.LogFileName;
 /** What is said of an entry that no broker puts into its log dir. */
 final class LogDirLeftover {
   /** Made by the file system, for root alone. */
-  private static final String LOST_AND_FOUND = "lost+found";
+  static final String LOST_AND_FOUND = "lost+found";
 
   private LogDirLeftover() {}
 

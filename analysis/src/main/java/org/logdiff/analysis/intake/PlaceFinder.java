@@ -28,8 +28,11 @@ public final class PlaceFinder {
   /** Who gives a whole file system is told so, not kept waiting. */
   private static final int MOST_DIRECTORIES = 20_000;
 
+  /** Also one that is packed once more; not the checksum or signature that lies beside it. */
   private static final Pattern ARCHIVE =
-      Pattern.compile("(?i).*\\.(tar|tar\\.[a-z0-9]+|tgz|tbz|tbz2|tzst|txz|zip)");
+      Pattern.compile(
+          "(?i).*\\.(tar(\\.(?!sha|md5|asc|sig)[a-z0-9]+)?|tgz|tbz|tbz2|tzst|txz|zip)"
+              + "(\\.(gz|zst|bz2|xz|lz4))*");
 
   private final List<GivenEntry> unread = new ArrayList<>();
   private int looked;
@@ -113,20 +116,12 @@ public final class PlaceFinder {
                 true));
         return Optional.empty();
       }
-      StandIns.at(entry.path())
-          .map(StandIns.StandIn::trouble)
-          .filter(trouble -> !trouble.isEmpty())
-          .ifPresent(
-              trouble ->
-                  unread.add(
-                      new GivenEntry(
-                          entry.path(),
-                          GivenEntry.Use.USED_WITH_REMARK,
-                          String.join("; ", trouble),
-                          true)));
+      GivenEntry.ofArchive(entry.path(), entry.path()).ifPresent(unread::add);
       return Optional.of(ReadOnlyFile.list(entry.path()));
     } catch (AccessDeniedException e) {
-      unread.add(GivenEntry.notUsed(entry.path(), "may not be read", true));
+      if (!entry.name().equals(LogDirLeftover.LOST_AND_FOUND)) {
+        unread.add(GivenEntry.notUsed(entry.path(), "may not be read", true));
+      }
     } catch (IOException e) {
       unread.add(GivenEntry.notUsed(entry.path(), String.valueOf(e.getMessage()), true));
     }

@@ -2,18 +2,19 @@ package org.logdiff.cli.unpack;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.logdiff.format.disk.StandIns;
 
 /**
  * Puts the files of one archive into a directory. An entry that is no file or directory, or whose
@@ -23,67 +24,47 @@ final class ArchiveEntries {
   /** More are counted only: an archive may hold a million links. */
   private static final int MOST_TOLD = 20;
 
+  /** RFC 1740. */
+  private static final byte[] APPLE_DOUBLE_MAGIC = {0, 5, 0x16, 7};
+
+  /** Where the Finder puts AppleDouble files in a zip archive. */
+  private static final String FINDER_FOLDER = "__MACOSX/";
+
   private final TemporaryPlace place;
-  private final List<String> trouble;
+  private final Path root;
+  private final List<String> trouble = new ArrayList<>();
   private int refused;
+  private int appleDoubles;
 
-  /**
-   * @param trouble takes what was not unpacked
-   */
-  ArchiveEntries(TemporaryPlace place, List<String> trouble) {
+  ArchiveEntries(TemporaryPlace place, Path root) {
     this.place = place;
-    this.trouble = trouble;
+    this.root = root;
   }
 
-  Path unpack(TarArchiveInputStream tar) throws IOException {
-    Path root = place.directory();
-    String last = "its start";
-    try {
-      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        last = entry.getName();
-        boolean isPlain =
-            !entry.isSymbolicLink()
-                && !entry.isLink()
-                && !entry.isCharacterDevice()
-                && !entry.isBlockDevice()
-                && !entry.isFIFO();
-        entry(root, entry, isPlain, entry.getRealSize(), tar);
-      }
-    } catch (TemporaryPlace.FullException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      trouble.add(
-          "the archive is damaged or cut short behind "
-              + last
-              + "; what comes after that is missing ("
-              + Unpacker.reason(e)
-              + "): copy it again");
+  StandIns.Unpacked ofTar(InputStream plain) throws IOException {
+    VerifiedTar tar = new VerifiedTar(plain);
+    for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+      boolean isPlain =
+          !entry.isSymbolicLink()
+              && !entry.isLink()
+              && !entry.isCharacterDevice()
+              && !entry.isBlockDevice()
+              && !entry.isFIFO();
+      entry(entry, isPlain, entry.getRealSize(), tar);
     }
-    told();
-    return root;
+    return unpacked();
   }
 
-  Path unpack(ZipFile zip) throws IOException {
-    Path root = place.directory();
-    for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-      if (!zip.canReadEntryData(entry)) {
-        refuse(entry, "is encrypted, or packed in a way that is not read here");
-        continue;
-      }
-      try (InputStream content = zip.getInputStream(entry)) {
-        entry(root, entry, !entry.isUnixSymlink(), entry.getSize(), content);
-      } catch (TemporaryPlace.FullException e) {
-        throw e;
-      } catch (IOException | RuntimeException e) {
-        refuse(entry, "is damaged: " + Unpacker.reason(e));
+  StandIns.Unpacked ofZip(Path file) throws IOException {
+    try (VerifiedZip zip = new VerifiedZip(file)) {
+      for (ZipArchiveEntry entry : zip.entries()) {
+        zip.read(entry, content -> entry(entry, !entry.isUnixSymlink(), entry.getSize(), content));
       }
     }
-    told();
-    return root;
+    return unpacked();
   }
 
-  private void entry(
-      Path root, ArchiveEntry entry, boolean isPlain, long sizeBytes, InputStream content)
+  private void entry(ArchiveEntry entry, boolean isPlain, long sizeBytes, InputStream content)
       throws IOException {
     if (!isPlain) {
       refuse(entry, "is a link or a device");
@@ -95,19 +76,33 @@ final class ArchiveEntries {
       return;
     }
     if (entry.isDirectory()) {
-      Files.createDirectories(target.get());
+      if (!entry.getName().startsWith(FINDER_FOLDER)) {
+        place.createDirectories(target.get());
+      }
+      return;
+    }
+    PushbackInputStream bytes = new PushbackInputStream(content, APPLE_DOUBLE_MAGIC.length);
+    if (isAppleDouble(target.get(), bytes)) {
+      appleDoubles++;
       return;
     }
     place.expect(sizeBytes);
-    Files.createDirectories(target.get().getParent());
-    Optional<String> damage = Unpacker.copy(content, place, target.get());
-    if (damage.isPresent()) {
-      trouble.add(entry.getName() + ": " + damage.get());
-    }
+    place.createDirectories(target.get().getParent());
+    place.write(bytes, target.get());
     if (entry.getLastModifiedDate() != null) {
       Files.setLastModifiedTime(
           target.get(), FileTime.fromMillis(entry.getLastModifiedDate().getTime()));
     }
+  }
+
+  /** What macOS adds to an archive for the attributes of a file. The broker never had it. */
+  private static boolean isAppleDouble(Path file, PushbackInputStream content) throws IOException {
+    if (!file.getFileName().toString().startsWith("._")) {
+      return false;
+    }
+    byte[] start = content.readNBytes(APPLE_DOUBLE_MAGIC.length);
+    content.unread(start);
+    return Arrays.equals(start, APPLE_DOUBLE_MAGIC);
   }
 
   /** Where an entry goes: below the root, as tar itself puts a name that begins with a slash. */
@@ -129,9 +124,17 @@ final class ArchiveEntries {
     }
   }
 
-  private void told() {
+  private StandIns.Unpacked unpacked() {
     if (refused > MOST_TOLD) {
       trouble.add(refused - MOST_TOLD + " more entries were not unpacked");
     }
+    return new StandIns.Unpacked(
+        root,
+        trouble,
+        appleDoubles == 0
+            ? List.of()
+            : List.of(
+                "the files ._NAME that macOS adds to an archive (AppleDouble) were left aside: "
+                    + appleDoubles));
   }
 }

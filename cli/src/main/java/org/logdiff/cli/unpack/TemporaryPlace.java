@@ -1,6 +1,7 @@
 package org.logdiff.cli.unpack;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
 
 /**
@@ -23,6 +25,7 @@ final class TemporaryPlace {
 
   private static final int MOST_FILES = 1_000_000;
   private static final int BLOCK_BYTES = 4096;
+  private static final int PIECE_BYTES = 16 * BLOCK_BYTES;
 
   private final Path folder;
   private Path root;
@@ -39,30 +42,21 @@ final class TemporaryPlace {
     this.folder = folder;
   }
 
-  /** What does not fit. */
-  static final class FullException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    FullException(String message) {
-      super(message);
-    }
-  }
-
   /** Makes a new empty directory in it. */
   synchronized Path directory() throws IOException {
     if (root == null) {
       String objection = EvidenceGuard.of(List.of()).objection(folder);
       if (objection != null) {
-        throw new IOException(
+        throw new RefusedException(
             "cannot be unpacked to " + objection + "; set TMPDIR to another folder");
       }
       if (!Files.isWritable(folder)) {
-        throw new IOException(
+        throw new RefusedException(
             "cannot be unpacked, since "
                 + folder
                 + " cannot be written to; set TMPDIR to another folder");
       }
-      root = Files.createTempDirectory(folder, "logdiff-").toRealPath();
+      root = written(() -> Files.createTempDirectory(folder, "logdiff-").toRealPath());
       leftBytes = Files.getFileStore(root).getUsableSpace() / PART_OF_FREE;
       Runtime.getRuntime().addShutdownHook(new Thread(this::remove, "remove what was unpacked"));
     }
@@ -72,11 +66,44 @@ final class TemporaryPlace {
       files = 0;
       isReleased = false;
     }
-    return Files.createTempDirectory(root, "");
+    return written(() -> Files.createTempDirectory(root, ""));
+  }
+
+  private interface Writing<T> {
+    T run() throws IOException;
+  }
+
+  /** A failure to write is this place's, and must not pass for damage to what is being read. */
+  private <T> T written(Writing<T> writing) throws RefusedException {
+    try {
+      return writing.run();
+    } catch (IOException e) {
+      throw new RefusedException(
+          "cannot be unpacked in "
+              + folder
+              + " ("
+              + OutputFile.reason(e)
+              + "); make room there, or set TMPDIR to another folder");
+    }
+  }
+
+  void createDirectories(Path directory) throws RefusedException {
+    written(() -> Files.createDirectories(directory));
+  }
+
+  /** Writes a stream, to its end, to a new file. */
+  void write(InputStream from, Path file) throws IOException {
+    byte[] piece = new byte[PIECE_BYTES];
+    try (Sparse to = create(file)) {
+      for (int n = PIECE_BYTES; n == PIECE_BYTES; ) {
+        n = from.readNBytes(piece, 0, PIECE_BYTES);
+        to.add(piece, n);
+      }
+    }
   }
 
   /** Says whether so much still fits, before any of it is written. */
-  synchronized void expect(long bytes) throws FullException {
+  synchronized void expect(long bytes) throws RefusedException {
     if (bytes > leftWithZeros) {
       throw full();
     }
@@ -85,7 +112,7 @@ final class TemporaryPlace {
   /** Counts what is written, or left out as zeros. */
   private synchronized void take(long bytes, boolean areZeros) throws IOException {
     if (isClosed) {
-      throw new IOException("interrupted");
+      throw new RefusedException("interrupted");
     }
     leftWithZeros -= bytes;
     leftBytes -= areZeros ? 0 : bytes;
@@ -94,26 +121,31 @@ final class TemporaryPlace {
     }
   }
 
-  private synchronized FullException full() {
-    return new FullException(
-        "unpacks to more than half of what is free in "
-            + folder
-            + ", or to more than 1 TiB; set TMPDIR to a larger disk, or unpack it there yourself");
+  private synchronized RefusedException full() {
+    return new RefusedException(
+        leftBytes < 0
+            ? "does not fit: "
+                + folder
+                + " is too full, since only half of what is free there is taken; make room, or set"
+                + " TMPDIR to a larger disk"
+            : "unpacks to more than 1 TiB; unpack it yourself, and give the directory");
   }
 
   /** A new file; blocks of zeros take no room in it, as in indexes that brokers preallocate. */
   Sparse create(Path file) throws IOException {
     synchronized (this) {
       if (isClosed || ++files > MOST_FILES) {
-        throw new FullException("holds more than " + MOST_FILES + " files; unpack it yourself");
+        throw new RefusedException("holds more than " + MOST_FILES + " files; unpack it yourself");
       }
     }
     return new Sparse(
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE));
+        written(
+            () ->
+                FileChannel.open(
+                    file,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.WRITE)));
   }
 
   /** A file that is written from its start to its end. */
@@ -133,23 +165,19 @@ final class TemporaryPlace {
         take(n, areZeros);
         if (!areZeros) {
           ByteBuffer block = ByteBuffer.wrap(bytes, at, n);
-          for (long position = sizeBytes; block.hasRemaining(); ) {
-            position += channel.write(block, position);
+          while (block.hasRemaining()) {
+            written(() -> channel.write(block, sizeBytes + n - block.remaining()));
           }
         }
         sizeBytes += n;
       }
     }
 
-    long sizeBytes() {
-      return sizeBytes;
-    }
-
     @Override
     public void close() throws IOException {
       try (channel) {
         if (sizeBytes > channel.size()) {
-          channel.write(ByteBuffer.allocate(1), sizeBytes - 1);
+          written(() -> channel.write(ByteBuffer.allocate(1), sizeBytes - 1));
         }
       }
     }

@@ -109,6 +109,7 @@ public final class ReadOnlyFile implements Closeable {
    * @param pace null for as fast as can be
    */
   static ReadOnlyFile open(Path path, ReadingPace pace) throws IOException {
+    StandIns.requireReadable(path);
     Path real = StandIns.real(path);
     if (Mounts.holds(real)) {
       return new ReadOnlyFile(path, real, Mounts.storeOf(real));

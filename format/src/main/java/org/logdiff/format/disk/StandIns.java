@@ -25,11 +25,18 @@ public final class StandIns {
    * @param shown where everybody finds it
    * @param source what was brought
    * @param real what is read: the source, or what it was unpacked to
-   * @param trouble what is wrong with it, in words, as damage that ends it early
+   * @param trouble what of it could not be unpacked, in words
+   * @param remarks what was left aside and can hide no fault, in words
    */
-  public record StandIn(Path shown, Path source, Path real, List<String> trouble) {
+  public record StandIn(
+      Path shown, Path source, Path real, List<String> trouble, List<String> remarks) {
     public StandIn {
       trouble = List.copyOf(trouble);
+      remarks = List.copyOf(remarks);
+    }
+
+    public StandIn(Path shown, Path source, Path real, List<String> trouble) {
+      this(shown, source, real, trouble, List.of());
     }
 
     public boolean isUnpacked() {
@@ -41,10 +48,16 @@ public final class StandIns {
    * What unpacking gave.
    *
    * @param trouble what could not be unpacked, in words; the rest is there
+   * @param remarks what was left aside and can hide no fault, in words
    */
-  public record Unpacked(Path path, List<String> trouble) {
+  public record Unpacked(Path path, List<String> trouble, List<String> remarks) {
     public Unpacked {
       trouble = List.copyOf(trouble);
+      remarks = List.copyOf(remarks);
+    }
+
+    public Unpacked(Path path, List<String> trouble) {
+      this(path, trouble, List.of());
     }
   }
 
@@ -64,7 +77,6 @@ public final class StandIns {
 
   private static final Map<Path, StandIn> BY_SHOWN = new ConcurrentHashMap<>();
   private static final Map<Path, StandIn> BY_SOURCE = new ConcurrentHashMap<>();
-  private static final Map<Path, String> REFUSED = new ConcurrentHashMap<>();
   private static volatile boolean areAny;
   private static volatile Unpacking unpacking = source -> Optional.empty();
 
@@ -94,7 +106,11 @@ public final class StandIns {
     }
     return unpacking
         .unpack(real(source))
-        .map(found -> put(new StandIn(key, absolute(source), found.path(), found.trouble())));
+        .map(
+            found ->
+                put(
+                    new StandIn(
+                        key, absolute(source), found.path(), found.trouble(), found.remarks())));
   }
 
   private static StandIn put(StandIn standIn) {
@@ -116,7 +132,22 @@ public final class StandIns {
 
   /** Why a compressed file is not read unpacked; empty if it is, or is none. */
   public static Optional<String> refusal(Path source) {
-    return Optional.ofNullable(REFUSED.get(absolute(source)));
+    return of(source)
+        .filter(found -> !found.isUnpacked())
+        .flatMap(found -> found.trouble().stream().findFirst());
+  }
+
+  /**
+   * A compressed file that cannot be unpacked is there, and cannot be read. Were it left out, the
+   * broker would seem to lack it.
+   */
+  static void requireReadable(Path shown) throws IOException {
+    Optional<Path> source = at(shown).map(StandIn::source);
+    Optional<String> refusal = source.flatMap(StandIns::refusal);
+    if (refusal.isPresent()) {
+      throw new IOException(
+          shown.resolveSibling(source.get().getFileName()) + ": " + refusal.get());
+    }
   }
 
   /** Forgets what lies in or below a directory, and releases what was unpacked of it. */
@@ -125,7 +156,7 @@ public final class StandIns {
     BY_SHOWN.values().stream()
         .filter(each -> each.shown().startsWith(root) && each.isUnpacked())
         .forEach(each -> unpacking.release(each.real()));
-    for (Map<Path, ?> known : List.of(BY_SHOWN, BY_SOURCE, REFUSED)) {
+    for (Map<Path, ?> known : List.of(BY_SHOWN, BY_SOURCE)) {
       known.keySet().removeIf(path -> path.startsWith(root));
     }
   }
@@ -134,7 +165,6 @@ public final class StandIns {
   public static void clear() {
     BY_SHOWN.clear();
     BY_SOURCE.clear();
-    REFUSED.clear();
     areAny = false;
   }
 
@@ -205,8 +235,9 @@ public final class StandIns {
       Optional<StandIn> unpacked = unpack(entry.path(), shown);
       return unpacked.isEmpty() ? Optional.empty() : entry(directory, unpacked.get());
     } catch (IOException e) {
-      REFUSED.put(absolute(entry.path()), String.valueOf(e.getMessage()));
-      return Optional.empty(); // stays what it is, and is told as not examined
+      Path source = absolute(entry.path());
+      List<String> why = List.of(String.valueOf(e.getMessage()));
+      return entry(directory, put(new StandIn(absolute(shown), source, source, why)));
     }
   }
 
