@@ -133,7 +133,7 @@ final class PartitionJob {
       boolean isLarge =
           replicas.stream().anyMatch(replica -> replica.sizeBytes() > work.chunkBytes());
       try (Capacity.Share share = work.capacity().take(isLarge)) {
-        report = compare(replicas, topicId, share);
+        report = compare(replicas, topicId, new SeparateLogs(placed, ids), share);
       }
     } catch (IOException e) {
       failures.add(partition + ": " + Unreadable.why(e));
@@ -144,7 +144,8 @@ final class PartitionJob {
     }
   }
 
-  private PartitionReport compare(List<Replica> replicas, String topicId, Capacity.Share share)
+  private PartitionReport compare(
+      List<Replica> replicas, String topicId, SeparateLogs separate, Capacity.Share share)
       throws IOException {
     ComparisonRequest request = work.request();
     Witnesses witnesses = work.witnesses();
@@ -172,6 +173,11 @@ final class PartitionJob {
           Remedies.withoutHarm(
               new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
                   .addedTo(comparison.run()));
+      Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
+      if (ofTwoLogs.isPresent()) {
+        notes.add(0, ofTwoLogs.get());
+        return empty(topicId);
+      }
       work.capacity().keep(compared.findings().size());
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));

@@ -48,16 +48,19 @@ public final class Checkup {
         request.threads(),
         ReplicaJob::run);
     List<CheckedPartition> partitions = new ArrayList<>();
+    ClusterIds clusters = new ClusterIds();
     for (BrokerJob job : jobs) {
       logDirs.addAll(logDirs(job.broker(), job.metadata()));
       for (ReplicaJob replica : job.replicas()) {
         failures.addAll(replica.failures());
         notes.addAll(replica.notes());
         replica.checked().ifPresent(partitions::add);
+        replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
+    notes.addAll(0, clusters.notes());
     if (partitions.isEmpty() && failures.isEmpty() && logDirs.isEmpty()) {
       failures.add("there is nothing to check");
     }

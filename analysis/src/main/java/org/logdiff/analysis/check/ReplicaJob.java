@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.align.SpareThreads;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -50,6 +51,10 @@ final class ReplicaJob {
   /** After {@link #run}: what was not examined because the whole replica was not. */
   List<NotExamined> notes() {
     return notes;
+  }
+
+  ReplicaSource source() {
+    return target.source();
   }
 
   /** After {@link #run}; empty if there was nothing to check, or no way to. */
