@@ -171,7 +171,9 @@ final class CollectCommand extends ConsoleCommand {
 
   private Optional<UnaryOperator<byte[]>> secret() {
     try {
-      return secret == null ? Optional.empty() : Optional.of(Salt.read(Path.of(secret)).hash());
+      return secret == null
+          ? Optional.empty()
+          : Optional.of(Salt.read(Path.of(secret), console::complain).hash());
     } catch (IOException e) {
       throw problem("--redact " + secret + ": " + OutputFile.reason(e));
     }

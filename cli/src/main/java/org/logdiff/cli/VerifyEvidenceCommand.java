@@ -94,7 +94,7 @@ final class VerifyEvidenceCommand extends ConsoleCommand {
     Optional<Salt> secret = Optional.empty();
     if (salt != null) {
       try {
-        secret = Optional.of(Salt.read(Path.of(salt)));
+        secret = Optional.of(Salt.read(Path.of(salt), console::complain));
       } catch (IOException e) {
         console.complain("--redact " + salt + ": " + OutputFile.reason(e));
         return ExitStatus.NOT_DONE.code();

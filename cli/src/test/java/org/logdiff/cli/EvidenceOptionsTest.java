@@ -238,6 +238,40 @@ class EvidenceOptionsTest {
   }
 
   @Test
+  void aNewlineIsPartOfTheSecretAndIsWarnedOf() throws IOException {
+    Path typed = Files.writeString(folder.resolve("typed"), "a secret of this test\n");
+    TestConsole test = compare("lost-tombstone", "--redact", typed.toString());
+    assertTrue(test.err().contains("the secret ends with a newline"), test.err());
+    TestConsole without = compare("lost-tombstone", "--redact", salt());
+    assertEquals("", without.err());
+    assertFalse(without.out().equals(test.out()));
+  }
+
+  @Test
+  void namesOfWhatNoBrokerWritesAreHiddenWithTheTopics() throws IOException {
+    Path sample = Samples.named("lost-tombstone").copyTo(folder.resolve("evidence")).directory();
+    for (String file :
+        List.of(
+            "kafka1/secretA_backup/secretB-0/00000000000000000000.log",
+            "kafka1/secretC-0.tar.gz",
+            "kafka2/secretD-3",
+            "kafka2/foo-0/secretE.txt",
+            "kafka2/foo-0.secretF/00000000000000000000.log",
+            "kafka3/secretG-0.old/00000000000000000000.log",
+            "kafka3/secretH secretI/notes",
+            "secretJ/notes")) {
+      Files.createDirectories(sample.resolve(file).getParent());
+      Files.createFile(sample.resolve(file));
+    }
+    SlimRuns.Run plain = SlimRuns.run(sample, "--redact", salt(), "--json", "-");
+    assertTrue(plain.out().contains("secretH"), plain.out());
+    SlimRuns.Run run = SlimRuns.run(sample, "--redact", salt(), "--redact-topics", "--json", "-");
+    assertEquals(plain.status(), run.status());
+    assertEquals(
+        List.of(), run.out().lines().filter(l -> l.matches(".*(secret|\\bfoo\\b).*")).toList());
+  }
+
+  @Test
   void aShortSecretIsRefused() throws IOException {
     Path secret = Files.writeString(folder.resolve("short"), "0123456789abcde");
     TestConsole test = compare("healthy", "--redact", secret.toString());

@@ -15,7 +15,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * Which partitions a directory's name may mean that people have changed: {@code foo-0 (copy)},
  * {@code foo-0.bak}, {@code foo-0-broker1}, {@code broker1_foo-0}.
  */
-final class PartitionNames {
+public final class PartitionNames {
   /** A dash and a number that no further digit follows. */
   private static final Pattern NUMBER = Pattern.compile("-[0-9]{1,9}(?![0-9])");
 
@@ -36,7 +36,7 @@ final class PartitionNames {
    * All partitions whose names are in a name, those first that keep its beginning, and of these the
    * longest.
    */
-  static Set<TopicPartition> in(String name) {
+  public static Set<TopicPartition> in(String name) {
     Set<TopicPartition> found = new LinkedHashSet<>();
     addFrom(name, 0, found);
     Matcher start = AFTER_MARK.matcher(name);

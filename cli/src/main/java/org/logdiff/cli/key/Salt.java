@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -32,16 +33,24 @@ public final class Salt {
   }
 
   /**
-   * Reads the file that holds the secret.
+   * Reads the file that holds the secret. Every byte counts, so that hashes that were handed out
+   * stay the same.
    *
+   * @param warnings takes what may set this secret apart from a copy of it
    * @throws IOException if it cannot be read, or holds too little
    */
-  public static Salt read(Path file) throws IOException {
+  public static Salt read(Path file, Consumer<String> warnings) throws IOException {
     byte[] secret = InputFile.readAll(file, LONGEST_FILE_BYTES);
     if (secret.length < FEWEST_BYTES) {
       throw new IOException(
           "%d bytes are no secret; make one of at least %d: head -c 32 /dev/urandom > FILE"
               .formatted(secret.length, FEWEST_BYTES));
+    }
+    int last = secret[secret.length - 1];
+    if ("\n\r \t".indexOf(last) >= 0) {
+      warnings.accept(
+          "--redact %s: the secret ends with a %s, which is part of it; a copy without that gives other hashes"
+              .formatted(file, last == '\n' || last == '\r' ? "newline" : "blank"));
     }
     return new Salt(secret);
   }

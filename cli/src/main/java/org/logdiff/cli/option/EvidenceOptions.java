@@ -90,7 +90,9 @@ public final class EvidenceOptions {
    */
   public Settings settings(boolean showsKeys, Consumer<String> remarks) throws IOException {
     Optional<Salt> secret =
-        salt == null ? Optional.empty() : Optional.of(read("--redact", salt, Salt::read));
+        salt == null
+            ? Optional.empty()
+            : Optional.of(read("--redact", salt, file -> Salt.read(file, remarks)));
     return new Settings(
         new KeyDisclosure(showsKeys, Optional.ofNullable(reveal), secret),
         known == null

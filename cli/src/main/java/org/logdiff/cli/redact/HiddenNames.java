@@ -9,14 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.intake.Intake;
+import org.logdiff.analysis.intake.PartitionNames;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.key.Salt;
@@ -44,6 +47,7 @@ public final class HiddenNames {
   private final Map<Pattern, String> directories = new LinkedHashMap<>();
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> globs = new LinkedHashMap<>();
+  private Pattern foreign;
 
   private HiddenNames(Salt salt) {
     this.salt = salt;
@@ -58,7 +62,8 @@ public final class HiddenNames {
     HiddenNames names = new HiddenNames(salt);
     Set<Path> all = new LinkedHashSet<>();
     request.directories().forEach(all::addAll);
-    Intake.of(request.directories()).brokers().forEach(all::addAll);
+    Intake intake = Intake.of(request.directories());
+    intake.brokers().forEach(all::addAll);
     List<Path> given = List.copyOf(all);
     Map<String, String> paths =
         new TreeMap<>(
@@ -81,6 +86,7 @@ public final class HiddenNames {
       given.forEach(
           path ->
               SlimCopies.holding(path).ifPresent(copy -> names.hide(copy.manifest().selection())));
+      names.hideForeign(ForeignNames.of(intake, given));
     }
     return names;
   }
@@ -129,6 +135,37 @@ public final class HiddenNames {
     }
   }
 
+  /** Of a partition's name the topic is replaced, any other name as a whole. */
+  private void hideForeign(Set<String> names) {
+    List<String> whole = new ArrayList<>();
+    for (String name : names) {
+      Optional<String> topic =
+          PartitionDirectoryName.parse(name)
+              .map(parsed -> parsed.partition().topic())
+              .filter(TopicPartition::isLegalTopic);
+      topic.ifPresentOrElse(this::hideTopic, () -> whole.add(name));
+      if (topic.isEmpty()) { // it may be told as which partition it is read
+        PartitionNames.in(name).forEach(partition -> hideTopic(partition.topic()));
+      }
+    }
+    if (!whole.isEmpty()) {
+      foreign =
+          Pattern.compile(
+              whole.stream()
+                  .sorted(Comparator.comparing(String::length).reversed())
+                  .map(Pattern::quote)
+                  .collect(Collectors.joining("|", "(?<![\\w.-])(?:", ")(?![\\w-])")));
+    }
+  }
+
+  private String withoutForeign(String text) {
+    return foreign == null
+        ? text
+        : foreign
+            .matcher(text)
+            .replaceAll(name -> "name-" + salt.digest(name.group()).substring(0, NAME_DIGITS));
+  }
+
   private void hideTopic(String topic) {
     if (InternalTopic.of(topic).isEmpty()) {
       topics.computeIfAbsent(topic, this::topic);
@@ -151,7 +188,7 @@ public final class HiddenNames {
     for (Map.Entry<Pattern, String> directory : directories.entrySet()) {
       hidden = directory.getKey().matcher(hidden).replaceAll(directory.getValue());
     }
-    hidden = DIRECTORIES.matcher(hidden).replaceAll("");
+    hidden = DIRECTORIES.matcher(withoutForeign(hidden)).replaceAll("");
     for (Map.Entry<String, String> glob : globs.entrySet()) {
       hidden = hidden.replace(glob.getKey(), glob.getValue());
     }
@@ -182,7 +219,7 @@ public final class HiddenNames {
     if (parent != null && PartitionDirectoryName.parse(parent.toString()).isPresent()) {
       left.add(inWord(parent.toString()));
     }
-    left.add(inWord(String.valueOf(path.getFileName())));
+    left.add(inWord(withoutForeign(String.valueOf(path.getFileName()))));
     return Path.of(String.join("/", left));
   }
 
