@@ -33,6 +33,7 @@ class CapturedChecksTest {
       List<String> lines =
           CheckedPaths.lines(CheckedPaths.report(level, brokers)).stream()
               .filter(line -> !line.endsWith(" leftover-files"))
+              .sorted()
               .toList();
       assertEquals(expected(sample), lines);
     }
@@ -66,7 +67,7 @@ class CapturedChecksTest {
                     producerId(truth, finding)));
       }
     }
-    return expected;
+    return expected.stream().sorted().toList();
   }
 
   private static long producerId(JsonNode truth, JsonNode finding) {
@@ -93,7 +94,7 @@ class CapturedChecksTest {
     }
     boolean isDataGone = name.startsWith("lost-commit-marker") && name.endsWith("-cleaned");
     boolean isShown =
-        name.equals("last-surviving-marker")
+        List.of("last-surviving-marker", "lost-in-streams-changelog").contains(name)
             || (name.startsWith("lost-") && name.contains("-tv2") && !isDataGone);
     return isShown ? "lost-end-marker" : null;
   }

@@ -25,7 +25,7 @@ import org.logdiff.samples.Samples;
 class CapturedConfigurationTest {
   private static final Pattern CHANGE =
       Pattern.compile("(\\d{13}) +topic (\\w+): segment\\.ms set to (\\d+)");
-  private static final Pattern CREATION = Pattern.compile("(\\d{13}) +topic (\\w+) created");
+  private static final Pattern CREATION = Pattern.compile("(\\d{13}) +topic (\\S+) created");
 
   static Stream<String> names() {
     return Samples.all().stream().filter(CapturedConfigurationTest::hasMetadata).map(Sample::name);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ class CapturedTransactionsTest {
       Optional<CoordinatorOutcome> said = ask(log, truth, txn);
       if (txn.get("outcome").asText().equals("OPEN")) {
         assertEquals(Optional.empty(), said);
-      } else if (isProtocol2) {
+      } else if (isProtocol2 && !isCompacted(sample)) {
         assertEquals(Basis.ONLY_TRANSACTION, said.orElseThrow().basis(), txn::toString);
       }
       said.ifPresent(
@@ -53,6 +54,12 @@ class CapturedTransactionsTest {
                   outcome.isCommit() ? "COMMIT" : "ABORT",
                   () -> txn + " " + outcome));
     }
+  }
+
+  /** Then the coordinator's log need not tell of every transaction. */
+  private static boolean isCompacted(Sample sample) throws IOException {
+    Path cleaned = sample.broker("kafka1").resolve("cleaner-offset-checkpoint");
+    return Files.exists(cleaned) && Files.readString(cleaned).contains("__transaction_state");
   }
 
   private static Optional<CoordinatorOutcome> ask(

@@ -275,7 +275,14 @@ class FlippedBitsTest {
         return Set.of(i - 1);
       }
       boolean hasBoth = i > 0 && !isLegacy(i - 1) && i + 1 < headers.size();
-      return hasBoth && (epoch < epoch(i - 1) || epoch > epoch(i + 1)) ? Set.of(i) : Set.of();
+      if (hasBoth) {
+        return epoch < epoch(i - 1) || epoch > epoch(i + 1) ? Set.of(i) : Set.of();
+      }
+      // Nothing tells against the first batch. So in epochs 1, 0, 1 it is the second that stands
+      // out.
+      boolean isNextOutOfLine =
+          i + 2 < headers.size() && epoch(i + 1) < epoch && epoch <= epoch(i + 2);
+      return isNextOutOfLine ? Set.of(i + 1) : Set.of();
     }
 
     private long expected(int i) {

@@ -68,11 +68,10 @@ class CapturedLogsTest {
     return tests;
   }
 
-  /**
-   * Captured from brokers that still wrote the old formats, and knew no controllers but ZooKeeper.
-   */
-  private static boolean isBefore3(Path sample) {
-    return Files.exists(sample.resolve("broker-conf").resolve("zookeeper.properties"));
+  /** Captured from brokers that still wrote the old formats. */
+  private static boolean isBefore3(Path sample) throws IOException {
+    return Files.readString(sample.resolve("truth.json"))
+        .matches("(?s).*\"kafkaVersion\" : \"[0-2]\\..*");
   }
 
   private static SegmentOracle.Compared compareAll(Path captured) throws IOException {

@@ -133,6 +133,7 @@ final class Cluster implements AutoCloseable {
     own.put("clientPort", Integer.toString(ports.get(CONTROLLER)));
     own.put("clientPortAddress", LOOPBACK);
     own.put("tickTime", "500");
+    own.put("maxSessionTimeout", "60000");
     own.put("admin.enableServer", "false");
     return own;
   }

@@ -48,13 +48,32 @@ record ClusterSettings(
 
   /** Brokers of 2.8.2 with ZooKeeper, the last release line that writes magic 0 and 1 as told. */
   static ClusterSettings before3() {
-    return before3("2.8.2");
+    return withZooKeeper("2.8.2");
   }
 
-  static ClusterSettings before3(String version) {
+  static ClusterSettings withZooKeeper(String version) {
     ClusterSettings standard = standard();
     return new ClusterSettings(version, 0, standard.all, standard.perBroker)
         .with("zookeeper.session.timeout.ms", "3000");
+  }
+
+  /**
+   * For clients in processes of their own: brokers that wait longer for each other on the busier
+   * machine, one partition for each coordinator, and timeouts of transactions that are soon
+   * noticed.
+   */
+  ClusterSettings forApplications() {
+    return with("offsets.topic.num.partitions", "1")
+        .with("transaction.state.log.num.partitions", "1")
+        .with("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000")
+        .with(
+            oldRelease == null ? "broker.session.timeout.ms" : "zookeeper.session.timeout.ms",
+            "18000")
+        .with(
+            oldRelease == null
+                ? "initial.broker.registration.timeout.ms"
+                : "zookeeper.connection.timeout.ms",
+            "300000");
   }
 
   KafkaRelease release() {

@@ -87,6 +87,11 @@ final class Control {
         .get();
   }
 
+  /** Has the coordinator write a record of a transactional id, as the start of a producer does. */
+  void fence(String transactionalId) throws Exception {
+    admin.fenceProducers(List.of(transactionalId)).all().get();
+  }
+
   void deleteRecordsBefore(TopicPartition partition, long offset) throws Exception {
     admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset))).all().get();
   }

@@ -16,7 +16,7 @@ record KafkaRelease(String version, String classPath, boolean needsZooKeeper) {
         AppInfoParser.getVersion(), System.getProperty("java.class.path"), false);
   }
 
-  /** One that still writes message formats before magic 2. */
+  /** One before 4.0, whose brokers run with ZooKeeper. */
   static KafkaRelease old(String version) {
     String property = "logdiff.kafka-" + version;
     String classPath = System.getProperty(property);
@@ -24,6 +24,11 @@ record KafkaRelease(String version, String classPath, boolean needsZooKeeper) {
       throw new IllegalStateException("no -D" + property + "; run bin/capture-samples");
     }
     return new KafkaRelease(version, classPath, true);
+  }
+
+  /** Whether it can be told to write message formats before magic 2. */
+  boolean writesOldMessageFormats() {
+    return Integer.parseInt(version.substring(0, version.indexOf('.'))) < 3;
   }
 
   /** The class path's dump tool. */

@@ -55,7 +55,7 @@ final class MessageFormatsBefore011 implements Scenario {
 
   @Override
   public ClusterSettings settings() {
-    return ClusterSettings.before3(release).withBroker(3, "log.cleaner.enable", "false");
+    return ClusterSettings.withZooKeeper(release).withBroker(3, "log.cleaner.enable", "false");
   }
 
   @Override

@@ -10,17 +10,16 @@ import org.apache.kafka.common.TopicPartition;
 /** A transaction that a scenario has begun. */
 final class OpenTransaction {
   private final Stage stage;
-  private final Writer writer;
+  private final TransactionalWriter writer;
   private final String name;
   private final Map<TopicPartition, List<Long>> offsets =
       new TreeMap<>(Comparator.comparing(TopicPartition::toString));
 
-  OpenTransaction(Stage stage, Writer writer, String name) {
+  OpenTransaction(Stage stage, TransactionalWriter writer, String name) throws Exception {
     this.stage = stage;
     this.writer = writer;
     this.name = name;
-    writer.transaction(name);
-    writer.producer().beginTransaction();
+    writer.begin(name);
   }
 
   /** Writes one record to foo-0; returns its offset. */
@@ -36,13 +35,13 @@ final class OpenTransaction {
 
   /** Commits and waits for the markers; returns the marker's offset in the last partition. */
   long commit() throws Exception {
-    writer.producer().commitTransaction();
+    writer.commit();
     return ended("COMMIT");
   }
 
   /** Aborts and waits for the markers; returns the marker's offset in the last partition. */
   long abort() throws Exception {
-    writer.producer().abortTransaction();
+    writer.abort();
     return ended("ABORT");
   }
 
@@ -63,7 +62,6 @@ final class OpenTransaction {
   }
 
   private long ended(String outcome) throws Exception {
-    writer.transaction(null);
     long marker = -1;
     for (Map.Entry<TopicPartition, List<Long>> entry : offsets.entrySet()) {
       List<Long> data = entry.getValue();

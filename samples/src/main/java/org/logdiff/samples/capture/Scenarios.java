@@ -32,6 +32,10 @@ final class Scenarios {
     all.add(new LostGroupOffsets());
     all.add(new TwoLateReplicas());
     all.add(new ReadWhileWrong());
+    all.add(new TimedOutProducer());
+    all.add(new LostAbortOfOlderClient());
+    all.add(new LostInStreams());
+    all.add(new LostWithZooKeeper());
     for (int transactionVersion : new int[] {2, 0}) {
       all.add(new HealthyTransactions(transactionVersion));
       all.add(new CleanedBetweenCaptures(transactionVersion));

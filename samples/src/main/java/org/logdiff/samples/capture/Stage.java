@@ -41,6 +41,7 @@ final class Stage implements AutoCloseable {
   private final Truth truth;
   private final Control control;
   private final Map<String, Writer> writers = new LinkedHashMap<>();
+  private final Map<String, ForeignWriter> foreignWriters = new HashMap<>();
   private final Map<TopicPartition, Integer> fillers = new HashMap<>();
   private int diagnoses;
 
@@ -60,6 +61,11 @@ final class Stage implements AutoCloseable {
 
   String bootstrapServers() {
     return cluster.bootstrapServers();
+  }
+
+  /** Where files are put that do not belong to the sample. */
+  Path aside() {
+    return cluster.aside();
   }
 
   /** Waits until all brokers are there. */
@@ -141,9 +147,21 @@ final class Stage implements AutoCloseable {
     return write(key, null);
   }
 
-  OpenTransaction begin(String name, String transactionalId) {
-    Writer writer =
-        writer(transactionalId, Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId));
+  /** From here on another library writes the transactions of this id, in a new process. */
+  void startProducer(ForeignWriter.Library library, String transactionalId, int timeoutMs)
+      throws IOException {
+    Optional.ofNullable(foreignWriters.remove(transactionalId)).ifPresent(ForeignWriter::abandon);
+    Path log = aside().resolve(transactionalId + ".out");
+    foreignWriters.put(
+        transactionalId, new ForeignWriter(this, library, transactionalId, timeoutMs, log));
+  }
+
+  OpenTransaction begin(String name, String transactionalId) throws Exception {
+    TransactionalWriter writer =
+        foreignWriters.containsKey(transactionalId)
+            ? foreignWriters.get(transactionalId)
+            : writer(
+                transactionalId, Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId));
     truth.event(name + " of " + transactionalId + " begins");
     return new OpenTransaction(this, writer, name);
   }
@@ -405,6 +423,47 @@ final class Stage implements AutoCloseable {
 
   // Cleaners
 
+  /** Has one of Kafka's own topics cleaned as soon as those of {@link #compacted()}. */
+  void cleanEagerly(String topic) throws Exception {
+    for (String name :
+        List.of("delete.retention.ms", "min.cleanable.dirty.ratio", "file.delete.delay.ms")) {
+      setTopic(topic, name, compacted().get(name));
+    }
+  }
+
+  void rollQuickly(String topic, boolean isQuick) throws Exception {
+    setTopic(topic, "segment.ms", isQuick ? QUICK_SEGMENT_MS : SLOW_SEGMENT_MS);
+  }
+
+  /**
+   * Keeps another transactional id busy until all cleaners have left one record of this one, in a
+   * cluster with one partition of {@code __transaction_state}.
+   */
+  void compactTransactionState(String transactionalId) throws Exception {
+    TopicPartition state = new TopicPartition("__transaction_state", 0);
+    cleanEagerly(state.topic());
+    rollQuickly(state.topic(), true);
+    Waiting.until(
+        "one record of " + transactionalId + " in " + state,
+        WAIT_MS,
+        () -> {
+          control.fence("clock");
+          Thread.sleep(Long.parseLong(QUICK_SEGMENT_MS));
+          boolean all = true;
+          for (int broker : Cluster.BROKERS) {
+            all &=
+                log(state, broker).batches().stream()
+                        .flatMap(batch -> batch.records().stream())
+                        .filter(record -> record.key().endsWith(transactionalId))
+                        .count()
+                    == 1;
+          }
+          return all;
+        });
+    rollQuickly(state.topic(), false);
+    truth.event("all brokers have one record of " + transactionalId + " left in " + state);
+  }
+
   /**
    * Lets segments roll quickly until the cleaners of all these brokers have brought their replica
    * of foo-0 to the wanted state.
@@ -563,6 +622,8 @@ final class Stage implements AutoCloseable {
   void closeWriters() {
     writers.values().forEach(Writer::close);
     writers.clear();
+    foreignWriters.values().forEach(ForeignWriter::abandon);
+    foreignWriters.clear();
   }
 
   @Override

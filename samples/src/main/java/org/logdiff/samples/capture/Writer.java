@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** One producer of a scenario; everything that the broker acknowledges goes into the truth. */
-final class Writer {
+final class Writer implements TransactionalWriter {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final Stage stage;
@@ -36,7 +36,8 @@ final class Writer {
     config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 40000);
     config.put(ProducerConfig.LINGER_MS_CONFIG, 5);
     // Message formats before magic 2 have no sequences.
-    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, !stage.release().needsZooKeeper());
+    config.put(
+        ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, !stage.release().writesOldMessageFormats());
     // Longer than any capture: the coordinator must not abort what a scenario leaves open.
     if (changes.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
       config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 600000);
@@ -52,13 +53,27 @@ final class Writer {
     return producer;
   }
 
-  String transactionalId() {
+  @Override
+  public String transactionalId() {
     return (String) config.get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
   }
 
-  /** From here on records belong to the transaction of this name; null: to none. */
-  void transaction(String name) {
+  @Override
+  public void begin(String name) {
     transaction = name;
+    producer.beginTransaction();
+  }
+
+  @Override
+  public void commit() {
+    producer.commitTransaction();
+    transaction = null;
+  }
+
+  @Override
+  public void abort() {
+    producer.abortTransaction();
+    transaction = null;
   }
 
   /** Writes one record to foo-0 and waits for it; returns its offset. */
@@ -67,7 +82,8 @@ final class Writer {
   }
 
   /** Writes records that may share a batch and waits for them; returns their offsets. */
-  List<Long> write(TopicPartition partition, List<KeyValue> records)
+  @Override
+  public List<Long> write(TopicPartition partition, List<KeyValue> records)
       throws InterruptedException, ExecutionException {
     List<Long> timestampsMs = new ArrayList<>();
     List<Future<RecordMetadata>> sent = new ArrayList<>();
@@ -116,8 +132,8 @@ final class Writer {
     return out;
   }
 
-  /** Closes the producer at once: an orderly close would abort the transaction that is open. */
-  void abandon() {
+  @Override
+  public void abandon() {
     producer.close(Duration.ZERO);
   }
 
