@@ -1,7 +1,6 @@
 package org.logdiff.analysis;
 
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import org.logdiff.analysis.model.ControllerNote.PartitionState;
 import org.logdiff.analysis.model.ControllerNote.TopicConfigured;
 import org.logdiff.analysis.model.Event;
 import org.logdiff.analysis.model.History;
-import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.witness.InternalLog;
@@ -108,7 +106,7 @@ public final class NotedHistory {
   public static ComparedHistory.Change noted(History history) {
     NotedHistory noted =
         new NotedHistory(history, history.controllerNotes(), Long.MIN_VALUE, Long.MAX_VALUE);
-    return logDirs -> noted.writeTo(logDirs.get(0));
+    return logDirs -> noted.log.writeTo(logDirs.get(0), DIRECTORY);
   }
 
   /**
@@ -130,16 +128,13 @@ public final class NotedHistory {
     return noted;
   }
 
-  void writeTo(Path logDir) {
-    log.write(logDir, DIRECTORY, "%020d.log".formatted(logStartOffset), log.bytes());
+  /** By their paths within a log dir. */
+  Map<String, byte[]> files() {
+    Map<String, byte[]> files = new HashMap<>(log.files(DIRECTORY, logStartOffset));
     if (snapshot != null) {
-      log.write(logDir, DIRECTORY, "%020d-%010d.checkpoint".formatted(logStartOffset, 0), snapshot);
+      files.put(DIRECTORY + "/%020d-%010d.checkpoint".formatted(logStartOffset, 0), snapshot);
     }
-  }
-
-  /** Takes the metadata log out of the log dirs. */
-  static void remove(List<Path> logDirs) {
-    logDirs.forEach(logDir -> RamDirectory.delete(logDir.resolve(DIRECTORY)));
+    return files;
   }
 
   /** Source: {@code MetadataImage.write}, {@code RecordsSnapshotWriter}. */

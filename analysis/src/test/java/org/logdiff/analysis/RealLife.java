@@ -1,14 +1,16 @@
 package org.logdiff.analysis;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
@@ -20,9 +22,8 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryGenerator;
 import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.Life;
-import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.model.ReplicaBytes;
 import org.logdiff.analysis.model.ReplicaState;
-import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.witness.NotedTransactions;
@@ -49,10 +50,26 @@ final class RealLife {
 
   private final Witnessed life;
   private final long seed;
+  private final Map<String, byte[]> logs = new HashMap<>();
+
+  /** Copies of the metadata log, by the times at which they begin and end. */
+  private final Map<List<OptionalLong>, Map<String, byte[]>> metadata = new HashMap<>();
 
   RealLife(History history, long seed) {
     this.life = history.witness();
     this.seed = seed;
+    Map<List<CoordinatorNote>, Map<String, byte[]>> encoded = new HashMap<>();
+    for (ReplicaState replica : aftermath().replicas()) {
+      add(logs, replica, ReplicaBytes.of(replica));
+      List<CoordinatorNote> notes =
+          life.coordinatorNotes().getOrDefault(replica.nodeId(), List.of());
+      if (!notes.isEmpty()) {
+        add(
+            logs,
+            replica,
+            encoded.computeIfAbsent(notes, any -> NotedTransactions.files(notes, life.brokers())));
+      }
+    }
   }
 
   static RealLife of(long seed) {
@@ -83,66 +100,52 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
-    return compare(Set.of(knowledge)).get(knowledge);
-  }
-
-  /** The replicas are written once for all. */
-  Map<Knowledge, ComparisonReport> compare(Set<Knowledge> knowledges) {
-    Map<Knowledge, ComparisonReport> reports = new EnumMap<>(Knowledge.class);
-    try (RamDirectory directory = new RamDirectory()) {
-      List<Path> logDirs = writeLogs(directory.path());
-      if (knowledges.contains(Knowledge.METADATA)) {
-        writeMetadata(logDirs, Knowledge.METADATA);
-        reports.put(Knowledge.METADATA, ComparedHistory.compare(logDirs, OperatorStatement.NONE));
-        NotedHistory.remove(logDirs);
-      }
-      writeMetadata(logDirs, Knowledge.NO_METADATA);
-      for (Knowledge knowledge : knowledges) {
-        reports.computeIfAbsent(knowledge, k -> ComparedHistory.compare(logDirs, statement(k)));
-      }
+    try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
+      return ComparedHistory.compare(logDirs(directory.path()), statement(knowledge));
     }
-    return reports;
   }
 
   /** Writes the log dirs, and returns them. */
-  List<Path> write(Path parent, Knowledge knowledge) {
-    List<Path> logDirs = writeLogs(parent);
-    writeMetadata(logDirs, knowledge);
-    return logDirs;
-  }
-
-  private List<Path> writeLogs(Path parent) {
-    List<Path> logDirs = ReplicaWriter.write(aftermath(), parent);
-    Map<List<CoordinatorNote>, NotedTransactions> encoded = new HashMap<>();
-    for (int i = 0; i < logDirs.size(); i++) {
-      List<CoordinatorNote> notes = life.coordinatorNotes().get(replica(i).nodeId());
-      if (notes != null && !notes.isEmpty()) {
-        encoded
-            .computeIfAbsent(notes, any -> new NotedTransactions(notes, life.brokers()))
-            .writeTo(logDirs.get(i));
-      }
+  List<Path> write(Path parent, Knowledge knowledge) throws IOException {
+    for (Map.Entry<String, byte[]> file : files(knowledge).entrySet()) {
+      Path path = parent.resolve(file.getKey());
+      Files.createDirectories(path.getParent());
+      Files.write(path, file.getValue(), StandardOpenOption.CREATE_NEW);
+      Files.setLastModifiedTime(path, FileTime.fromMillis(aftermath().nowMs()));
     }
-    return logDirs;
+    return logDirs(parent);
   }
 
-  private ReplicaState replica(int index) {
-    return aftermath().replicas().get(index);
+  private List<Path> logDirs(Path parent) {
+    return aftermath().replicas().stream().map(replica -> parent.resolve(name(replica))).toList();
   }
 
-  private void writeMetadata(List<Path> logDirs, Knowledge knowledge) {
+  private static String name(ReplicaState replica) {
+    return "kafka" + replica.nodeId();
+  }
+
+  /** All that lies on the brokers' disks, by path. */
+  Map<String, byte[]> files(Knowledge knowledge) {
+    Map<String, byte[]> files = new HashMap<>(logs);
     OptionalLong fromMs =
         knowledge == Knowledge.METADATA ? OptionalLong.of(Long.MIN_VALUE) : trimmedAtMs();
-    if (fromMs.isEmpty()) {
-      return;
+    if (fromMs.isPresent()) {
+      for (ReplicaState replica : aftermath().replicas()) {
+        OptionalLong downSinceMs = life.downSinceMs(replica.nodeId());
+        add(
+            files,
+            replica,
+            metadata.computeIfAbsent(
+                List.of(fromMs, downSinceMs),
+                any -> NotedHistory.between(life, fromMs.getAsLong(), downSinceMs).files()));
+      }
     }
-    Map<OptionalLong, NotedHistory> encoded = new HashMap<>();
-    for (int i = 0; i < logDirs.size(); i++) {
-      encoded
-          .computeIfAbsent(
-              life.downSinceMs(replica(i).nodeId()),
-              untilMs -> NotedHistory.between(life, fromMs.getAsLong(), untilMs))
-          .writeTo(logDirs.get(i));
-    }
+    return files;
+  }
+
+  private static void add(
+      Map<String, byte[]> all, ReplicaState replica, Map<String, byte[]> files) {
+    files.forEach((path, bytes) -> all.put(name(replica) + "/" + path, bytes));
   }
 
   /** By the seed: no metadata log, one with nothing but a snapshot, or one with the later part. */

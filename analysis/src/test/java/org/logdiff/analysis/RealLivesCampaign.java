@@ -1,5 +1,6 @@
 package org.logdiff.analysis;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class RealLivesCampaign {
 
   private RealLivesCampaign() {}
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     if (arguments[0].equals("lay")) {
       long seed = Long.parseLong(arguments[3]);
       lay(
@@ -75,8 +76,7 @@ final class RealLivesCampaign {
       long seed = firstSeed + done - 1;
       RealLife life = RealLife.of(seed);
       HarmCheck truth = new HarmCheck(life.aftermath());
-      life.compare(knowledges)
-          .forEach((knowledge, report) -> tallies.get(knowledge).add(seed, truth, report));
+      tallies.forEach((knowledge, tally) -> tally.add(seed, truth, life.compare(knowledge)));
       if (done % LIVES_PER_STEP == 0) {
         System.out.println("up to seed " + seed + ": " + tallies);
       }
@@ -119,7 +119,7 @@ final class RealLivesCampaign {
     }
   }
 
-  private static void lay(RealLife life, Path directory, Knowledge knowledge) {
+  private static void lay(RealLife life, Path directory, Knowledge knowledge) throws IOException {
     List<String> command = new ArrayList<>(List.of("bin/logdiff"));
     life.write(directory, knowledge).forEach(logDir -> command.add(logDir.toString()));
     command.add("--partition foo-0");

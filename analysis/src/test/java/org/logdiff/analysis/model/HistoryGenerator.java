@@ -510,13 +510,33 @@ public final class HistoryGenerator {
     if (cut.isPresent() && chance(50)) {
       decide(cut.get());
     }
-    if (chance(25)) {
-      happen(new Event.Wait(options.config().producerIdExpirationMs()));
-      happen(new Event.ExpireProducers(Event.ALL));
-    }
     if (chance(40)) {
       cleanThoroughly();
     }
+    if (chance(25)) {
+      eraseTransactions();
+    }
+  }
+
+  /** Their producers stop and expire, and plain records supersede what they wrote. */
+  private void eraseTransactions() {
+    for (String producer : List.copyOf(transactional)) {
+      if (cluster.inTransaction(producer)) {
+        end(producer);
+      }
+      transactional.remove(producer);
+      replace(producer);
+    }
+    cluster.leader().batches().stream()
+        .filter(ModelBatch::isTransactionalData)
+        .flatMap(batch -> batch.records().stream())
+        .filter(record -> record.key() != null && chance(90))
+        .map(record -> new Write(record.key(), "v"))
+        .distinct()
+        .forEach(write -> happen(new Event.Append("", List.of(write), Codec.NONE)));
+    happen(new Event.Wait(options.config().producerIdExpirationMs()));
+    happen(new Event.ExpireProducers(Event.ALL));
+    cleanThoroughly();
   }
 
   /** One broker, or all; too shortly for anything to be lost. */

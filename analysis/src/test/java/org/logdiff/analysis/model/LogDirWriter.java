@@ -15,8 +15,8 @@ import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 /** Writes the files of a log dir that lie beside its partitions. */
 final class LogDirWriter {
 
-  private static final String CLUSTER_ID = "4MgMLMMHRs2DYTS4ys3m0Q";
-  private static final long BROKER_EPOCH = 16;
+  static final String CLUSTER_ID = "4MgMLMMHRs2DYTS4ys3m0Q";
+  static final long BROKER_EPOCH = 16;
 
   private final Path logDir;
   private final LogDirFailureChannel failures;
@@ -50,7 +50,7 @@ final class LogDirWriter {
     return ReplicaWriter.PARTITION;
   }
 
-  private static long recoveryPoint(ReplicaState replica) {
+  static long recoveryPoint(ReplicaState replica) {
     int last = replica.segments().size() - 1;
     return replica.cleanlyStopped()
         ? replica.logEndOffset()

@@ -32,12 +32,7 @@ public final class RamDirectory implements AutoCloseable {
 
   @Override
   public void close() {
-    delete(path);
-  }
-
-  /** Deletes a directory with all that is in it. */
-  public static void delete(Path directory) {
-    try (Stream<Path> tree = Files.walk(directory)) {
+    try (Stream<Path> tree = Files.walk(path)) {
       List<Path> deepestFirst = tree.sorted(Comparator.reverseOrder()).toList();
       for (Path each : deepestFirst) {
         Files.deleteIfExists(each);

@@ -39,8 +39,8 @@ public final class ReplicaWriter {
   private static final long DIRECTORY_ID_MOST_SIGNIFICANT_BITS = 0x6c6f67646972L;
 
   static final int INDEX_BYTES = 65536;
-  private static final int OFFSET_INDEX_ENTRY_BYTES = 8;
-  private static final int TIME_INDEX_ENTRY_BYTES = 12;
+  static final int OFFSET_INDEX_ENTRY_BYTES = 8;
+  static final int TIME_INDEX_ENTRY_BYTES = 12;
 
   private static final LogConfig CONFIG =
       new LogConfig(Map.of("segment.index.bytes", Integer.toString(INDEX_BYTES)));

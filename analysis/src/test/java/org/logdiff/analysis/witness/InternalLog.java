@@ -4,11 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -109,6 +111,21 @@ public final class InternalLog {
     return log.toByteArray();
   }
 
+  /** The files of the partition's directory, by their paths within a log dir. */
+  public Map<String, byte[]> files(String partition, long logStartOffset) {
+    return Map.of(
+        partition + "/%020d.log".formatted(logStartOffset),
+        bytes(),
+        partition + "/leader-epoch-checkpoint",
+        epochCheckpoint());
+  }
+
+  private byte[] epochCheckpoint() {
+    List<String> lines = new ArrayList<>(Arrays.asList("0", "" + epochs.size()));
+    lines.addAll(epochs);
+    return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
   /** Writes the partition's directory into a log dir. */
   public Path writeTo(Path logDir, String partition) {
     return write(logDir, partition, "00000000000000000000.log", bytes());
@@ -118,9 +135,7 @@ public final class InternalLog {
     try {
       Path directory = Files.createDirectories(logDir.resolve(partition));
       Files.write(directory.resolve(fileName), bytes);
-      List<String> lines = new ArrayList<>(Arrays.asList("0", "" + epochs.size()));
-      lines.addAll(epochs);
-      Files.write(directory.resolve("leader-epoch-checkpoint"), lines);
+      Files.write(directory.resolve("leader-epoch-checkpoint"), epochCheckpoint());
       return logDir;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.witness;
 
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.coordinator.transaction.TransactionLog;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
@@ -10,9 +10,11 @@ import org.logdiff.analysis.model.CoordinatorNote;
 
 /** The coordinator's log of a history, written with Kafka's own classes. */
 public final class NotedTransactions {
-  private final InternalLog log = new InternalLog();
+  private NotedTransactions() {}
 
-  public NotedTransactions(List<CoordinatorNote> notes, Brokers brokers) {
+  /** Those of {@code __transaction_state-0}, by their paths within a log dir. */
+  public static Map<String, byte[]> files(List<CoordinatorNote> notes, Brokers brokers) {
+    InternalLog log = new InternalLog();
     for (CoordinatorNote note : notes) {
       log.record(
           note.offset(),
@@ -20,11 +22,7 @@ public final class NotedTransactions {
           TransactionLog.keyToBytes(note.transactionalId()),
           value(note, brokers));
     }
-  }
-
-  /** Lays {@code __transaction_state-0} into a log dir. */
-  public void writeTo(Path logDir) {
-    log.writeTo(logDir, TransactionCoordinatorLog.TOPIC + "-0");
+    return log.files(TransactionCoordinatorLog.TOPIC + "-0", 0);
   }
 
   private static byte[] value(CoordinatorNote note, Brokers brokers) {
