@@ -20,6 +20,7 @@ import org.logdiff.analysis.evidence.ExaminedFiles;
 import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.evidence.ScanRequest;
 import org.logdiff.analysis.finding.Remedies;
+import org.logdiff.analysis.impact.Impacts;
 import org.logdiff.analysis.outline.OutlineReader;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -185,6 +186,7 @@ final class PartitionJob {
           compared.withNotes(
               new SplitTransactions(partition, comparison.examined().ledger(), witnesses.siblings())
                   .of(compared));
+      compared = Impacts.addedTo(compared, comparison.examined(), cluster.leadership().events());
       ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
       compared =
           compared.withBackground(

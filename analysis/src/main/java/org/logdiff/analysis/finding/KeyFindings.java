@@ -116,7 +116,7 @@ public final class KeyFindings {
                 + " is alive again there")
         .at(tombstone)
         .reasoning(steps)
-        .effects(effectsOfLostTombstone(key, replica))
+        .effects(effects(key))
         .remedy(Remedies.lostTombstone(context, replica.name(), !context.names(holders).isEmpty()))
         .exhibits(exhibits.toList())
         .picture(
@@ -213,7 +213,7 @@ public final class KeyFindings {
         .among(offset, place.candidates())
         .reasoning(steps)
         .assumptions(assumptions)
-        .effects(isLatent ? effects(key) : effectsOfLostTombstone(key, replica))
+        .effects(effects(key))
         .remedy(
             isLatent
                 ? Remedies.goneBeforeCatchUp(context, replica.name())
@@ -302,12 +302,6 @@ public final class KeyFindings {
         ? List.of()
         : new Timeline(context)
             .ofRecord("the tombstone", tombstone.offset(), tombstone.timestamp(), tombstone.mask());
-  }
-
-  private List<Effect> effectsOfLostTombstone(KeyEvaluation key, Replica late) {
-    List<Effect> effects = new ArrayList<>(effects(key));
-    CoordinatorEffects.ofLostTombstone(context.topic(), late.name()).ifPresent(effects::add);
-    return effects;
   }
 
   private List<Effect> effects(KeyEvaluation key) {

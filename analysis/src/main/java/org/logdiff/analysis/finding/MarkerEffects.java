@@ -40,8 +40,6 @@ final class MarkerEffects {
     Optional<ProducerEvent.Kind> own = transactions.ownOutcome(r, part);
     if (own.isEmpty()) {
       effects.add(pinned(context, r));
-      CoordinatorEffects.ofOpenTransaction(context.topic(), context.name(r))
-          .ifPresent(effects::add);
     } else if (decisions.settled(part).isPresent() && transactions.ledger().hasRecords(r, part)) {
       long stable = context.lastStableOffsets()[r];
       String notYet =

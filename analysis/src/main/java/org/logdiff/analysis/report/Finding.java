@@ -131,6 +131,11 @@ public record Finding(
     return toBuilder().remedy(steps).build();
   }
 
+  /** The same finding with another form of its key. */
+  public Finding withKey(KeyEvidence other) {
+    return toBuilder().key(other).build();
+  }
+
   /** The same finding with other effects. */
   public Finding withEffects(List<Effect> others) {
     return toBuilder().effects(others).build();

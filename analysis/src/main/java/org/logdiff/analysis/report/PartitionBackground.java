@@ -14,28 +14,45 @@ import java.util.stream.Stream;
  *     given
  * @param clusterId null if unknown
  * @param leaders who led when, the latest ones; empty without findings
+ * @param impacts what the losses do to coordinators, Streams or Connect; by replica, the gravest
+ *     first
  */
 public record PartitionBackground(
     List<Finding> knownFindings,
     List<GroupStanding> readers,
     String clusterId,
-    List<TimelineEntry> leaders) {
+    List<TimelineEntry> leaders,
+    List<Impact> impacts) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
+    impacts = List.copyOf(impacts);
+  }
+
+  /** Without impacts. */
+  public PartitionBackground(
+      List<Finding> knownFindings,
+      List<GroupStanding> readers,
+      String clusterId,
+      List<TimelineEntry> leaders) {
+    this(knownFindings, readers, clusterId, leaders, List.of());
+  }
+
+  public PartitionBackground withImpacts(List<Impact> others) {
+    return new PartitionBackground(knownFindings, readers, clusterId, leaders, others);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
-    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId, leaders);
+    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId, leaders, impacts);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
-    return new PartitionBackground(knownFindings, readers, id, List.copyOf(reigns));
+    return new PartitionBackground(knownFindings, readers, id, List.copyOf(reigns), impacts);
   }
 
-  /** Readers of nothing but known findings are left out with them. */
+  /** Readers and impacts of nothing but known findings are left out with them. */
   PartitionBackground withKnown(Stream<Finding> further) {
     List<Finding> known = Stream.concat(knownFindings.stream(), further).toList();
     Set<String> fingerprints = known.stream().map(Finding::fingerprint).collect(Collectors.toSet());
@@ -47,6 +64,9 @@ public record PartitionBackground(
                 .filter(reader -> !fingerprints.containsAll(reader.fingerprints()))
                 .toList(),
         clusterId,
-        leaders);
+        leaders,
+        impacts.stream()
+            .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
+            .toList());
   }
 }

@@ -3,14 +3,18 @@ package org.logdiff.cli.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.cli.text.EffectLines;
+import org.logdiff.cli.text.ImpactSection;
 import org.logdiff.cli.text.KeyLine;
 import org.logdiff.cli.text.Phrases;
 
@@ -18,6 +22,8 @@ import org.logdiff.cli.text.Phrases;
 final class FindingArticle {
   /** Beyond, marks take the place of words. */
   private static final int MOST_COLUMNS = 4;
+
+  private static final int MOST_IMPACTS = 20;
 
   private final HtmlWriter html;
   private final KeyLine keys;
@@ -51,6 +57,25 @@ final class FindingArticle {
     exhibits(finding);
     html.end();
     html.endLine();
+  }
+
+  /** What a partition's findings mean together. */
+  void impacts(PartitionReport partition) throws IOException {
+    Map<String, List<Impact>> byLead = ImpactSection.byLead(partition);
+    if (!byLead.isEmpty()) {
+      html.element("h3", ImpactSection.TITLE);
+    }
+    for (Map.Entry<String, List<Impact>> replica : byLead.entrySet()) {
+      List<Impact> all = replica.getValue();
+      html.element("p", replica.getKey() + ":").begin("ul");
+      for (Impact impact : all.subList(0, Math.min(all.size(), MOST_IMPACTS))) {
+        html.element("li", keys.of(impact.statement()));
+      }
+      if (all.size() > MOST_IMPACTS) {
+        html.element("li", "and " + (all.size() - MOST_IMPACTS) + " more; the JSON has all.");
+      }
+      html.endLine();
+    }
   }
 
   /** Of a finding's place on the page. */

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
@@ -24,6 +25,7 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.text.ImpactSection;
 import org.logdiff.cli.text.KeyLine;
 import org.logdiff.cli.text.Phrases;
 
@@ -163,6 +165,10 @@ public final class HtmlReport {
     html.element("h1", headline(report.verdict()));
     if (overview.consequence().isPresent()) {
       html.element("p", overview.consequence().get(), "class", "consequence");
+    }
+    List<String> failing = ImpactSection.failingCoordinators(overview.gravestFirst());
+    for (String line : failing.subList(0, Math.min(failing.size(), FindingGroup.FEW))) {
+      html.element("p", line, "class", "consequence");
     }
     html.element("p", counts(report.partitions()));
     html.endLine();

@@ -58,6 +58,7 @@ final class PartitionSection {
     VerdictBadge.write(html, partition.verdict());
     html.endLine();
     brief(whole);
+    article.impacts(whole);
     for (FindingGroup group : FindingGroup.of(whole.findings())) {
       if (group.isMany()) {
         html.element(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.key.WellFormedText;
@@ -15,13 +16,15 @@ import org.logdiff.cli.key.WellFormedText;
  * @param hash of the bytes
  * @param text the key, if shown and well-formed UTF-8; else left out
  * @param base64 the key, if shown and not well-formed UTF-8; else left out
+ * @param decoded what a key of a coordinator's topic stands for; else left out
  */
-@JsonPropertyOrder({"size", "hash", "text", "base64"})
+@JsonPropertyOrder({"size", "hash", "text", "base64", "decoded"})
 record KeyJson(
     int size,
     String hash,
     @JsonInclude(JsonInclude.Include.NON_NULL) String text,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String base64) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String base64,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String decoded) {
   static KeyJson of(KeyEvidence key, KeyDisclosure disclosure) {
     if (key == null) {
       return null;
@@ -32,6 +35,7 @@ record KeyJson(
         key.bytes().length(),
         disclosure.digest(key.bytes()),
         shown ? text.orElse(null) : null,
-        shown && text.isEmpty() ? Base64.getEncoder().encodeToString(key.bytes().toArray()) : null);
+        shown && text.isEmpty() ? Base64.getEncoder().encodeToString(key.bytes().toArray()) : null,
+        key.decoded() == null ? null : disclosure.decoded(key, UnaryOperator.identity()));
   }
 }

@@ -36,7 +36,8 @@ import org.logdiff.cli.key.KeyDisclosure;
   "sinceMs",
   "since",
   "now",
-  "groups"
+  "groups",
+  "impacts"
 })
 record PartitionJson(
     String partition,
@@ -60,7 +61,8 @@ record PartitionJson(
     Long sinceMs,
     String since,
     String now,
-    List<GroupJson> groups) {
+    List<GroupJson> groups,
+    List<ImpactJson> impacts) {
   /**
    * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
    * of that name gets the findings'.
@@ -111,7 +113,8 @@ record PartitionJson(
         since.map(TimelineEntry::fromMs).orElse(null),
         since.map(TimelineEntry::statement).orElse(null),
         brief.map(Brief::now).orElse(null),
-        FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList());
+        FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
+        report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList());
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

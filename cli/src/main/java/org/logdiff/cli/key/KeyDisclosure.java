@@ -1,6 +1,9 @@
 package org.logdiff.cli.key;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.Bytes;
 
 /**
@@ -23,6 +26,31 @@ public record KeyDisclosure(boolean showsAll, Optional<String> revealed, Optiona
 
   public boolean shows(Bytes key) {
     return showsAll || reveals(key);
+  }
+
+  /**
+   * A name that was read from a key, or the beginning of its hash. Partitions are named all over a
+   * report, so only a redacted one hides them.
+   *
+   * @param quoted makes of a name what is printed
+   */
+  public String name(NamedText.Name name, UnaryOperator<String> quoted) {
+    if (shows(name)) {
+      return name.role() == NamedText.Role.PARTITION ? name.value() : quoted.apply(name.value());
+    }
+    String digest = digest(Bytes.ofUtf8(name.value()));
+    return digest.substring(0, digest.indexOf(':') + 1 + LEAST_DIGITS);
+  }
+
+  public boolean shows(NamedText.Name name) {
+    return shows(Bytes.ofUtf8(name.value()))
+        || (name.role() == NamedText.Role.PARTITION && salt.isEmpty());
+  }
+
+  /** What a decoded key stands for; the names of a key that is shown are shown too. */
+  public String decoded(KeyEvidence key, UnaryOperator<String> quoted) {
+    KeyDisclosure names = shows(key.bytes()) ? of(true) : this;
+    return key.decoded().text(name -> names.name(name, quoted));
   }
 
   /** Whether this key was asked for by its hash. */

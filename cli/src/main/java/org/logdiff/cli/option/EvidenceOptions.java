@@ -15,6 +15,7 @@ import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.redact.HiddenNames;
 import org.logdiff.cli.redact.Redaction;
+import org.logdiff.format.Bytes;
 import picocli.CommandLine.Option;
 
 /** What evidence holds and what is kept out of it. */
@@ -135,8 +136,12 @@ public final class EvidenceOptions {
     public Optional<String> unrevealed(ComparisonReport report) {
       boolean isThere =
           report.partitions().stream()
-              .flatMap(partition -> partition.findings().stream())
-              .anyMatch(finding -> finding.key() != null && keys.reveals(finding.key().bytes()));
+                  .flatMap(partition -> partition.findings().stream())
+                  .anyMatch(finding -> finding.key() != null && keys.reveals(finding.key().bytes()))
+              || report.partitions().stream()
+                  .flatMap(partition -> partition.background().impacts().stream())
+                  .flatMap(impact -> impact.statement().names().stream())
+                  .anyMatch(name -> keys.reveals(Bytes.ofUtf8(name.value())));
       return keys.revealed()
           .filter(hash -> !isThere)
           .map(hash -> "--reveal " + hash + ": no finding shown is about a key with this hash")

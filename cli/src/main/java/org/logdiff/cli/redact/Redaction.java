@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionOutline;
@@ -110,7 +111,20 @@ public final class Redaction {
         background.knownFindings().stream().map(this::of).toList(),
         background.readers() == null ? null : background.readers().stream().map(this::of).toList(),
         null,
-        background.leaders());
+        background.leaders(),
+        background.impacts().stream().map(this::of).toList());
+  }
+
+  /** Its names are hidden as keys are: by the renderers, with the salt. */
+  private Impact of(Impact impact) {
+    return new Impact(
+        impact.kind(),
+        of(impact.replica()),
+        impact.isLeader(),
+        impact.fingerprints().stream().map(this::fingerprint).toList(),
+        impact.statement(),
+        impact.offset(),
+        impact.expectedOffset());
   }
 
   private GroupStanding of(GroupStanding reader) {

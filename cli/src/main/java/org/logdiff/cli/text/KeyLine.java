@@ -2,6 +2,7 @@ package org.logdiff.cli.text;
 
 import java.util.Optional;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.key.WellFormedText;
@@ -23,7 +24,24 @@ public final class KeyLine {
   }
 
   public String of(KeyEvidence key) {
-    Bytes bytes = key.bytes();
+    if (key.decoded() == null) {
+      return of(key.bytes());
+    }
+    String decoded = disclosure.decoded(key, printable::quoted);
+    return disclosure.shows(key.bytes()) ? decoded : decoded + " (" + of(key.bytes()) + ")";
+  }
+
+  /** Words with names that were read from keys. */
+  public String of(NamedText text) {
+    return text.text(name -> disclosure.name(name, printable::quoted));
+  }
+
+  /** Whether --show-keys would show more of them. */
+  boolean hidesNames(NamedText text) {
+    return disclosure.salt().isEmpty() && !text.names().stream().allMatch(disclosure::shows);
+  }
+
+  private String of(Bytes bytes) {
     String size = Phrases.count(bytes.length(), "byte", "bytes");
     if (!disclosure.shows(bytes)) {
       return size + ", " + shortened(disclosure.digest(bytes)) + "...";

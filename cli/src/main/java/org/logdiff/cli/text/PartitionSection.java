@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.Verdict;
 final class PartitionSection {
   private final Page page;
   private final FindingSection findings;
+  private final KeyLine keys;
 
   private final PlanSection plans;
   private final boolean showsAll;
@@ -25,6 +26,7 @@ final class PartitionSection {
     this.showsAll = showsAll;
     this.plans = new PlanSection(page);
     this.page = page;
+    this.keys = keys;
     this.findings = new FindingSection(page, keys);
   }
 
@@ -36,6 +38,7 @@ final class PartitionSection {
     if (brief.isPresent()) {
       render(brief.get());
     }
+    ImpactSection.render(partition, keys, showsAll, page);
     page.paragraph(2, extent(partition) + ", " + Phrases.count(bytes(partition), "byte", "bytes"));
     if (partition.topicId() != null) {
       page.paragraph(2, "topic id " + partition.topicId());
@@ -173,6 +176,7 @@ final class PartitionSection {
       page.item(2, "Wrong: ", brief.get().who());
       page.item(2, "Now:   ", brief.get().now());
     }
+    ImpactSection.renderBriefly(partition, keys, page);
     for (FindingGroup group : FindingGroup.of(partition.findings())) {
       findings.renderBriefly(group);
     }

@@ -80,6 +80,11 @@ public final class TextRenderer {
       page.paragraph(2, overview.consequence().get());
     }
     list(
+        "Coordinators",
+        ImpactSection.failingCoordinators(overview.gravestFirst()),
+        MOST_IN_OVERVIEW,
+        page);
+    list(
         "Brokers",
         overview.brokers().stream().map(OverviewLines::of).toList(),
         MOST_IN_OVERVIEW,

@@ -1,0 +1,40 @@
+package org.logdiff.analysis.report;
+
+import java.util.List;
+
+/**
+ * What a replica's losses do to a coordinator, to Kafka Streams or to Kafka Connect while that
+ * replica is the leader.
+ *
+ * @param isLeader whether the cluster's metadata shows the replica as the leader at its end
+ * @param fingerprints of the findings that it comes from
+ * @param statement whole sentences
+ * @param offset a group's committed or start offset by this replica; null if there is none
+ * @param expectedOffset the same by a replica without these losses
+ */
+public record Impact(
+    Kind kind,
+    String replica,
+    boolean isLeader,
+    List<String> fingerprints,
+    NamedText statement,
+    Long offset,
+    Long expectedOffset) {
+  /** The gravest first. */
+  public enum Kind {
+    COORDINATOR_CANNOT_LOAD,
+    OFFSET_PENDING,
+    OFFSET_DIFFERS,
+    TRANSACTION_RETURNS,
+    GROUP_RETURNS,
+    MEMBERS_RETURN,
+    GROUP_DIFFERS,
+    TRANSACTIONAL_ID_DIFFERS,
+    STREAMS_RESTORE,
+    CONNECT_RESTORE
+  }
+
+  public Impact {
+    fingerprints = List.copyOf(fingerprints);
+  }
+}

@@ -1,0 +1,80 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Samples;
+
+/** Real brokers gave group billing its deleted offset again, and group shipping none. */
+class ImpactsInReportsTest {
+  private static final List<Path> BROKERS = Samples.named("lost-group-offsets").brokers();
+  private static final List<String> PARTITION = List.of("-p", "__consumer_offsets-0");
+
+  @TempDir Path folder;
+
+  @Test
+  void namesAreShownOnlyIfAskedFor() throws IOException {
+    for (String output : outputs(List.of("--show-keys"))) {
+      assertTrue(output.contains("billing") && output.contains("shipping"), output);
+    }
+    for (String output : outputs(List.of())) {
+      assertTrue(output.contains("UNSTABLE_OFFSET_COMMIT") && output.contains("foo-0"), output);
+      assertFalse(output.contains("billing") || output.contains("shipping"), output);
+    }
+  }
+
+  @Test
+  void aRedactedReportHasNoHashThatCanBeGuessed() throws IOException {
+    String plain = impacts(BROKERS).at("/0/names/0/name").asText();
+    for (String output : outputs(List.of("--redact", secret(), "--redact-topics"))) {
+      assertTrue(output.contains("UNSTABLE_OFFSET_COMMIT"), output);
+      for (String hidden : List.of("billing", "shipping", "foo-0", plain)) {
+        assertFalse(output.contains(hidden), hidden);
+      }
+    }
+  }
+
+  @Test
+  void oneNameCanBeRevealed() throws IOException {
+    String hash = impacts(BROKERS).at("/0/names/0/name").asText();
+    SlimRuns.Run run = SlimRuns.run(BROKERS, PARTITION, "--reveal", hash);
+    assertEquals("", run.err());
+    assertTrue(run.out().contains("shipping") && !run.out().contains("billing"), run.out());
+  }
+
+  @Test
+  void slimCopiesTellTheSame() throws IOException {
+    JsonNode original = impacts(BROKERS);
+    assertEquals(original, impacts(SlimRuns.collect(BROKERS, folder, PARTITION.toArray())));
+    JsonNode redacted =
+        impacts(SlimRuns.collect(BROKERS, folder, "-p", PARTITION.get(1), "--redact", secret()));
+    assertEquals(original.size(), redacted.size());
+    assertEquals("offset-pending", redacted.at("/0/kind").asText());
+  }
+
+  private Path secret() throws IOException {
+    return Files.write(folder.resolve("secret"), new byte[32]);
+  }
+
+  private static JsonNode impacts(List<Path> brokers) throws IOException {
+    return JsonRun.of(brokers.get(0), brokers.get(1), brokers.get(2), "-p", PARTITION.get(1))
+        .at("/partitions/0/impacts");
+  }
+
+  /** The text, the page and the JSON. */
+  private List<String> outputs(List<Object> options) throws IOException {
+    Path place = Files.createTempDirectory(folder, "run");
+    Path page = place.resolve("report.html");
+    Path json = place.resolve("evidence.json");
+    SlimRuns.Run run = SlimRuns.run(BROKERS, PARTITION, options, "--report", page, "--json", json);
+    return List.of(run.out(), Files.readString(page), Files.readString(json));
+  }
+}
