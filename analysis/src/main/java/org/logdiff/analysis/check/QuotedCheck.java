@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -22,6 +24,25 @@ public record QuotedCheck(
     Map<String, List<Finding>> logDirs,
     Map<String, CheckedPartition> partitions,
     List<NotExamined> notes) {
+  /** It is read from JSON, in which anything may be missing. */
+  public QuotedCheck {
+    logDirs.values().forEach(findings -> requireWhole(findings, List.of()));
+    requireWhole(List.of(), notes);
+    for (CheckedPartition checked : partitions.values()) {
+      Stream.of(checked.partition(), checked.replica().directory())
+          .forEach(Objects::requireNonNull);
+      requireWhole(checked.findings(), checked.notExamined());
+    }
+  }
+
+  private static void requireWhole(List<Finding> findings, List<NotExamined> notes) {
+    Stream.<Object>concat(
+            findings.stream()
+                .flatMap(f -> Stream.of(f.kind(), f.fingerprint(), f.confidence(), f.summary())),
+            notes.stream().flatMap(note -> Stream.of(note.what(), note.why())))
+        .forEach(Objects::requireNonNull);
+  }
+
   public static QuotedCheck of(CheckReport report) {
     QuotedCheck quoted = new QuotedCheck(new TreeMap<>(), new TreeMap<>(), report.notExamined());
     report

@@ -2,6 +2,7 @@ package org.logdiff.analysis.slim;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -61,7 +62,20 @@ public final class SlimJson {
    * @param move null to leave paths as they are
    */
   static <T> T read(byte[] json, Class<T> type, Move move) throws IOException {
-    return MAPPER.readerFor(type).withAttribute(Move.class, move).readValue(json);
+    String why = "null";
+    try {
+      T read = MAPPER.readerFor(type).withAttribute(Move.class, move).readValue(json);
+      if (read != null) {
+        return read;
+      }
+    } catch (JsonProcessingException e) {
+      why = e.getOriginalMessage();
+    }
+    // Its hash is right, so that it was written so.
+    throw new IOException(
+        "this slim copy holds JSON that cannot be read here ("
+            + why
+            + "); read it with the logdiff that has collected it");
   }
 
   private static final class PathReader extends JsonDeserializer<Path> {

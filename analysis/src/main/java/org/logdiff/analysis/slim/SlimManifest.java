@@ -1,5 +1,6 @@
 package org.logdiff.analysis.slim;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,10 @@ public record SlimManifest(
   public static final int VERSION = 1;
 
   public SlimManifest {
-    Objects.requireNonNull(logDir);
+    logDir = Path.of(logDir).toString();
     Objects.requireNonNull(selection);
     notes = List.copyOf(notes);
-    files = Collections.unmodifiableMap(new TreeMap<>(files));
+    files = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(files)));
   }
 
   /**
@@ -41,9 +42,17 @@ public record SlimManifest(
    * @param xxh3 of the copy, in hexadecimal digits
    * @param originalSha256 null unless it was asked for
    */
-  public record Entry(
-      String xxh3, long originalBytes, long lastModifiedMs, String originalSha256) {}
+  public record Entry(String xxh3, long originalBytes, long lastModifiedMs, String originalSha256) {
+    public Entry {
+      Objects.requireNonNull(xxh3, "xxh3");
+    }
+  }
 
   /** As {@code NotExamined} in a report. */
-  public record Note(String what, String why, boolean leavesVerdictOpen, boolean isRemark) {}
+  public record Note(String what, String why, boolean leavesVerdictOpen, boolean isRemark) {
+    public Note {
+      Objects.requireNonNull(what, "what");
+      Objects.requireNonNull(why, "why");
+    }
+  }
 }

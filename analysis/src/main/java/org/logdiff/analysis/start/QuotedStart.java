@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -22,6 +24,20 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  *     missing
  */
 public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
+  /** It is read from JSON, in which anything may be missing. */
+  public QuotedStart {
+    hazards.forEach(QuotedStart::requireWhole);
+    for (LoadedLog log : logs.values()) {
+      Stream.of(log.partition(), log.directory(), log.use()).forEach(Objects::requireNonNull);
+      log.segments().forEach(segment -> Objects.requireNonNull(segment.fate()));
+      log.hazards().forEach(QuotedStart::requireWhole);
+    }
+  }
+
+  private static void requireWhole(Hazard hazard) {
+    Stream.of(hazard.cause(), hazard.path(), hazard.seen()).forEach(Objects::requireNonNull);
+  }
+
   /** Replays it for some partitions and the metadata log. */
   public static QuotedStart of(
       LogDirectory listing,
