@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.evidence.ExhibitReader;
@@ -51,6 +52,14 @@ public final class ClusterComparison {
   public record Outcomes(
       List<Outcome> partitions, List<String> failures, List<NotExamined> notes) {}
 
+  /**
+   * Replicas that no partition's report tells of.
+   *
+   * @param replicas how many were not compared with any other
+   * @param notes of those that are missing by accident
+   */
+  public record Uncompared(TopicPartition partition, int replicas, List<NotExamined> notes) {}
+
   /** Finds the partitions. Bad input is in the failures, never an exception. */
   public ClusterComparison(ComparisonRequest request) {
     this(request, new PagePool(request.memoryBytes()));
@@ -69,7 +78,10 @@ public final class ClusterComparison {
     witnesses =
         new Witnesses(
             resolver.logDirs(),
-            sources.keySet().stream().map(TopicPartition::topic).distinct().toList(),
+            Stream.concat(sources.keySet().stream(), resolver.lone().keySet().stream())
+                .map(TopicPartition::topic)
+                .distinct()
+                .toList(),
             sources.values().stream()
                 .flatMap(List::stream)
                 .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
@@ -105,6 +117,55 @@ public final class ClusterComparison {
     return resolver.notes();
   }
 
+  /**
+   * Of partitions that only one given broker holds, or whose directories were left out of a copy.
+   */
+  public List<Uncompared> uncompared() {
+    List<Uncompared> uncompared = new ArrayList<>();
+    resolver.lone().forEach((partition, source) -> uncompared.add(lone(partition, source)));
+    resolver
+        .leftOut()
+        .forEach(
+            (partition, brokers) -> {
+              if (!placement(partition).isKnown()) {
+                uncompared.add(
+                    new Uncompared(
+                        partition,
+                        brokers.size(),
+                        brokers.stream()
+                            .map(
+                                broker ->
+                                    new NotExamined(
+                                        broker,
+                                        partition.toString(),
+                                        "its recovery-point-offset-checkpoint lists this partition, but the directory is not there; see whether it was left out of the copy",
+                                        true))
+                            .toList()));
+              }
+            });
+    return uncompared;
+  }
+
+  private Uncompared lone(TopicPartition partition, ReplicaSource source) {
+    Placement placement = placement(partition);
+    Optional<Integer> node =
+        source.logDir().meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
+    MissingReplicas missing = new MissingReplicas(placement, List.of(node), resolver.given());
+    return new Uncompared(
+        partition,
+        missing.count() == 0 ? 0 : missing.count() + 1,
+        missing
+            .note()
+            .filter(NotExamined::leavesVerdictOpen)
+            .map(note -> new NotExamined(null, partition + ": " + note.what(), note.why(), true))
+            .stream()
+            .toList());
+  }
+
+  private Placement placement(TopicPartition partition) {
+    return Placement.of(partition, witnesses.latestTopic(partition), request.config());
+  }
+
   /** Compares some of the {@link #partitions}, several at once. */
   public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
     return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Comparison.Sequel.NONE);
@@ -126,7 +187,7 @@ public final class ClusterComparison {
             new Capacity(request.threads(), memory, atOnce),
             witnesses,
             resolver.logDirs(),
-            resolver.nodeIds(),
+            resolver.given(),
             sequel);
     List<PartitionJob> jobs = new ArrayList<>();
     for (TopicPartition partition : partitions) {

@@ -58,10 +58,16 @@ public final class Comparison {
       failures.addAll(outcome.failures());
       notes.addAll(outcome.notes());
     }
+    List<ClusterComparison.Uncompared> uncompared = cluster.uncompared();
+    uncompared.forEach(partition -> notes.addAll(partition.notes()));
     failures.addAll(outcomes.failures());
     notes.addAll(outcomes.notes());
     return new ComparisonReport(
-        ComparisonReport.verdict(reports, failures, notes), reports, failures, notes);
+        ComparisonReport.verdict(reports, failures, notes),
+        reports,
+        failures,
+        notes,
+        uncompared.stream().mapToLong(ClusterComparison.Uncompared::replicas).sum());
   }
 
   private static long sizeBytes(Path replica) {

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -27,12 +26,14 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.request.GivenBrokers;
 import org.logdiff.analysis.risk.UncleanedDifferences;
 import org.logdiff.analysis.sibling.SplitTransactions;
 import org.logdiff.analysis.start.ReplicaStarts;
@@ -66,7 +67,7 @@ final class PartitionJob {
       Capacity capacity,
       Witnesses witnesses,
       Map<Path, String> logDirs,
-      Set<Integer> givenNodes,
+      GivenBrokers given,
       Comparison.Sequel sequel) {}
 
   /**
@@ -104,7 +105,11 @@ final class PartitionJob {
       List<ReplicaSource> placed =
           work.request().ignoresIds()
               ? sources
-              : new PlacedReplicas(partition, work.witnesses().latestTopic(partition), notes)
+              : new PlacedReplicas(
+                      partition,
+                      work.witnesses().latestTopic(partition),
+                      work.request().config(),
+                      notes)
                   .of(sources, ids);
       if (placed.size() < 2) {
         tellOfOne(placed);
@@ -121,7 +126,7 @@ final class PartitionJob {
                 null, partition.toString(), "compared although its topic ids differ", false, true));
       }
       topicId = ids.values().stream().findFirst().orElse(null);
-      open(placed, replicas);
+      open(placed, topicId, replicas);
       if (replicas.size() < 2 || replicas.size() > MOST_REPLICAS) {
         failures.add(
             partition
@@ -152,7 +157,7 @@ final class PartitionJob {
     Witnesses witnesses = work.witnesses();
     List<ExaminedFiles> files = files(replicas);
     ClusterWord cluster = witnesses.clusterOf(partition, topicId);
-    ReplicasNotGiven.note(cluster, replicas, work.givenNodes()).ifPresent(notes::add);
+    Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
     try (PartitionComparison comparison =
         new PartitionComparison(
             new ScanRequest(
@@ -179,6 +184,7 @@ final class PartitionJob {
         notes.add(0, ofTwoLogs.get());
         return empty(topicId);
       }
+      compared = compared.withBackground(compared.background().withCoverage(coverage));
       work.capacity().keep(compared.findings().size());
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
@@ -276,10 +282,17 @@ final class PartitionJob {
         partition.toString(), topicId, Verdict.UNDETERMINED, List.of(), List.of(), 0, null, notes);
   }
 
-  private void open(List<ReplicaSource> placed, List<Replica> replicas) {
+  private void open(List<ReplicaSource> placed, String topicId, List<Replica> replicas) {
+    TopicConfiguration configuration =
+        work.witnesses().configurationOf(partition, topicId, work.request().config());
     for (ReplicaSource source : placed) {
       try {
-        ReplicaOpener.open(source, notes, failures).ifPresent(replicas::add);
+        ReplicaOpener.open(source, configuration.isTiered(), notes, failures)
+            .map(
+                replica ->
+                    PartitionCoverage.withCluster(
+                        replica, source.logDir(), work.witnesses().metadata(), configuration))
+            .ifPresent(replicas::add);
       } catch (IOException e) {
         failures.add(partition + " on " + source.name() + ": " + Unreadable.why(e));
         notes.add(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TopicHistory;
@@ -17,7 +18,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * it is no replica, and nothing is wrong with it.
  *
  * <table>
- *   <caption>What is left aside, if the cluster's metadata knows</caption>
+ *   <caption>What is left aside, if the cluster's metadata or a description knows</caption>
  *   <tr><td>the topic of that name has another topic id, and some other directory has that one</td>
  *   <td>a replica of a topic that was deleted</td></tr>
  *   <tr><td>the partition is assigned to other nodes</td><td>a replica that was moved away</td></tr>
@@ -26,13 +27,19 @@ import org.logdiff.format.checkpoint.MetaProperties;
 final class PlacedReplicas {
   private final TopicPartition partition;
   private final Optional<TopicHistory> topic;
+  private final List<Integer> assigned;
   private final List<NotExamined> notes;
 
   /**
    * @param topic the latest of that name, by the cluster's metadata
    * @param notes takes what is left aside
    */
-  PlacedReplicas(TopicPartition partition, Optional<TopicHistory> topic, List<NotExamined> notes) {
+  PlacedReplicas(
+      TopicPartition partition,
+      Optional<TopicHistory> topic,
+      GivenConfig given,
+      List<NotExamined> notes) {
+    this.assigned = Placement.of(partition, topic, given).replicas();
     this.partition = partition;
     this.topic = topic.filter(t -> t.removed().isEmpty());
     this.notes = notes;
@@ -44,17 +51,14 @@ final class PlacedReplicas {
    * @param topicIds by source; one that has none in its files is missing
    */
   List<ReplicaSource> of(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
-    if (topic.isEmpty()) {
-      return sources;
-    }
-    String current = topic.get().topicId().toString();
-    if (!topicIds.containsValue(current)) {
+    String current = topic.map(latest -> latest.topicId().toString()).orElse("");
+    if (topic.isPresent() && !topicIds.containsValue(current)) {
       return sources;
     }
     List<ReplicaSource> placed = new ArrayList<>();
     for (ReplicaSource source : sources) {
       String topicId = topicIds.getOrDefault(source, current);
-      if (!topicId.equals(current)) {
+      if (topic.isPresent() && !topicId.equals(current)) {
         leaveAside(
             source, "of a topic that was deleted: its topic id is " + topicId + ", now " + current);
       } else if (isElsewhere(source)) {
@@ -71,25 +75,18 @@ final class PlacedReplicas {
   }
 
   private boolean isElsewhere(ReplicaSource source) {
-    return !assigned().isEmpty()
+    return !assigned.isEmpty()
         && source
             .logDir()
             .meta()
             .map(MetaProperties::nodeId)
-            .filter(id -> id.isPresent() && !assigned().contains(id.getAsInt()))
+            .filter(id -> id.isPresent() && !assigned.contains(id.getAsInt()))
             .isPresent();
   }
 
-  private List<Integer> assigned() {
-    return topic
-        .map(t -> t.partitions().get(partition.partition()))
-        .map(history -> history.last().replicas())
-        .orElse(List.of());
-  }
-
   private String nodes() {
-    return (assigned().size() == 1 ? "node " : "nodes ")
-        + assigned().stream().sorted().map(Object::toString).collect(Collectors.joining(", "));
+    return (assigned.size() == 1 ? "node " : "nodes ")
+        + assigned.stream().sorted().map(Object::toString).collect(Collectors.joining(", "));
   }
 
   private void leaveAside(ReplicaSource source, String why) {

@@ -2,7 +2,7 @@ package org.logdiff.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -49,7 +49,7 @@ public final class RiskAssessment {
     TopicPartition name = TopicPartition.parse(partition.partition()).orElseThrow();
     TopicConfiguration configuration =
         witnesses.configurationOf(name, partition.topicId(), request.config());
-    int assigned = witnesses.clusterOf(name, partition.topicId()).assignedNodes().size();
+    Placement placement = Placement.of(name, witnesses.clusterOf(name, partition.topicId()));
     risks.add(
         new PartitionRiskAssessment(
                 report,
@@ -59,7 +59,10 @@ public final class RiskAssessment {
                     request.atMs(),
                     request.comparison().listedFindings(),
                     memory,
-                    assigned == 0 ? OptionalInt.empty() : OptionalInt.of(assigned)),
+                    !placement.isr().isEmpty()
+                        ? Optional.of(placement.outOfIsr())
+                        : Optional.empty(),
+                    request.known()),
                 progress::advanced)
             .run());
   }
@@ -68,6 +71,7 @@ public final class RiskAssessment {
     boolean isOpen =
         !report.failures().isEmpty()
             || report.partitions().size() > risks.size()
+            || report.otherReplicasNotCompared() > 0
             || report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
     return risks.stream()
         .map(PartitionRisk::answer)

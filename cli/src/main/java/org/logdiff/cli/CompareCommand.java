@@ -50,6 +50,7 @@ import picocli.CommandLine.Parameters;
       "               [--json FILE] [--report FILE] [--color WHEN] [--show-keys]",
       "               [--show-values] [--manifest] [--known FILE] [--reveal HASH]",
       "               [--remedy-script FILE] [--redact FILE [--redact-topics]]",
+      "               [--require-all-replicas] [--run-name NAME]",
       "               [--threads N] [--memory SIZE] [--io-nice RATE]",
       "       logdiff COMMAND ..."
     },
@@ -95,6 +96,11 @@ final class CompareCommand extends ConsoleCommand {
           "Compare partitions of one name although the ids of their clusters or topics differ, as"
               + " after an upgrade or a restore that gave new ones.")
   private boolean ignoresIds;
+
+  @Option(
+      names = "--require-all-replicas",
+      description = "End with status 3 unless every replica is known to have been compared.")
+  private boolean requiresAllReplicas;
 
   @Option(names = "--all", description = "Tell every finding in full, and list healthy partitions.")
   private boolean showsAll;
@@ -157,7 +163,8 @@ final class CompareCommand extends ConsoleCommand {
       report = comparison.apply(request, progress);
     }
     report.failures().forEach(console::complain);
-    ComparisonReport unknown = settings.unknownOf(report);
+    ComparisonReport unknown =
+        settings.unknownOf(requiresAllReplicas ? report.requiringAllReplicas() : report);
     settings.unrevealed(unknown).ifPresent(console::complain);
     return ExitStatus.of(unknown)
         .and(write(settings.redaction(request), unknown, settings.keys(), start))

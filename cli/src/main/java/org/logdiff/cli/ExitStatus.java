@@ -98,6 +98,9 @@ public enum ExitStatus {
           case UNDETERMINED -> UNDETERMINED;
           case NOT_AT_RISK -> CLEAN;
         };
+    if (report.partitions().stream().anyMatch(partition -> partition.errorsElsewhere() > 0)) {
+      status = ERROR_FOUND;
+    }
     return report.failures().isEmpty() ? status : status.and(NOT_DONE);
   }
 

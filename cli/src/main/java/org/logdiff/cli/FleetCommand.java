@@ -26,6 +26,7 @@ import org.logdiff.cli.fleet.FleetSummary;
 import org.logdiff.cli.fleet.FleetWorker;
 import org.logdiff.cli.fleet.LocalResultFiles;
 import org.logdiff.cli.fleet.ResultFiles;
+import org.logdiff.cli.fleet.ShardStates;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.FleetOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -113,12 +114,15 @@ final class FleetCommand extends ConsoleCommand {
         return refuse("will not write to " + objection);
       }
       if (!merges) {
-        compare(evidence.toAbsolutePath().normalize(), results);
+        compare(evidence.toAbsolutePath().normalize(), results, new ShardStates(files));
       }
       if (shard != null) {
         return ExitStatus.CLEAN.code();
       }
       FleetSummary summary = results.merge();
+      if (merges) {
+        new ShardStates(files).merge(summary);
+      }
       FleetRenderer.publish(summary, files, console);
       return ExitStatus.of(summary).code();
     } catch (IOException e) {
@@ -128,11 +132,14 @@ final class FleetCommand extends ConsoleCommand {
     }
   }
 
-  private void compare(Path root, FleetResults results) throws IOException {
+  private void compare(Path root, FleetResults results, ShardStates states) throws IOException {
     Matcher part = SHARD.matcher(Objects.requireNonNullElse(shard, "0/1"));
     if (!part.matches() || Integer.parseInt(part.group(1)) >= Integer.parseInt(part.group(2))) {
       throw problem("--shard: '" + shard + "' is no shard; four are 0/4, 1/4, 2/4 and 3/4");
     }
+    int index = Integer.parseInt(part.group(1));
+    int count = Integer.parseInt(part.group(2));
+    states.started(index, count);
     FleetSettings settings =
         options.settings(spec.commandLine(), Build.current().toString(), console::complain);
     int threads = capacity.threads(spec.commandLine());
@@ -150,7 +157,7 @@ final class FleetCommand extends ConsoleCommand {
               return List.copyOf(bundles);
             });
     results.begin(plan);
-    List<Bundle> own = plan.shard(Integer.parseInt(part.group(1)), Integer.parseInt(part.group(2)));
+    List<Bundle> own = plan.shard(index, count);
     List<Bundle> left = results.notDone(own);
     console.advise(
         (shard == null ? "" : "Shard " + shard + ": ")
@@ -170,5 +177,6 @@ final class FleetCommand extends ConsoleCommand {
                     bundle.cluster(), done.merge(bundle.cluster(), bundle.weight(), Long::sum), 0);
               });
     }
+    states.finished(index, count);
   }
 }

@@ -1,8 +1,13 @@
 package org.logdiff.cli;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -13,10 +18,12 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.KnownFindings;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -43,14 +50,14 @@ import picocli.CommandLine.Parameters;
       "                    [--at TIME] [--config K=V]... [--ignore-ids]",
       "                    [--no-unclean-election] [--away BROKER]...",
       "                    [--json FILE] [--show-keys] [--color WHEN] [--threads N]",
-      "                    [--memory SIZE] [--io-nice RATE]"
+      "                    [--memory SIZE] [--io-nice RATE] [--known FILE]"
     },
     parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:Nothing is at risk.",
-      "1:Something is at risk.",
+      "1:Something is at risk, or the comparison finds an error.",
       "2:Something that was asked for could not be done.",
       "3:Nothing is at risk as far as was seen, but not everything was."
     })
@@ -82,6 +89,12 @@ final class RiskCommand extends ConsoleCommand {
       names = "--ignore-ids",
       description = "Compare partitions of one name although cluster or topic ids differ.")
   private boolean ignoresIds;
+
+  @Option(
+      names = "--known",
+      paramLabel = "FILE",
+      description = "Leave out the comparison's errors whose fingerprints are in FILE.")
+  private Path known;
 
   @Mixin private ConfigOption config;
 
@@ -155,6 +168,17 @@ final class RiskCommand extends ConsoleCommand {
     return new RiskRequest(
         comparison.with(given, ignoresIds).withStatement(statement.given(spec.commandLine())),
         atMs,
-        given);
+        given,
+        knownFingerprints());
+  }
+
+  private Set<String> knownFingerprints() {
+    try {
+      return known == null
+          ? Set.of()
+          : KnownFindings.read(known, LocalDate.now(ZoneOffset.UTC), console::complain);
+    } catch (IOException e) {
+      throw problem("--known " + known + ": " + OutputFile.reason(e));
+    }
   }
 }

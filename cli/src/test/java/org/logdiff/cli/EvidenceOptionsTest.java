@@ -38,7 +38,7 @@ class EvidenceOptionsTest {
     assertEquals(1, after.at("/partitions/0/findingsKnown").asInt());
     assertEquals(1, after.at("/topics/0/findingsKnown").asInt());
     TestConsole text = compare("lost-tombstone", "--known", known.toString());
-    assertTrue(text.out().contains("foo-0: consistent, 1 known"), text.out());
+    assertTrue(text.out().contains("foo-0: no new findings, 1 known"), text.out());
     assertTrue(text.out().contains("1 known finding is not shown."), text.out());
   }
 

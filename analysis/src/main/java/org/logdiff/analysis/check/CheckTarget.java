@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.Availability;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Segment;
@@ -41,7 +43,7 @@ record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> fi
             replica.logEndOffset(),
             replica.highWatermark(),
             replica.cleanedTo(),
-            replica.knowsCheckpoints(),
+            replica.inventory().with(EvidenceKind.PRODUCER_SNAPSHOTS, Availability.UNKNOWN),
             replica.leaderEpochs(),
             List.of(),
             replica.abortedTransactions(),

@@ -76,7 +76,8 @@ final class PartitionCheckup {
                 .map(m -> m.topicId().toString())
                 .orElse(null)
             : null;
-    Optional<Replica> opened = ReplicaOpener.open(source, notes, failures);
+    Optional<Replica> opened =
+        ReplicaOpener.open(source, configuration.isTiered(), notes, failures);
     if (opened.isEmpty()) {
       return new CheckedPartition(
           source.partition().toString(), topicId, null, List.of(), 0, notes);

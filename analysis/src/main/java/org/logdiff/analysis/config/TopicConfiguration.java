@@ -94,6 +94,23 @@ public final class TopicConfiguration {
     return areOwnSettingsKnown;
   }
 
+  /** Whether the topic uses tiered storage; empty if that is not known. */
+  public Optional<Boolean> isTiered() {
+    return Optional.of(valueAt(ConfigKey.REMOTE_STORAGE_ENABLE, Optional.empty(), AT_THE_END))
+        .filter(ConfigValue::isKnown)
+        .map(ConfigValue::asBoolean);
+  }
+
+  /** Whether the metadata reaches back to the topic's creation. */
+  public boolean isKnownSinceCreation() {
+    return sinceMs != FROM_EVER;
+  }
+
+  /** Whether a broker's properties file was given. */
+  public boolean hasBrokerFile() {
+    return given.fileOf(Optional.empty()).isPresent();
+  }
+
   /** What was given by hand. */
   public GivenConfig given() {
     return given;

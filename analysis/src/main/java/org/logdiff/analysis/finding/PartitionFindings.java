@@ -18,6 +18,7 @@ import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -227,7 +228,7 @@ public final class PartitionFindings {
   }
 
   private boolean hasNoCleanerCheckpoint() {
-    return replicas.stream().allMatch(r -> r.knowsCheckpoints() && r.cleanedTo().isEmpty());
+    return replicas.stream().allMatch(r -> r.inventory().lacks(EvidenceKind.CLEANER_CHECKPOINT));
   }
 
   private OffsetRange compared() {

@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,8 @@ public final class PlaceFinder {
     }
     List<Place> partitions = new ArrayList<>();
     List<Place> further = new ArrayList<>();
-    List<GivenEntry> fruitless = new ArrayList<>();
+    Map<DirectoryEntry, Boolean> fruitless = new LinkedHashMap<>();
+    List<String> fruitful = new ArrayList<>();
     boolean isAnyEmpty = false;
     for (DirectoryEntry entry : entries) {
       Optional<List<DirectoryEntry>> inside = look(entry);
@@ -77,11 +79,9 @@ public final class PlaceFinder {
       isAnyEmpty |= isWithoutRecords(entry, inside.get());
       List<Place> below = in(entry.path(), inside.get(), depth + 1);
       if (below.isEmpty()) {
-        fruitless.add(
-            GivenEntry.notUsed(
-                entry.path(),
-                inside.get().isEmpty() ? "is empty" : "holds no log dir and no partition directory",
-                false));
+        fruitless.put(entry, inside.get().isEmpty());
+      } else {
+        fruitful.add(entry.name());
       }
       for (Place found : below) {
         boolean isHere = found.kind() == Place.Kind.PARTITION && found.path().equals(entry.path());
@@ -93,9 +93,36 @@ public final class PlaceFinder {
     }
     partitions.addAll(further);
     if (!partitions.isEmpty()) {
-      unread.addAll(fruitless);
+      fruitless.forEach((entry, isEmpty) -> unread.add(withoutBroker(entry, isEmpty, fruitful)));
     }
     return partitions;
+  }
+
+  /**
+   * A failed mount or copy leaves a folder like this one: named as its neighbours are, or empty
+   * between several of them.
+   *
+   * @param neighbours the names of the folders beside it that hold something of a broker
+   */
+  private static GivenEntry withoutBroker(
+      DirectoryEntry entry, boolean isEmpty, List<String> neighbours) {
+    boolean isAccident =
+        (isEmpty
+                && neighbours.size() > 1
+                && !entry.name().equals("lost+found")
+                && !entry.name().startsWith("."))
+            || neighbours.stream()
+                .map(PlaceFinder::withoutNumbers)
+                .anyMatch(withoutNumbers(entry.name())::equals);
+    return GivenEntry.notUsed(
+        entry.path(),
+        (isEmpty ? "is empty" : "holds no log dir and no partition directory")
+            + (isAccident ? "; if it is a broker's, see whether its mount or copy has failed" : ""),
+        isAccident);
+  }
+
+  private static String withoutNumbers(String name) {
+    return name.replaceAll("\\d+", "0");
   }
 
   /** What is in a directory; an archive is one. Empty for a file, and for what may not be read. */

@@ -17,11 +17,12 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * @param directory the partition's directory
  * @param nodeId empty without meta.properties
  * @param segments by base offset, at least one
- * @param logStartOffset the higher of checkpoint and first base offset
+ * @param logStartOffset the higher of checkpoint and first base offset; with tiered storage the
+ *     local one
  * @param logEndOffset the offset after the last batch
  * @param highWatermark as stored; empty without an entry
  * @param cleanedTo first dirty offset as stored; empty without an entry
- * @param knowsCheckpoints whether the log dir's checkpoint files were there to be read
+ * @param inventory whether what is empty here is empty on the broker too, or unknown
  * @param snapshots producer states by their offset, ascending; only the intact ones
  * @param abortedTransactions entries of the {@code .txnindex} files, in order
  * @param deletedLogs {@code .log.deleted} files that are still there, and logs that make way for a
@@ -37,7 +38,7 @@ public record Replica(
     long logEndOffset,
     OptionalLong highWatermark,
     OptionalLong cleanedTo,
-    boolean knowsCheckpoints,
+    Inventory inventory,
     LeaderEpochs leaderEpochs,
     List<SnapshotAt> snapshots,
     List<AbortedIn> abortedTransactions,
@@ -60,6 +61,35 @@ public record Replica(
   /** The entries of its transaction indexes alone. */
   public List<AbortedTxn> abortedEntries() {
     return abortedTransactions.stream().map(AbortedIn::entry).toList();
+  }
+
+  public Replica with(Inventory other) {
+    return new Replica(
+        name,
+        directory,
+        nodeId,
+        segments,
+        logStartOffset,
+        logEndOffset,
+        highWatermark,
+        cleanedTo,
+        other,
+        leaderEpochs,
+        snapshots,
+        abortedTransactions,
+        deletedLogs,
+        lastStop);
+  }
+
+  public boolean knowsCheckpoints() {
+    return inventory.knows(EvidenceKind.CLEANER_CHECKPOINT);
+  }
+
+  /** Where the log starts if remote storage has offsets below the local start. */
+  public OptionalLong remoteStartOffset() {
+    return inventory.has(EvidenceKind.REMOTE_SEGMENTS)
+        ? leaderEpochs.firstStartOffset()
+        : OptionalLong.empty();
   }
 
   /** Whether an offset lies within the log. */

@@ -37,6 +37,20 @@ public final class ReplicaOpener {
    */
   public static Optional<Replica> open(
       ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
+    return open(source, Optional.empty(), notes, failures);
+  }
+
+  /**
+   * As above.
+   *
+   * @param isTiered by the topic's settings; empty if they are not known
+   */
+  public static Optional<Replica> open(
+      ReplicaSource source,
+      Optional<Boolean> isTiered,
+      List<NotExamined> notes,
+      List<String> failures)
+      throws IOException {
     for (int attempt = 1; ; attempt++) {
       List<NotExamined> found = new ArrayList<>();
       Optional<PartitionDirectory> directory = PartitionDirectory.list(source.directory());
@@ -70,7 +84,8 @@ public final class ReplicaOpener {
           // A transaction index may have been made since the first listing.
           PartitionDirectory latest = isSame ? again.get() : directory.get();
           Replica replica =
-              describe(source, latest, SegmentsAtStart.of(latest), segments, found, failures);
+              describe(
+                  source, isTiered, latest, SegmentsAtStart.of(latest), segments, found, failures);
           notes.addAll(found);
           return Optional.of(replica);
         }
@@ -108,6 +123,7 @@ public final class ReplicaOpener {
 
   private static Replica describe(
       ReplicaSource source,
+      Optional<Boolean> isTiered,
       PartitionDirectory directory,
       SegmentsAtStart atStart,
       List<Segment> segments,
@@ -122,10 +138,18 @@ public final class ReplicaOpener {
     long logEnd = LogEnd.find(segments);
     long logStart = logStart(source, firstOffset, logEnd, notes);
     LeaderEpochs epochs = leaderEpochs(directory, files);
+    Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, isTiered);
+    // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
       boolean isDeleting = logDir.isInUse() && !directory.leftoverSegments().isEmpty();
-      noteMissingStart(source, firstOffset, epochs, isDeleting, notes); // else it is named already
+      earlier.ifPresent(offsets -> notes.add(offsets.note(source.name(), isDeleting)));
     }
+    List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files);
+    Inventory inventory =
+        FileInventory.of(source, atStart.segments(), !snapshots.isEmpty(), epochs)
+            .with(
+                EvidenceKind.REMOTE_SEGMENTS,
+                earlier.map(EarlierOffsets::remote).orElse(Availability.ABSENT));
     return new Replica(
         source.name(),
         source.directory(),
@@ -139,9 +163,9 @@ public final class ReplicaOpener {
         logEnd,
         LogDir.entry(logDir.highWatermarks(), source.partition()),
         LogDir.entry(logDir.cleanerOffsets(), source.partition()),
-        logDir.cleanerOffsets().isPresent(),
+        inventory,
         epochs,
-        snapshots(directory, atStart, files),
+        snapshots,
         abortedTransactions(atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
@@ -166,37 +190,6 @@ public final class ReplicaOpener {
       return firstOffset;
     }
     return Math.max(firstOffset, stored.orElse(firstOffset));
-  }
-
-  /**
-   * Without its first segments a log looks as if retention had removed them. The stored log start
-   * is asked too, since with tiered storage epochs reach further back than the segments here;
-   * without that checkpoint it stays a remark.
-   */
-  private static void noteMissingStart(
-      ReplicaSource source,
-      long firstOffset,
-      LeaderEpochs epochs,
-      boolean isDeleting,
-      List<NotExamined> notes) {
-    Optional<OffsetCheckpoint> logStarts = source.logDir().logStartOffsets();
-    long expected =
-        Math.min(firstOffset, LogDir.entry(logStarts, source.partition()).orElse(firstOffset));
-    long known = epochs.firstStartOffset().orElse(expected);
-    if (known < expected) {
-      notes.add(
-          new NotExamined(
-              source.name(),
-              "offsets " + known + " to " + (firstOffset - 1),
-              "no segment holds them, though "
-                  + LeaderEpochCheckpoint.FILE_NAME
-                  + " says that the log begins at "
-                  + known
-                  + "; see whether files are missing in this copy",
-              // A running broker trims that checkpoint a moment after retention has deleted a
-              // segment.
-              logStarts.isPresent() && !isDeleting));
-    }
   }
 
   private static void noteLeftovers(

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -9,16 +10,53 @@ import java.util.Set;
  * @param failures what was asked for and could not be done; each says what, where and what to do
  * @param notExamined beyond what the partitions list themselves, as partitions that only one
  *     directory has
+ * @param otherReplicasNotCompared beyond those that the partitions count themselves
  */
 public record ComparisonReport(
     Verdict verdict,
     List<PartitionReport> partitions,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    long otherReplicasNotCompared) {
+
   public ComparisonReport {
     partitions = List.copyOf(partitions);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** With no replicas left out but those that the partitions count. */
+  public ComparisonReport(
+      Verdict verdict,
+      List<PartitionReport> partitions,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(verdict, partitions, failures, notExamined, 0);
+  }
+
+  /** How many replicas of the partitions asked for are known to exist and were not compared. */
+  public long replicasNotCompared() {
+    return otherReplicasNotCompared
+        + partitions.stream()
+            .mapToLong(partition -> partition.background().coverage().replicasNotCompared())
+            .sum();
+  }
+
+  /** The same, but undetermined wherever it is not certain that all replicas were compared. */
+  public ComparisonReport requiringAllReplicas() {
+    List<PartitionReport> others =
+        partitions.stream().map(PartitionReport::requiringAllReplicas).toList();
+    List<NotExamined> notes = new ArrayList<>(notExamined);
+    if (otherReplicasNotCompared > 0) {
+      notes.add(
+          new NotExamined(
+              null,
+              otherReplicasNotCompared + " replicas of partitions that only one given broker holds",
+              "all replicas are required",
+              true));
+    }
+    return new ComparisonReport(
+        verdict(others, failures, notes), others, failures, notes, otherReplicasNotCompared);
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
@@ -26,7 +64,11 @@ public record ComparisonReport(
     List<PartitionReport> others =
         partitions.stream().map(partition -> partition.without(knownFingerprints)).toList();
     return new ComparisonReport(
-        verdict(others, failures, notExamined), others, failures, notExamined);
+        verdict(others, failures, notExamined),
+        others,
+        failures,
+        notExamined,
+        otherReplicasNotCompared);
   }
 
   /** What partitions, failures, and what was given and not used come to. */

@@ -16,13 +16,15 @@ import java.util.stream.Stream;
  * @param leaders who led when, the latest ones; empty without findings
  * @param impacts what the losses do to coordinators, Streams or Connect; by replica, the gravest
  *     first
+ * @param coverage what there was to be compared
  */
 public record PartitionBackground(
     List<Finding> knownFindings,
     List<GroupStanding> readers,
     String clusterId,
     List<TimelineEntry> leaders,
-    List<Impact> impacts) {
+    List<Impact> impacts,
+    Coverage coverage) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
@@ -31,25 +33,31 @@ public record PartitionBackground(
     impacts = List.copyOf(impacts);
   }
 
-  /** Without impacts. */
+  /** Without impacts and coverage. */
   public PartitionBackground(
       List<Finding> knownFindings,
       List<GroupStanding> readers,
       String clusterId,
       List<TimelineEntry> leaders) {
-    this(knownFindings, readers, clusterId, leaders, List.of());
+    this(knownFindings, readers, clusterId, leaders, List.of(), Coverage.NONE);
   }
 
   public PartitionBackground withImpacts(List<Impact> others) {
-    return new PartitionBackground(knownFindings, readers, clusterId, leaders, others);
+    return new PartitionBackground(knownFindings, readers, clusterId, leaders, others, coverage);
+  }
+
+  public PartitionBackground withCoverage(Coverage other) {
+    return new PartitionBackground(knownFindings, readers, clusterId, leaders, impacts, other);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
-    return new PartitionBackground(knownFindings, List.copyOf(others), clusterId, leaders, impacts);
+    return new PartitionBackground(
+        knownFindings, List.copyOf(others), clusterId, leaders, impacts, coverage);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
-    return new PartitionBackground(knownFindings, readers, id, List.copyOf(reigns), impacts);
+    return new PartitionBackground(
+        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage);
   }
 
   /** Readers and impacts of nothing but known findings are left out with them. */
@@ -67,6 +75,7 @@ public record PartitionBackground(
         leaders,
         impacts.stream()
             .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
-            .toList());
+            .toList(),
+        coverage);
   }
 }

@@ -218,6 +218,33 @@ public record PartitionReport(
                 findings.stream().filter(f -> knownFingerprints.contains(f.fingerprint()))));
   }
 
+  /** The same, but undetermined unless it is certain that all replicas were compared. */
+  public PartitionReport requiringAllReplicas() {
+    Coverage coverage = background.coverage();
+    // The metadata log is on every node, and is assigned to none.
+    return coverage.hasAllReplicas() || replicas.isEmpty() || topic().equals("__cluster_metadata")
+        ? this
+        : judgedBy(
+            findings,
+            List.of(
+                new NotExamined(
+                    null,
+                    "the other replicas",
+                    coverage.replicasAssigned() == null
+                        ? "all are required, and nothing tells how many there are; give what kafka-topics.sh --describe prints with --config"
+                        : "all are required",
+                    true)));
+  }
+
+  /** The verdict if the known findings counted too. */
+  public Verdict verdictWithKnown() {
+    return findingsKnown == 0
+        ? verdict
+        : VerdictRule.of(
+            Stream.concat(findings.stream(), background.knownFindings().stream()).toList(),
+            notExamined);
+  }
+
   /** The same with another background. */
   public PartitionReport withBackground(PartitionBackground other) {
     return new PartitionReport(

@@ -20,6 +20,8 @@ import java.util.List;
  * @param remedy what to do, in order; empty if nothing is needed
  * @param errorsElsewhere findings of severity error that the comparison has, and that are no risk
  *     any more but have come true
+ * @param errors those findings
+ * @param absent the replicas that do not get what is written now
  */
 public record PartitionRisk(
     String partition,
@@ -36,8 +38,13 @@ public record PartitionRisk(
     List<Finding> findings,
     List<OverallRemedy.Step> remedy,
     long errorsElsewhere,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    List<Finding> errors,
+    List<AbsentReplica> absent) {
+
   public PartitionRisk {
+    errors = List.copyOf(errors);
+    absent = List.copyOf(absent);
     replicas = List.copyOf(replicas);
     settings = List.copyOf(settings);
     atRisk = List.copyOf(atRisk);
@@ -46,6 +53,56 @@ public record PartitionRisk(
     remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
   }
+
+  /** With errors only counted, and no replica absent. */
+  public PartitionRisk(
+      String partition,
+      String topicId,
+      Answer answer,
+      List<ReplicaBounds> replicas,
+      Integer replicasAssigned,
+      List<Setting> settings,
+      List<RecordAtRisk> atRisk,
+      long atRiskNotListed,
+      List<RecordAtRisk> kept,
+      long keptNotListed,
+      long held,
+      List<Finding> findings,
+      List<OverallRemedy.Step> remedy,
+      long errorsElsewhere,
+      List<NotExamined> notExamined) {
+    this(
+        partition,
+        topicId,
+        answer,
+        replicas,
+        replicasAssigned,
+        settings,
+        atRisk,
+        atRiskNotListed,
+        kept,
+        keptNotListed,
+        held,
+        findings,
+        remedy,
+        errorsElsewhere,
+        notExamined,
+        List.of(),
+        List.of());
+  }
+
+  /**
+   * A replica that is out of the ISR; or, where the ISR is not known, behind.
+   *
+   * @param name the replica's, or as in {@code node 2} if it was not given
+   * @param losesFromMs from when on the others may have removed a tombstone or marker that is
+   *     written at the report's time; {@link Long#MAX_VALUE} while compaction is paused
+   * @param losesEarlierFromMs the same for what was written right after it left; null if that time
+   *     is not known, or the replica was given, so that its needs are listed
+   * @param assumes the setting in words, if the times rest on one that is not known; else null
+   */
+  public record AbsentReplica(
+      String name, boolean isOutOfIsr, long losesFromMs, Long losesEarlierFromMs, String assumes) {}
 
   /** Whether anything is at risk. */
   public enum Answer {

@@ -48,6 +48,9 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, List<String>> impostors = new TreeMap<>();
   private final Map<Path, String> logDirs = new LinkedHashMap<>();
 
+  private final boolean areNamedOneByOne;
+  private final SortedMap<TopicPartition, ReplicaSource> lone = new TreeMap<>();
+  private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
   private final Set<Integer> nodeIds = new HashSet<>();
 
   /** Of all partitions. */
@@ -66,6 +69,7 @@ public final class RequestResolver {
     this.ignoresIds = ignoresIds;
     Intake intake = Intake.of(given);
     directories = intake.brokers();
+    areNamedOneByOne = directories.size() <= given.size();
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
   }
@@ -88,9 +92,21 @@ public final class RequestResolver {
     return Collections.unmodifiableMap(logDirs);
   }
 
-  /** Of the brokers of which a whole log dir was given. */
-  public Set<Integer> nodeIds() {
-    return Set.copyOf(nodeIds);
+  public GivenBrokers given() {
+    return new GivenBrokers(Set.copyOf(nodeIds), areNamedOneByOne);
+  }
+
+  /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
+  public SortedMap<TopicPartition, ReplicaSource> lone() {
+    return Collections.unmodifiableSortedMap(lone);
+  }
+
+  /**
+   * After {@link #resolve}: by wanted partition, the brokers that lack its directory although their
+   * checkpoints list it.
+   */
+  public SortedMap<TopicPartition, List<String>> leftOut() {
+    return Collections.unmodifiableSortedMap(leftOut);
   }
 
   /** The partitions to compare, each with at least two replicas; empty if nothing can be done. */
@@ -259,12 +275,33 @@ public final class RequestResolver {
               .orElseThrow();
       add(own, broker, partition.parent(), partition.directory(), name);
     }
+    noteLeftOut(broker);
     own.forEach(
         (partition, found) ->
             inUse(found)
                 .ifPresent(
                     source ->
                         sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(source)));
+  }
+
+  /**
+   * A broker rewrites its recovery points when it gives a replica up ({@code
+   * LogManager.asyncDelete}).
+   */
+  private void noteLeftOut(Broker broker) {
+    Set<TopicPartition> listed = new HashSet<>();
+    for (Broker.OwnLogDir dir : broker.logDirs()) {
+      dir.files()
+          .recoveryPoints()
+          .filter(checkpoint -> !dir.files().isInUse())
+          .ifPresent(checkpoint -> listed.addAll(checkpoint.offsets().keySet()));
+    }
+    broker
+        .logDirs()
+        .forEach(
+            dir -> dir.listing().partitions().forEach(name -> listed.remove(name.partition())));
+    listed.forEach(
+        partition -> leftOut.computeIfAbsent(partition, p -> new ArrayList<>()).add(broker.name()));
   }
 
   /** Of a broker's directories of one partition. */
@@ -391,6 +428,9 @@ public final class RequestResolver {
                         .filter(copy -> !copy.manifest().selection().takesAll())
                         .isPresent())
             .toList();
+    leftOut
+        .keySet()
+        .removeIf(partition -> !isWanted.test(partition) || !sources.containsKey(partition));
     impostors.forEach(
         (partition, messages) -> {
           if (isWanted.test(partition)) {
@@ -422,6 +462,7 @@ public final class RequestResolver {
             failures.add(
                 partition + ": only " + found.get(0).name() + " holds it; nothing to compare");
           } else {
+            lone.put(partition, found.get(0));
             notes.add(
                 new NotExamined(
                     found.get(0).name(),

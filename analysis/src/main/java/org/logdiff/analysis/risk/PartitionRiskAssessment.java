@@ -7,7 +7,9 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.QuietScan;
 import org.logdiff.analysis.compare.ExaminedPartition;
@@ -28,6 +30,7 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and
@@ -52,9 +55,16 @@ public final class PartitionRiskAssessment {
    * @param atMs the time to speak about; milliseconds since 1970
    * @param listed how much of what is at risk is told one by one
    * @param memory off the heap
-   * @param assignedReplicas how many the cluster's metadata names; empty if it is silent
+   * @param outOfIsr by node id, when it left if that is known; empty if the ISR is not known, or is
+   *     empty itself
+   * @param known fingerprints of errors that are being dealt with
    */
-  public record Options(long atMs, int listed, PagePool memory, OptionalInt assignedReplicas) {}
+  public record Options(
+      long atMs,
+      int listed,
+      PagePool memory,
+      Optional<Map<Integer, OptionalLong>> outOfIsr,
+      Set<String> known) {}
 
   private final PartitionReport report;
   private final ExaminedPartition partition;
@@ -166,39 +176,40 @@ public final class PartitionRiskAssessment {
     for (String note : configuration.notes()) {
       notes.add(new NotExamined(null, note, "it was passed over", false));
     }
-    if (isCleaned() && options.assignedReplicas().isEmpty()) {
+    Integer assigned = report.background().coverage().replicasAssigned();
+    if (isCleaned() && assigned == null) {
       notes.add(
           new NotExamined(
               null,
               "how many replicas there are",
-              "no __cluster_metadata was given that tells; others may need more than these",
+              "neither __cluster_metadata nor a description (--config) tells; others may need more than these",
               false));
     }
-    boolean isMissing =
-        options.assignedReplicas().isPresent()
-            && options.assignedReplicas().getAsInt() > bounds.size();
+    boolean isMissing = assigned != null && assigned > bounds.size();
+    PartitionReport news = report.without(options.known());
     boolean isOpen =
         isMissing
+            || news.verdict() == Verdict.UNDETERMINED
             || notes.stream().anyMatch(NotExamined::leavesVerdictOpen)
             || partition.ranges().stream().anyMatch(r -> r.partsAtEnd() || !r.unknown().isEmpty());
     PartitionRisk.Answer answer =
         !records.isEmpty() || !ofReplicas.isEmpty()
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
-    long errorsElsewhere =
-        report.findings().stream()
+    List<Finding> errors =
+        news.findings().stream()
             .filter(
                 f ->
                     f.severity() == Severity.ERROR
                         && !GONE.contains(f.kind())
                         && !RiskRemedy.isLostAtStart(f))
-            .count();
+            .toList();
     return new PartitionRisk(
         report.partition(),
         report.topicId(),
         answer,
         bounds,
-        options.assignedReplicas().isPresent() ? options.assignedReplicas().getAsInt() : null,
+        assigned,
         settings(),
         records,
         needed.atRisk().notKept(),
@@ -207,8 +218,13 @@ public final class PartitionRiskAssessment {
         held,
         findings,
         remedy(needed, ofReplicas),
-        errorsElsewhere,
-        notes);
+        errors.size(),
+        notes,
+        errors,
+        isCleaned()
+            ? new AbsentReplicas(partition.replicas(), configs, options.atMs())
+                .of(options.outOfIsr())
+            : List.of());
   }
 
   /**

@@ -52,6 +52,13 @@ final class RemovalTimes {
         : sum(firstPassMs[replica], configs.get(replica).longValue(ConfigKey.DELETE_RETENTION_MS));
   }
 
+  /** The earliest time at which a tombstone or marker that is written at some time may go. */
+  static long earliestOfWrittenAt(long writtenMs, ReplicaConfig config) {
+    return sum(
+        sum(writtenMs, config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS)),
+        config.longValue(ConfigKey.DELETE_RETENTION_MS));
+  }
+
   private static long sum(long ms, long more) {
     return ms == NEVER || more >= MILLENNIUM_MS ? NEVER : ms + more;
   }

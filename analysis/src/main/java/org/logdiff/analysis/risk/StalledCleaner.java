@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -43,7 +44,7 @@ final class StalledCleaner {
   Optional<Finding> finding(int r, List<Step> further) throws IOException {
     Replica replica = partition.replicas().get(r);
     Optional<DuePass> due =
-        replica.knowsCheckpoints()
+        replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
             ? DuePass.of(replica, r, configs.get(r), times)
                 .filter(pass -> times.latestMs(r) - pass.sinceMs() > PATIENCE_MS)
             : Optional.empty();

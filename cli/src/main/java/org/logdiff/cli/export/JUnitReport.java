@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.text.CoverageLines;
 
 /**
  * A comparison as JUnit XML: a test for each partition, and one for the run. An error found is a
@@ -44,17 +45,28 @@ public final class JUnitReport {
                         .filter(NotExamined::isRemark)
                         .map(note -> note.what() + ": " + note.why()))
                 .toList()));
+    CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
+        .ifPresent(
+            words ->
+                cases.add(
+                    new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
     try {
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
       xml.writeStartElement("testsuite");
       xml.writeAttribute("name", "logdiff");
       xml.writeAttribute("tests", Integer.toString(cases.size()));
+      xml.writeAttribute("skipped", report.replicasNotCompared() > 0 ? "1" : "0");
       for (String result : List.of("failure", "error")) {
         xml.writeAttribute(
             result + "s",
             Long.toString(cases.stream().filter(each -> each.result.equals(result)).count()));
       }
+      xml.writeStartElement("properties");
+      xml.writeEmptyElement("property");
+      xml.writeAttribute("name", "replicasNotCompared");
+      xml.writeAttribute("value", Long.toString(report.replicasNotCompared()));
+      xml.writeEndElement();
       for (Case each : cases) {
         write(each, xml);
       }

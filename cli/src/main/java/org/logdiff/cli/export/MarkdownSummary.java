@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.text.CoverageLines;
 import org.logdiff.cli.text.OverviewLines;
 import org.logdiff.cli.text.Phrases;
 
@@ -23,10 +24,13 @@ public final class MarkdownSummary {
     Overview overview = Overview.of(report.partitions());
     out.append(
         "**logdiff: "
-            + Phrases.name(report.verdict())
+            + CoverageLines.verdict(report.verdict(), report.partitions())
             + ".** "
             + OverviewLines.counts(report.partitions())
             + "\n");
+    for (String line : CoverageLines.of(report)) {
+      out.append(text(line) + "\n");
+    }
     out.append(overview.consequence().map(sentence -> "\n" + text(sentence) + "\n").orElse(""));
     list("Now", overview.now(), out);
     list("Brokers", overview.brokers().stream().map(OverviewLines::of).toList(), out);

@@ -15,16 +15,19 @@ import org.logdiff.cli.text.Phrases;
 public final class Metrics {
   private final Appendable out;
 
-  /** Keeps the series of several clusters' files apart. */
+  /** Keeps the series of several files apart. */
   private final String cluster;
 
-  private Metrics(Appendable out, String clusterId) {
+  private Metrics(Appendable out, String clusterId, String run) {
     this.out = out;
-    cluster = label("cluster_id", clusterId);
+    cluster = label("cluster_id", clusterId) + "," + label("run", run);
   }
 
+  /**
+   * @param run tells this run from others, also where the cluster is the same or not known
+   */
   public static void write(
-      ComparisonReport report, int exitStatus, Instant finished, Appendable out)
+      ComparisonReport report, String run, int exitStatus, Instant finished, Appendable out)
       throws IOException {
     Metrics metrics =
         new Metrics(
@@ -33,7 +36,8 @@ public final class Metrics {
                 .map(partition -> partition.background().clusterId())
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElse(""));
+                .orElse(""),
+            run);
     Map<String, Long> partitions = new TreeMap<>();
     Map<String, Long> findings = new TreeMap<>();
     for (Verdict verdict : Verdict.values()) {
@@ -67,6 +71,10 @@ public final class Metrics {
         "Things that were asked for and could not be done.",
         Map.of("", (long) report.failures().size()));
     metrics.gauge("partitions", "Partitions compared.", partitions);
+    metrics.gauge(
+        "replicas_not_compared",
+        "Replicas that are known to exist and were not compared.",
+        Map.of("", report.replicasNotCompared()));
     metrics.gauge("findings", "Findings, without known ones.", findings);
     metrics.gauge(
         "known_findings",

@@ -12,6 +12,8 @@ import org.logdiff.analysis.report.Verdict;
 
 /** A fleet for somebody who reads one screen: which brokers, since when, what first. */
 public final class FleetSummary {
+  private static final String WITH_KNOWN = "with known findings";
+
   private final Map<String, Long> verdicts = new TreeMap<>();
   private final Map<String, Long> findings = new TreeMap<>();
   private final List<Urgent> urgent = new ArrayList<>();
@@ -48,7 +50,12 @@ public final class FleetSummary {
     remarks(cluster);
     for (FleetRow row : partitions) {
       remarks(row);
-      verdicts.merge(row.verdict(), 1L, Long::sum);
+      verdicts.merge(
+          row.verdict().equals("consistent") && row.findingsKnown() > 0
+              ? WITH_KNOWN
+              : row.verdict(),
+          1L,
+          Long::sum);
       row.findings().forEach(finding -> findings.merge(finding.id(), 1L, Long::sum));
       List<FleetRow.RowFinding> errors = row.errors();
       if (!errors.isEmpty()) {
@@ -87,6 +94,16 @@ public final class FleetSummary {
 
   private static void list(Map<String, List<String>> namesByLine, List<String> lines, String name) {
     lines.forEach(line -> namesByLine.computeIfAbsent(line, key -> new ArrayList<>()).add(name));
+  }
+
+  /** Something that went wrong with the run as a whole. */
+  void fail(String what, String why) {
+    list(failures, List.of(why), what);
+  }
+
+  /** Whether a partition counts as consistent only because its findings are known. */
+  public boolean restsOnKnownFindings() {
+    return verdicts.containsKey(WITH_KNOWN);
   }
 
   public int clusters() {

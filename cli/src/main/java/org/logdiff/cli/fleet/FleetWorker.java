@@ -75,6 +75,9 @@ public final class FleetWorker {
                 note.isRemark()
                     && !note.leavesVerdictOpen()
                     && note.what().equals(evidence.resolve(bundle.cluster()).toString()));
+    cluster.uncompared().stream()
+        .filter(each -> settings.selection().takes(each.partition()))
+        .forEach(each -> result.notes().addAll(each.notes()));
     for (int from = 0; from < partitions.size(); from += ClusterPlanner.MOST_PARTITIONS) {
       compare(
           bundle.cluster(),

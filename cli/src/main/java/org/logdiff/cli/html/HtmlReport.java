@@ -7,11 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -25,8 +23,10 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.text.CoverageLines;
 import org.logdiff.cli.text.ImpactSection;
 import org.logdiff.cli.text.KeyLine;
+import org.logdiff.cli.text.OverviewLines;
 import org.logdiff.cli.text.Phrases;
 
 /**
@@ -113,7 +113,9 @@ public final class HtmlReport {
             + "'; base-uri 'none'; form-action 'none'");
     html.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     html.empty("meta", "name", "referrer", "content", "no-referrer");
-    html.element("title", "logdiff: " + Phrases.name(report.verdict()) + names(report));
+    html.element(
+        "title",
+        "logdiff: " + CoverageLines.verdict(report.verdict(), report.partitions()) + names(report));
     html.style(sheet).endLine();
   }
 
@@ -162,7 +164,10 @@ public final class HtmlReport {
         "logdiff report on replicas of Apache Kafka partitions, " + run.finishedAt(),
         "class",
         "kind");
-    html.element("h1", headline(report.verdict()));
+    html.element("h1", headline(report));
+    for (String line : CoverageLines.of(report)) {
+      html.element("p", line);
+    }
     if (overview.consequence().isPresent()) {
       html.element("p", overview.consequence().get(), "class", "consequence");
     }
@@ -174,9 +179,12 @@ public final class HtmlReport {
     html.endLine();
   }
 
-  private static String headline(Verdict verdict) {
-    return switch (verdict) {
-      case CONSISTENT -> "Consistent: the replicas agree";
+  private static String headline(ComparisonReport report) {
+    return switch (report.verdict()) {
+      case CONSISTENT ->
+          report.partitions().stream().allMatch(partition -> partition.findingsKnown() == 0)
+              ? "Consistent: the replicas agree"
+              : "No new errors: known findings are left out";
       case INCONSISTENT -> "Inconsistent: the replicas do not agree";
       case UNDETERMINED -> "Undetermined: it cannot be said whether the replicas agree";
     };
@@ -190,11 +198,7 @@ public final class HtmlReport {
     partitions.forEach(partition -> findings.addAll(partition.findings()));
     long known = partitions.stream().mapToLong(PartitionReport::findingsKnown).sum();
     String tally = Phrases.tally(findings);
-    String verdicts =
-        Arrays.stream(Verdict.values())
-            .filter(verdict -> count(verdict, partitions) > 0)
-            .map(verdict -> count(verdict, partitions) + " " + Phrases.name(verdict))
-            .collect(Collectors.joining(", "));
+    String verdicts = OverviewLines.verdicts(partitions);
     return (partitions.size() == 1
             ? partitions.get(0).partition() + ": "
             : Phrases.count(partitions.size(), "partition", "partitions") + ": " + verdicts + "; ")
@@ -247,7 +251,7 @@ public final class HtmlReport {
         html.text(partition.partition());
       }
       html.text(" ");
-      VerdictBadge.write(html, partition.verdict());
+      VerdictBadge.write(html, partition);
       html.text(" " + Phrases.tally(partition.findings())).end();
     }
     html.endLine();

@@ -55,7 +55,7 @@ final class PartitionSection {
     PartitionReport partition = withFirstOfGroups(whole);
     html.begin("section", "class", "partition", "id", id(number));
     html.begin("h2").text(partition.partition() + " ");
-    VerdictBadge.write(html, partition.verdict());
+    VerdictBadge.write(html, partition);
     html.endLine();
     brief(whole);
     article.impacts(whole);
@@ -117,7 +117,10 @@ final class PartitionSection {
         partition.compared() == null
             ? "no offsets in common"
             : Phrases.offsets(partition.compared()) + " compared";
-    return replicas
+    return (partition.background().coverage().isTiered()
+            ? "Tiered storage, so the log starts are local ones. "
+            : "")
+        + replicas
         + ", "
         + compared
         + ", "

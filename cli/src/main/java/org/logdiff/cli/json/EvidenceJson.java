@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.key.KeyDisclosure;
 
 /**
@@ -20,6 +22,8 @@ import org.logdiff.cli.key.KeyDisclosure;
   "run",
   "isRedacted",
   "verdict",
+  "verdictWithKnown",
+  "replicasNotCompared",
   "topics",
   "partitions",
   "failures",
@@ -32,6 +36,8 @@ record EvidenceJson(
     RunJson run,
     @JsonProperty("isRedacted") boolean isRedacted,
     String verdict,
+    String verdictWithKnown,
+    long replicasNotCompared,
     List<TopicJson> topics,
     List<PartitionJson> partitions,
     List<String> failures,
@@ -52,6 +58,13 @@ record EvidenceJson(
         run,
         keys.salt().isPresent(),
         Names.of(report.verdict()),
+        Names.of(
+            report.partitions().stream()
+                .map(PartitionReport::verdictWithKnown)
+                .reduce(
+                    report.verdict(),
+                    (a, b) -> a == Verdict.INCONSISTENT || b == Verdict.CONSISTENT ? a : b)),
+        report.replicasNotCompared(),
         TopicJson.of(report.partitions()),
         report.partitions().stream().map(p -> PartitionJson.of(p, keys)).toList(),
         report.failures(),

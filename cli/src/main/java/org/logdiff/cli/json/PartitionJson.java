@@ -19,6 +19,7 @@ import org.logdiff.cli.key.KeyDisclosure;
   "topicId",
   "verdict",
   "compared",
+  "coverage",
   "replicas",
   "transactions",
   "transactionsNotListed",
@@ -44,6 +45,7 @@ record PartitionJson(
     String topicId,
     String verdict,
     List<Long> compared,
+    CoverageJson coverage,
     List<ReplicaJson> replicas,
     List<TouchedTransactionJson> transactions,
     long transactionsNotListed,
@@ -92,6 +94,7 @@ record PartitionJson(
         report.topicId(),
         Names.of(report.verdict()),
         Names.of(report.compared()),
+        CoverageJson.of(report.background().coverage()),
         report.replicas().stream()
             .map(replica -> ReplicaJson.of(replica, evidence(report, replica.name())))
             .toList(),

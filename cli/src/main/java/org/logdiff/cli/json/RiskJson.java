@@ -78,6 +78,8 @@ public record RiskJson(
     "remedy",
     "commands",
     "errorsElsewhere",
+    "errors",
+    "absent",
     "notExamined"
   })
   record PartitionRiskJson(
@@ -98,6 +100,8 @@ public record RiskJson(
       List<String> remedy,
       List<String> commands,
       long errorsElsewhere,
+      List<FindingJson> errors,
+      List<AbsentJson> absent,
       List<NotExaminedJson> notExamined) {
     static PartitionRiskJson of(PartitionRisk risk, long atMs, KeyDisclosure keys) {
       return new PartitionRiskJson(
@@ -118,6 +122,16 @@ public record RiskJson(
           risk.remedy().stream().map(PartitionRiskJson::sentence).toList(),
           risk.remedy().stream().map(Step::command).filter(Objects::nonNull).toList(),
           risk.errorsElsewhere(),
+          risk.errors().stream().map(f -> FindingJson.of(f, keys)).toList(),
+          risk.absent().stream()
+              .map(
+                  each ->
+                      new AbsentJson(
+                          each.name(),
+                          each.isOutOfIsr(),
+                          orNever(each.losesFromMs()),
+                          each.assumes()))
+              .toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
 
@@ -125,6 +139,9 @@ public record RiskJson(
       return step.text() + (step.command() == null ? "" : " " + step.command());
     }
   }
+
+  /** A replica that does not get what is written now. */
+  record AbsentJson(String replica, boolean outOfIsr, Long losesFromMs, String assumes) {}
 
   /** One replica and its bounds. */
   @JsonPropertyOrder({

@@ -40,6 +40,12 @@ public final class PageOptions {
   private String metrics;
 
   @Option(
+      names = "--run-name",
+      paramLabel = "NAME",
+      description = "The label run of all metrics. Default: the name of their file.")
+  private String runName;
+
+  @Option(
       names = "--markdown",
       paramLabel = "FILE",
       description = "Write a summary in Markdown, for a chat or a ticket.")
@@ -103,10 +109,18 @@ public final class PageOptions {
   /** As {@link #write}, for other tools. */
   public boolean export(Console console, ComparisonReport shown, int exitStatus) {
     return !List.of(
-            write(console, metrics, out -> Metrics.write(shown, exitStatus, Instant.now(), out)),
+            write(
+                console,
+                metrics,
+                out -> Metrics.write(shown, runName(), exitStatus, Instant.now(), out)),
             write(console, markdown, out -> MarkdownSummary.write(shown, out)),
             write(console, junit, out -> JUnitReport.write(shown, out)))
         .contains(false);
+  }
+
+  /** The textfile collector reads one directory, in which no two files have the same name. */
+  private String runName() {
+    return runName != null ? runName : metrics.replaceFirst(".*/", "").replaceFirst("\\.prom$", "");
   }
 
   private static boolean write(Console console, String file, FormOptions.Rendering content) {

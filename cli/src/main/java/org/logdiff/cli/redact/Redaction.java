@@ -59,7 +59,8 @@ public final class Redaction {
         report.verdict(),
         report.partitions().stream().map(this::of).toList(),
         texts(report.failures()),
-        report.notExamined().stream().map(this::of).toList());
+        report.notExamined().stream().map(this::of).toList(),
+        report.otherReplicasNotCompared());
   }
 
   /** The options alone, without what they were given. */
@@ -112,7 +113,8 @@ public final class Redaction {
         background.readers() == null ? null : background.readers().stream().map(this::of).toList(),
         null,
         background.leaders(),
-        background.impacts().stream().map(this::of).toList());
+        background.impacts().stream().map(this::of).toList(),
+        background.coverage().renamed(this::of));
   }
 
   /** Its names are hidden as keys are: by the renderers, with the salt. */

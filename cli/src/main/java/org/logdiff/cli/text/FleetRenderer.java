@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
@@ -39,7 +40,9 @@ public final class FleetRenderer {
     page.paragraph(
         0,
         "Verdict: "
-            + Phrases.name(summary.verdict())
+            + (summary.verdict() == Verdict.CONSISTENT && summary.restsOnKnownFindings()
+                ? "no new errors"
+                : Phrases.name(summary.verdict()))
             + ". "
             + Phrases.count(summary.clusters(), "cluster", "clusters")
             + "; partitions: "

@@ -1,11 +1,14 @@
 package org.logdiff.cli.text;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 
 /** The sentences of an overview, for text, page and Markdown alike. */
 public final class OverviewLines {
@@ -21,17 +24,32 @@ public final class OverviewLines {
             partitions.stream().flatMap(partition -> partition.findings().stream()).toList());
     return Phrases.count(partitions.size(), "partition", "partitions")
         + ": "
-        + partitions.stream()
-            .collect(
-                Collectors.groupingBy(
-                    PartitionReport::verdict, TreeMap::new, Collectors.counting()))
-            .entrySet()
-            .stream()
-            .map(count -> count.getValue() + " " + Phrases.name(count.getKey()))
-            .collect(Collectors.joining(", "))
+        + verdicts(partitions)
         + "; "
-        + (tally.isEmpty() ? "no findings" : tally)
+        + (!tally.isEmpty()
+            ? tally
+            : partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)
+                ? "no findings"
+                : "no new findings")
         + ".";
+  }
+
+  /** As in {@code 2 consistent, 1 with known findings}. */
+  public static String verdicts(List<PartitionReport> partitions) {
+    return partitions.stream()
+        .sorted(Comparator.comparing(PartitionReport::verdict))
+        .collect(
+            Collectors.groupingBy(
+                partition ->
+                    partition.verdict() == Verdict.CONSISTENT && partition.findingsKnown() > 0
+                        ? "with known findings"
+                        : Phrases.name(partition.verdict()),
+                LinkedHashMap::new,
+                Collectors.counting()))
+        .entrySet()
+        .stream()
+        .map(count -> count.getValue() + " " + count.getKey())
+        .collect(Collectors.joining(", "));
   }
 
   /** How many of what, and since when. */

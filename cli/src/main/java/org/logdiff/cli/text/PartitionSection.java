@@ -32,7 +32,14 @@ final class PartitionSection {
 
   void renderInFull(PartitionReport partition) throws IOException {
     page.blank();
-    page.heading(0, Phrases.style(partition.verdict()), title(partition));
+    page.heading(
+        0,
+        Phrases.style(partition.verdict()),
+        title(partition)
+            + CoverageLines.replicas(List.of(partition), 0).map(words -> "; " + words).orElse(""));
+    for (String caveat : CoverageLines.caveats(partition.verdict(), List.of(partition))) {
+      page.paragraph(2, caveat);
+    }
     Optional<OverallRemedy> remedy = Optional.ofNullable(OverallRemedy.of(partition));
     Optional<Brief> brief = Brief.of(partition);
     if (brief.isPresent()) {
@@ -44,7 +51,9 @@ final class PartitionSection {
       page.paragraph(2, "topic id " + partition.topicId());
     }
     page.blank();
-    new ReplicaTable(page, partition.replicas()).render();
+    new ReplicaTable(page, partition.replicas())
+        .tiered(partition.background().coverage().isTiered())
+        .render();
     for (ReplicaSummary replica : partition.replicas()) {
       Path logDir = replica.directory().getParent();
       if (logDir != null
@@ -130,7 +139,7 @@ final class PartitionSection {
   }
 
   private static String title(PartitionReport partition) {
-    String verdict = Phrases.name(partition.verdict());
+    String verdict = CoverageLines.verdict(partition);
     if (partition.verdict() == Verdict.INCONSISTENT) {
       verdict = verdict.toUpperCase(Locale.ROOT);
     }
@@ -144,7 +153,9 @@ final class PartitionSection {
 
   /** What was compared. */
   private static String extent(PartitionReport partition) {
-    String replicas = Phrases.count(partition.replicas().size(), "replica", "replicas");
+    String replicas =
+        (partition.background().coverage().isTiered() ? "tiered storage, " : "")
+            + Phrases.count(partition.replicas().size(), "replica", "replicas");
     if (partition.compared() != null) {
       return replicas + ", " + Phrases.offsets(partition.compared()) + " compared";
     }

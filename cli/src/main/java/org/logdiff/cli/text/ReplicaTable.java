@@ -70,6 +70,16 @@ final class ReplicaTable {
     }
   }
 
+  /** With tiered storage a replica's first offset is not the start of the log. */
+  ReplicaTable tiered(boolean isTiered) {
+    columns.replaceAll(
+        column ->
+            isTiered && column.name().equals("log start")
+                ? new Column("local", "start", column.value())
+                : column);
+    return this;
+  }
+
   void render() throws IOException {
     List<List<String>> upright = uprightCells();
     for (int gap = 2; gap >= 1; gap--) {

@@ -2,10 +2,15 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -41,6 +46,7 @@ public final class RiskRenderer {
 
   private static boolean hasNothingToTell(PartitionRisk partition) {
     return partition.answer() == PartitionRisk.Answer.NOT_AT_RISK
+        && partition.errorsElsewhere() == 0
         && partition.kept().isEmpty()
         && partition.findings().isEmpty();
   }
@@ -52,12 +58,13 @@ public final class RiskRenderer {
     if (only == report.answer() && report.failures().isEmpty()) {
       return;
     }
+    long errors = partitions.stream().mapToLong(PartitionRisk::errorsElsewhere).sum();
     page.blank();
     page.heading(
         0,
-        RiskSection.style(report.answer()),
+        errors > 0 ? Style.BAD : RiskSection.style(report.answer()),
         "Answer: "
-            + RiskSection.name(report.answer())
+            + RiskSection.name(report.answer(), errors)
             + ". "
             + Phrases.count(partitions.size(), "partition", "partitions")
             + " assessed.");
@@ -69,6 +76,9 @@ public final class RiskRenderer {
     if (!atRisk.isEmpty()) {
       page.item(2, "at risk: ", atRisk);
     }
+    if (partitions.size() > 1) {
+      absences(report, page);
+    }
     if (!report.failures().isEmpty()) {
       page.heading(
           0,
@@ -76,6 +86,28 @@ public final class RiskRenderer {
           "Not done: "
               + Phrases.count(report.failures().size(), "thing that was", "things that were")
               + " asked for; the messages say why.");
+    }
+  }
+
+  /** For each broker that is away, its earliest time. */
+  private static void absences(RiskReport report, Page page) throws IOException {
+    Map<String, List<String>> partitions = new TreeMap<>();
+    Map<String, PartitionRisk.AbsentReplica> earliest = new TreeMap<>();
+    for (PartitionRisk partition : report.partitions()) {
+      for (PartitionRisk.AbsentReplica absent : partition.absent()) {
+        partitions
+            .computeIfAbsent(absent.name(), name -> new ArrayList<>())
+            .add(partition.partition());
+        earliest.merge(absent.name(), absent, (a, b) -> a.losesFromMs() <= b.losesFromMs() ? a : b);
+      }
+    }
+    for (PartitionRisk.AbsentReplica absent : earliest.values()) {
+      page.paragraph(
+          2,
+          RiskSection.absence(
+              absent,
+              " for " + Words.some(partitions.get(absent.name()), FindingGroup.FEW),
+              report.atMs()));
     }
   }
 }

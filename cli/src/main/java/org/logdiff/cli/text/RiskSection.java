@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -37,19 +38,58 @@ final class RiskSection {
   }
 
   void renderInShort(PartitionRisk risk) throws IOException {
-    page.heading(0, style(risk.answer()), title(risk) + elsewhere(risk));
+    page.heading(0, style(risk), title(risk));
     new NotExaminedSection(page).renderBelow(risk.notExamined());
   }
 
-  private static String elsewhere(PartitionRisk risk) {
-    return risk.errorsElsewhere() == 0
-        ? ""
-        : "; the comparison has " + Phrases.count(risk.errorsElsewhere(), "error", "errors");
+  private static Style style(PartitionRisk risk) {
+    return risk.errorsElsewhere() > 0 ? Style.BAD : style(risk.answer());
+  }
+
+  /** What is lost already is no risk any more, but is not fine either. */
+  static String name(PartitionRisk.Answer answer, long errors) {
+    return errors == 0 || answer == PartitionRisk.Answer.AT_RISK
+        ? name(answer)
+        : "the comparison finds "
+            + Phrases.count(errors, "ERROR", "ERRORS")
+            + (answer == PartitionRisk.Answer.NOT_AT_RISK
+                ? ", and nothing more is at risk"
+                : ", and the risk is undetermined");
+  }
+
+  /**
+   * @param of the partitions that it is about, if there are several in the report
+   */
+  static String absence(PartitionRisk.AbsentReplica absent, String of, long atMs) {
+    String who =
+        absent.name()
+            + (absent.isOutOfIsr() ? " is out of the ISR" : " is behind or shut down")
+            + of
+            + ". ";
+    if (absent.losesFromMs() == Long.MAX_VALUE) {
+      return who
+          + "It loses nothing that is written now, as long as the settings keep tombstones and markers.";
+    }
+    return who
+        + "From "
+        + Instant.ofEpochMilli(absent.losesFromMs())
+        + " (in "
+        + Durations.text(absent.losesFromMs() - atMs)
+        + ") the others can compact away the tombstones and markers that are written now, and it would never get them"
+        + (absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".")
+        + (absent.losesEarlierFromMs() == null
+            ? ""
+            : " For those written since it left, that time is "
+                + Instant.ofEpochMilli(absent.losesEarlierFromMs())
+                + ".");
   }
 
   void renderInFull(PartitionRisk risk) throws IOException {
     page.blank();
-    page.heading(0, style(risk.answer()), title(risk));
+    page.heading(0, style(risk), title(risk));
+    for (PartitionRisk.AbsentReplica absent : risk.absent()) {
+      page.paragraph(2, absence(absent, "", atMs));
+    }
     if (risk.topicId() != null) {
       page.paragraph(2, "topic id " + risk.topicId());
     }
@@ -100,7 +140,7 @@ final class RiskSection {
             : Phrases.count(risk.replicas().size(), "replica", "replicas");
     return risk.partition()
         + ": "
-        + name(risk.answer())
+        + name(risk.answer(), risk.errorsElsewhere())
         + (records == 0 ? "" : ", " + Phrases.count(records, "record", "records"))
         + (kept == 0 ? "" : ", " + Phrases.count(kept, "needed record", "needed records") + " kept")
         + "; "
@@ -249,7 +289,11 @@ final class RiskSection {
           0,
           "The comparison has "
               + Phrases.count(risk.errorsElsewhere(), "error", "errors")
-              + " here: see logdiff DIR DIR [DIR...].");
+              + " here. For the proof and what to do: logdiff DIR DIR [DIR...] --partition "
+              + risk.partition());
+      for (FindingGroup group : FindingGroup.of(risk.errors())) {
+        page.item(2, "- ", group.first().kind().id() + ": " + group.summary());
+      }
     }
   }
 

@@ -50,6 +50,10 @@ public final class TextRenderer {
     Page page = new Page(out, paint, printable);
     PartitionSection sections = new PartitionSection(page, new KeyLine(printable, keys), showsAll);
     if (report.partitions().size() == 1) {
+      if (report.partitions().get(0).verdict() == Verdict.CONSISTENT
+          && (report.verdict() != Verdict.CONSISTENT || report.otherReplicasNotCompared() > 0)) {
+        verdict(report, page);
+      }
       sections.renderInFull(report.partitions().get(0));
     } else if (!report.partitions().isEmpty()) {
       Overview overview = Overview.of(report.partitions());
@@ -76,6 +80,9 @@ public final class TextRenderer {
   private static void begin(ComparisonReport report, Overview overview, Page page)
       throws IOException {
     verdict(report, page);
+    for (String caveat : CoverageLines.caveats(report.verdict(), report.partitions())) {
+      page.paragraph(2, caveat);
+    }
     if (overview.consequence().isPresent()) {
       page.paragraph(2, overview.consequence().get());
     }
@@ -126,7 +133,11 @@ public final class TextRenderer {
     }
     page.paragraph(
         0,
-        partitions.size() + " partitions are consistent and have no findings; --all lists them.");
+        partitions.size()
+            + (partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)
+                ? " partitions are consistent and have no findings"
+                : " partitions have no new findings")
+            + "; --all lists them.");
     Map<String, List<String>> byRemark = new LinkedHashMap<>();
     for (PartitionReport partition : partitions) {
       Stream.concat(
@@ -150,7 +161,10 @@ public final class TextRenderer {
         0,
         Phrases.style(report.verdict()),
         "Verdict: "
-            + Phrases.name(report.verdict())
+            + CoverageLines.verdict(report.verdict(), report.partitions())
+            + CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
+                .map(words -> "; " + words)
+                .orElse("")
             + ". "
             + OverviewLines.counts(report.partitions()));
   }

@@ -25,7 +25,11 @@ final class TopicTable {
   static String line(TopicSummary topic) {
     List<String> parts = new ArrayList<>();
     parts.add(Phrases.count(topic.partitions(), "partition", "partitions"));
-    add(parts, topic.consistent(), Verdict.CONSISTENT);
+    if (topic.findingsKnown() > 0 && topic.consistent() > 0) {
+      parts.add(topic.consistent() + " without new errors");
+    } else {
+      add(parts, topic.consistent(), Verdict.CONSISTENT);
+    }
     add(parts, topic.inconsistent(), Verdict.INCONSISTENT);
     add(parts, topic.undetermined(), Verdict.UNDETERMINED);
     String tally = Phrases.tally(topic.findings());

@@ -62,7 +62,11 @@ public final class TransactionsRenderer {
     page.paragraph(
         INDENT,
         replica.nodeId().map(id -> "node " + id + ", ").orElse("")
-            + "log start "
+            + (replica.remoteStartOffset().isPresent()
+                ? "tiered storage, log start "
+                    + replica.remoteStartOffset().getAsLong()
+                    + ", local log start "
+                : "log start ")
             + replica.logStartOffset()
             + ", last stable offset "
             + replica.lastStableOffset()

@@ -41,7 +41,9 @@ class JsonRendererTest {
   void everyFieldOfALostTombstone() throws IOException {
     Golden.check("json/lost-tombstone.json", render(broken("K"), false));
     JsonNode root = parse(broken("K"), false);
-    assertFields(root, "schema tool run isRedacted verdict topics partitions failures notExamined");
+    assertFields(
+        root,
+        "schema tool run isRedacted verdict verdictWithKnown replicasNotCompared topics partitions failures notExamined");
     assertEquals("logdiff-evidence/1", root.get("schema").textValue());
     assertEquals("inconsistent", root.get("verdict").textValue());
     assertEquals(
@@ -53,7 +55,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy notExamined clusterId topic partitionNumber wrong right sinceMs since now groups");
+        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy notExamined clusterId topic partitionNumber wrong right sinceMs since now groups");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());

@@ -268,12 +268,15 @@ class ReleasedTest {
     assertEquals(Set.of(), gone);
   }
 
-  /** Each metric's type, and each series with its labels but without its value. */
+  /**
+   * Each metric's type, and each series with its labels but without its value and the name of its
+   * file.
+   */
   private static Set<String> series(Path file) throws IOException {
     Set<String> series = new TreeSet<>();
     for (String line : Files.readAllLines(file)) {
       if (!line.startsWith("# HELP")) {
-        series.add(line.replaceFirst(" \\d+$", ""));
+        series.add(line.replaceFirst(" \\d+$", "").replaceFirst(",run=\"[^\"]*\"", ""));
       }
     }
     return series;

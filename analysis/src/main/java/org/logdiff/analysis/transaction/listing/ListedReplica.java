@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  *     damaged or not decoded; empty if they can go on
  * @param storedHighWatermark from replication-offset-checkpoint
  * @param bytes of the {@code .log} files
+ * @param remoteStartOffset where the log starts if tiered storage has offsets below the local start
  */
 public record ListedReplica(
     String name,
@@ -25,4 +26,32 @@ public record ListedReplica(
     OptionalLong consumersStopAt,
     OptionalLong storedHighWatermark,
     int segments,
-    long bytes) {}
+    long bytes,
+    OptionalLong remoteStartOffset) {
+
+  /** Without tiered storage. */
+  public ListedReplica(
+      String name,
+      Path directory,
+      Optional<Integer> nodeId,
+      long logStartOffset,
+      long logEndOffset,
+      long lastStableOffset,
+      OptionalLong consumersStopAt,
+      OptionalLong storedHighWatermark,
+      int segments,
+      long bytes) {
+    this(
+        name,
+        directory,
+        nodeId,
+        logStartOffset,
+        logEndOffset,
+        lastStableOffset,
+        consumersStopAt,
+        storedHighWatermark,
+        segments,
+        bytes,
+        OptionalLong.empty());
+  }
+}

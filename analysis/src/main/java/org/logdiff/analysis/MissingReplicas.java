@@ -1,0 +1,76 @@
+package org.logdiff.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.GivenBrokers;
+
+/**
+ * The assigned replicas of a partition that are not there. One that the user left out does not
+ * leave the verdict open; one that is missing by accident does.
+ */
+final class MissingReplicas {
+  private final Placement placement;
+  private final GivenBrokers given;
+  private final List<Integer> nodes;
+  private final int count;
+
+  /**
+   * @param held the node of each replica that is there; empty where its files do not say
+   */
+  MissingReplicas(Placement placement, List<Optional<Integer>> held, GivenBrokers given) {
+    this.placement = placement;
+    this.given = given;
+    boolean areNodesKnown = held.stream().allMatch(Optional::isPresent);
+    nodes =
+        placement.replicas().stream()
+            .filter(node -> areNodesKnown && !held.contains(Optional.of(node)))
+            // The partition was made or assigned while that broker was away, so it has nothing yet.
+            .filter(node -> !given.nodeIds().contains(node) || placement.everInIsr().contains(node))
+            .sorted()
+            .toList();
+    count = areNodesKnown ? nodes.size() : Math.max(0, placement.replicas().size() - held.size());
+  }
+
+  int count() {
+    return count;
+  }
+
+  List<Coverage.MissingReplica> listed() {
+    return nodes.stream()
+        .map(
+            node ->
+                new Coverage.MissingReplica(
+                    node,
+                    placement.isr().contains(node),
+                    !placement.isr().contains(node) || placement.leftIsrMs().containsKey(node)))
+        .toList();
+  }
+
+  Optional<NotExamined> note() {
+    if (count == 0) {
+      return Optional.empty();
+    }
+    int assigned = placement.replicas().size();
+    boolean isLeftOut = nodes.stream().anyMatch(given.nodeIds()::contains);
+    String which =
+        nodes.isEmpty()
+            ? "the rest"
+            : (count == 1 ? "the replica of node " : "the replicas of nodes ")
+                + nodes.stream().map(Object::toString).collect(Collectors.joining(", "));
+    String why =
+        isLeftOut
+            ? " should be there by the metadata: give all log dirs of each broker, and see whether the directory was left out of the copy"
+            : given.areNamedOneByOne()
+                ? " may still hold what is missing here, or lack what these have"
+                : " should be in this folder too; to compare only some brokers, name their directories one by one";
+    return Optional.of(
+        new NotExamined(
+            null,
+            (assigned - count) + " of " + assigned + " replicas given",
+            which + why,
+            isLeftOut || !given.areNamedOneByOne()));
+  }
+}

@@ -1,0 +1,184 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Samples;
+
+/** No answer is green without saying what it did not cover. */
+class CoverageTest {
+  private static final Path LOST = Samples.named("lost-tombstone").directory();
+  private static final String DESCRIPTION =
+      "\tTopic: foo\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,3\n";
+
+  @TempDir Path folder;
+
+  private record Run(int status, String out) {
+    /** Lines joined again. */
+    String words() {
+      return out.replaceAll("\\s+", " ").strip();
+    }
+  }
+
+  private static Run run(Object... arguments) {
+    TestConsole test = new TestConsole();
+    int status =
+        Program.run(
+            test.console, Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+    return new Run(status, test.out() + test.err());
+  }
+
+  private static void assertRun(int status, String words, Run run) {
+    assertEquals(status, run.status(), run.out());
+    assertTrue(run.words().contains(words), run.out());
+  }
+
+  /** A broker with foo-0 and its small files, except those that match. */
+  private Path copy(String broker, String to, String without) throws IOException {
+    Path from = LOST.resolve(broker);
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = from.relativize(file).toString();
+        if (name.matches("(foo-0/|__cluster_metadata-0/)?[^/]*") && !name.matches(without)) {
+          Path target = folder.resolve(to).resolve(broker).resolve(name);
+          Files.createDirectories(target.getParent());
+          Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+      }
+    }
+    return folder.resolve(to).resolve(broker);
+  }
+
+  @Test
+  void brokersNamedOneByOneAreGreenAndSayWhoIsMissing() throws IOException {
+    Path one = LOST.resolve("kafka1");
+    Path three = LOST.resolve("kafka3");
+    Run run =
+        run(
+            one,
+            three,
+            "-p",
+            "foo-0",
+            "--metrics",
+            folder.resolve("m.prom"),
+            "--junit",
+            folder.resolve("j.xml"),
+            "--json",
+            folder.resolve("r.json"));
+    assertEquals(0, run.status());
+    assertEquals(
+        "foo-0: consistent; 2 of 3 replicas compared, missing node 2 (out of the ISR)",
+        run.out().strip().lines().findFirst().orElseThrow());
+    assertTrue(
+        Files.readString(folder.resolve("m.prom"))
+            .matches("(?s).*\nlogdiff_replicas_not_compared\\{[^}]*} 1\n.*"));
+    assertTrue(
+        Files.readString(folder.resolve("j.xml"))
+            .contains("name=\"replicasNotCompared\" value=\"1\""));
+    assertEquals(
+        1,
+        new ObjectMapper()
+            .readTree(folder.resolve("r.json").toFile())
+            .path("replicasNotCompared")
+            .asInt());
+    assertRun(3, "all are required", run(one, three, "-p", "foo-0", "--require-all-replicas"));
+  }
+
+  @Test
+  void withoutMetadataADescriptionTellsReplicasAndIsr() throws IOException {
+    Path one = copy("kafka1", "zk", "__.*");
+    Path three = copy("kafka3", "zk", "__.*|.*snapshot");
+    assertRun(
+        0,
+        "consistent Compared without: producer snapshots (kafka3), __cluster_metadata. It is not known whether there are more",
+        run(one, three));
+    assertRun(3, "nothing tells how many", run(one, three, "--require-all-replicas"));
+    Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
+    assertRun(0, "missing node 2 (out of the ISR)", run(one, three, "--config", description));
+    Files.delete(one.resolve(".kafka_cleanshutdown"));
+    assertRun(
+        3,
+        "node 2 is out of the ISR. From 2027-01-02T00:00:00Z",
+        run("risk", one, three, "--config", description, "--at", "2027-01-01T00:00:00Z"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "__.*"})
+  void aReplicaThatIsMissingByAccidentIsNeverGreen(String without) throws IOException {
+    Path one = copy("kafka1", "fleet/orders", without);
+    Path three = copy("kafka3", "fleet/orders", without);
+    Files.createDirectory(one.resolveSibling("kafka2"));
+    assertRun(3, "kafka2: is empty", run(one.getParent()));
+    assertRun(
+        3,
+        "Verdict: undetermined",
+        run("fleet", folder.resolve("fleet"), "--out", folder.resolve("out")));
+    Path two = copy("kafka2", "other", without + "|foo-0/.*");
+    assertRun(3, "left out of the copy", run(one, two, three, "-p", "foo-0"));
+    assertRun(without.isEmpty() ? 3 : 2, "left out of the copy", run(one, two));
+  }
+
+  @Test
+  void aMergeDoesNotPassOffEarlierResultsAsNew() throws IOException {
+    Path evidence = copy("kafka1", "fleet/orders", "__.*").getParent().getParent();
+    copy("kafka3", "fleet/orders", "__.*");
+    Path out = folder.resolve("out");
+    run("fleet", evidence, "--out", out, "--shard", "0/1");
+    assertRun(0, "Verdict: consistent", run("fleet", "--merge", "--out", out));
+    assertRun(2, "none has run since the last merge", run("fleet", "--merge", "--out", out));
+    assertEquals(
+        2, run("fleet", folder.resolve("unmounted"), "--out", out, "--shard", "0/1").status());
+    assertRun(2, "shard 0/1: it failed", run("fleet", "--merge", "--out", out));
+    run("fleet", evidence, "--out", out, "--shard", "0/1");
+    assertRun(0, "Verdict: consistent", run("fleet", "--merge", "--out", out));
+  }
+
+  @Test
+  void knownErrorsAreNotConsistentAndRiskDoesNotDropThem() {
+    Path report = folder.resolve("known.json");
+    run(LOST, "-p", "foo-0", "--json", report);
+    Run known = run(LOST, "--known", report, "--all");
+    assertRun(0, "foo-0: no new findings, 1 known", known);
+    assertTrue(known.words().startsWith("Verdict: no new"), known.out());
+    assertRun(1, "lost-tombstone: kafka2", run("risk", LOST, "-p", "foo-0"));
+    assertEquals(0, run("risk", LOST, "-p", "foo-0", "--known", report).status());
+  }
+
+  @Test
+  void failedRunsHaveSeriesOfTheirOwn() throws IOException {
+    Set<String> series = new HashSet<>();
+    for (String name : List.of("a.prom", "b.prom")) {
+      assertEquals(
+          2,
+          run(folder.resolve("x"), folder.resolve("y"), "--metrics", folder.resolve(name))
+              .status());
+      Files.readAllLines(folder.resolve(name)).stream()
+          .filter(line -> !line.startsWith("#"))
+          .forEach(line -> assertTrue(series.add(line.replaceFirst(" \\d+$", "")), line));
+    }
+    assertTrue(series.contains("logdiff_exit_status{cluster_id=\"\",run=\"b\"}"), series::toString);
+  }
+
+  /** The checkpoint is as a 4.4.0 broker writes it for a tiered topic. */
+  @Test
+  void aLocalStartIsNotTheLogStart() throws IOException {
+    Path one = copy("kafka1", "tiered", "__.*|foo-0/0{20}\\..*");
+    assertRun(2, "files are missing", run("txns", one));
+    Files.writeString(one.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 0\n");
+    assertRun(0, "tiered storage, log start 0, local log start", run("txns", one));
+    assertRun(0, "serves them from remote storage", run("txns", one));
+  }
+}
