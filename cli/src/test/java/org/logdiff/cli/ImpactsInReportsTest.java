@@ -60,6 +60,21 @@ class ImpactsInReportsTest {
     assertEquals("offset-pending", redacted.at("/0/kind").asText());
   }
 
+  /** With broker 2 as the leader, a reader got a deleted key and stopped at a transaction. */
+  @Test
+  void aRealChangelogIsToldInOneSentence() throws IOException {
+    JsonNode impacts =
+        JsonRun.of(
+                Samples.named("lost-in-streams-changelog").directory(),
+                "-p",
+                "carts-items-changelog-0")
+            .at("/partitions/0/impacts");
+    assertEquals(1, impacts.size());
+    assertEquals("kafka2", impacts.at("/0/replica").asText());
+    String statement = impacts.at("/0/statement").asText();
+    assertTrue(statement.contains("brings deleted keys back and never finishes"), statement);
+  }
+
   private Path secret() throws IOException {
     return Files.write(folder.resolve("secret"), new byte[32]);
   }

@@ -90,7 +90,7 @@ public final class TailJudge {
 
   /**
    * A transactional producer writes with acks=all, and asks for the COMMIT only when all its
-   * batches are acknowledged ({@code Sender.maybeSendAndPollTransactionalRequest}, Kafka 4.2.1).
+   * batches are acknowledged ({@code TransactionManager.nextRequest}, Kafka 4.0).
    */
   private boolean hasCommittedTransaction(Replica holder) throws IOException {
     Set<Long> withData = new HashSet<>();

@@ -13,7 +13,7 @@ import org.logdiff.format.batch.SegmentCursor;
 /**
  * The topics of Kafka Connect. Operators choose their names, so they are known by their records.
  * Source: {@code KafkaConfigBackingStore}, {@code KafkaStatusBackingStore} and {@code
- * OffsetStorageWriter}, Kafka 3.9.
+ * OffsetStorageWriter}, Kafka 4.0.
  */
 enum ConnectTopic {
   CONFIGS(

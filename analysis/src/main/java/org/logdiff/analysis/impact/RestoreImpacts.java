@@ -14,7 +14,7 @@ import org.logdiff.analysis.report.Words;
 /**
  * What Kafka Streams and Kafka Connect get when they read a replica from its start. With
  * read_committed both wait for the end offset of read_uncommitted, which a stuck last stable offset
- * never lets them reach ({@code StoreChangelogReader}, {@code KafkaBasedLog}, Kafka 3.9).
+ * never lets them reach ({@code StoreChangelogReader}, {@code KafkaBasedLog}, Kafka 4.0).
  */
 final class RestoreImpacts {
   /** {@code ProcessorStateManager.storeChangelogTopic}. */
