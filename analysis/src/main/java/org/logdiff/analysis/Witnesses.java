@@ -111,16 +111,47 @@ final class Witnesses {
     if (coordinator == null) {
       coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
     }
-    TransactionCoordinatorLog read = coordinator;
-    return (producerId, dataEpoch, firstTimestamp, lastTimestamp) ->
-        read.outcomeOf(
-                producerId,
-                dataEpoch,
-                firstTimestamp,
-                lastTimestamp,
-                partition,
-                () -> protocols.speaksProtocol2(producerId, dataEpoch))
-            .map(Witnesses::decision);
+    return new CoordinatorOfPartition(coordinator, partition, protocols);
+  }
+
+  private record CoordinatorOfPartition(
+      TransactionCoordinatorLog log, TopicPartition partition, ProducerProtocols protocols)
+      implements CoordinatorWord {
+    @Override
+    public Optional<Decision> decision(
+        long producerId, short dataEpoch, long firstMs, long lastMs) {
+      return log.outcomeOf(
+              producerId,
+              dataEpoch,
+              firstMs,
+              lastMs,
+              partition,
+              () -> protocols.speaksProtocol2(producerId, dataEpoch))
+          .map(Witnesses::decision);
+    }
+
+    /** Under the older protocol the epoch may stay: then the last entry tells, by the clocks. */
+    @Override
+    public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {
+      return log.endOfEpoch(producerId, dataEpoch)
+          .or(
+              () ->
+                  log.of(producerId).stream()
+                      .reduce((earlier, later) -> later)
+                      .filter(
+                          last ->
+                              last.status().isComplete()
+                                  && last.producerEpoch() == dataEpoch
+                                  && !last.speaksProtocol2()
+                                  && last.timestampMs() >= lastMs))
+          .map(
+              entry ->
+                  new Ended(
+                      entry.statement(),
+                      entry.timestampMs(),
+                      entry.isAfterEpoch(producerId, dataEpoch),
+                      entry.exhibits()));
+    }
   }
 
   /** What of the internal topics could not be read. */

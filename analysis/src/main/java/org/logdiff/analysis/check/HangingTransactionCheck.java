@@ -44,8 +44,8 @@ final class HangingTransactionCheck implements BatchCheck {
 
   @Override
   public void end(ProducerReplay state) {
-    for (ProducerReplay.State producer : state.all()) {
-      if (producer.isOpen()
+    for (ProducerReplay.State producer : state.openAtEnd(findings.context().replica())) {
+      if (last != null
           && !isTold.test(producer)
           && last.baseOffset() > producer.openLastOffset
           && !state.hides(producer.openLastOffset, last.baseOffset())) {
@@ -71,7 +71,9 @@ final class HangingTransactionCheck implements BatchCheck {
             .of(producer.producerId)
             .sure(Confidence.INFERRED)
             .observed(
-                "the producer has data from "
+                (producer.isOpenBySnapshot
+                        ? "by the producer snapshot, the producer had data from "
+                        : "the producer has data from ")
                     + producer.openFirstOffset
                     + " to "
                     + producer.openLastOffset
@@ -87,12 +89,14 @@ final class HangingTransactionCheck implements BatchCheck {
                     + ": its marker will not come",
                 "section 6")
             .assuming("the clocks of the coordinator and of the producers agree")
-            .effectOnCommitted("the last stable offset is stuck at " + producer.openFirstOffset)
+            .effectOnCommitted(
+                "the last stable offset is stuck at "
+                    + Math.max(
+                        producer.openFirstOffset, findings.context().replica().logStartOffset()))
             .exhibit(last, "the log goes on after the coordinator was done")
             .remedy(
-                "Compare with the other replicas of the partition (logdiff DIR DIR ...): if one of"
-                    + " them has removed the data, this replica lost the marker and must be"
-                    + " rebuilt.",
+                "Compare with the other replicas of the partition (logdiff DIR DIR ...): if the"
+                    + " transaction has ended on one of them, this replica lacks the marker and must be rebuilt.",
                 "If all have it open: kafka-transactions.sh --bootstrap-server HOST:PORT abort"
                     + " --topic TOPIC --partition N --start-offset "
                     + producer.openFirstOffset

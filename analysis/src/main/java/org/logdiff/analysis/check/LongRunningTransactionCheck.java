@@ -1,12 +1,16 @@
 package org.logdiff.analysis.check;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.InheritedTransactions;
+import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * No transaction is open at the log's end for longer than brokers let one be by default ({@code
@@ -24,10 +28,15 @@ final class LongRunningTransactionCheck implements BatchCheck {
   /** The time of the first marker after a producer opened its transaction. */
   private final Map<Long, Long> openAtMs = new HashMap<>();
 
+  /** What the producer snapshot has open, as far as no marker lies after its beginning yet. */
+  private final Deque<ProducerEntry> inherited;
+
   private WalkedBatch lastMarker;
 
   LongRunningTransactionCheck(ReplicaFindings findings) {
     this.findings = findings;
+    inherited =
+        new ArrayDeque<>(InheritedTransactions.of(findings.context().replica()).producers());
   }
 
   @Override
@@ -40,6 +49,10 @@ final class LongRunningTransactionCheck implements BatchCheck {
         openAtMs.put(producerId, batch.header().maxTimestamp());
       }
       fresh.clear();
+      while (!inherited.isEmpty()
+          && inherited.peek().currentTxnFirstOffset() < batch.baseOffset()) {
+        openAtMs.putIfAbsent(inherited.remove().producerId(), batch.header().maxTimestamp());
+      }
       openAtMs.remove(batch.header().producerId());
       lastMarker = batch;
     }
@@ -47,10 +60,9 @@ final class LongRunningTransactionCheck implements BatchCheck {
 
   @Override
   public void end(ProducerReplay state) {
-    for (ProducerReplay.State producer : state.all()) {
+    for (ProducerReplay.State producer : state.openAtEnd(findings.context().replica())) {
       Long since = openAtMs.get(producer.producerId);
-      if (producer.isOpen()
-          && since != null
+      if (since != null
           && since >= 0
           && lastMarker.header().maxTimestamp() - since > MAX_TIMEOUT_MS) {
         tell(producer, since);
@@ -87,7 +99,10 @@ final class LongRunningTransactionCheck implements BatchCheck {
                 "by default a coordinator aborts a transaction after 15 minutes at the latest"
                     + " (transaction.max.timeout.ms)",
                 "4")
-            .effectOnCommitted("the last stable offset is stuck at " + producer.openFirstOffset)
+            .effectOnCommitted(
+                "the last stable offset is stuck at "
+                    + Math.max(
+                        producer.openFirstOffset, findings.context().replica().logStartOffset()))
             .exhibit(lastMarker, "the latest marker in the log")
             .remedy(
                 "Look whether it is hanging: kafka-transactions.sh --bootstrap-server HOST:PORT"

@@ -220,11 +220,7 @@ final class PartitionCheckup {
 
   private static ReplicaSummary summary(
       Replica replica, ProducerReplay producers, long damagedBytes) {
-    long lastStableOffset =
-        producers
-            .oldestOpen()
-            .map(first -> Math.max(first, replica.logStartOffset()))
-            .orElse(replica.logEndOffset());
+    long lastStableOffset = producers.lastStableOffset(replica);
     return new ReplicaSummary(
         replica.name(),
         replica.directory(),

@@ -1,13 +1,19 @@
 package org.logdiff.analysis.check;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.format.batch.HeaderFields;
+import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * The state of each producer at some point of a log, replayed batch by batch from what the log
@@ -77,6 +83,9 @@ final class ProducerReplay {
     /** Whether a COMMIT has raised the epoch, and no end has kept it since. */
     boolean speaksProtocol2;
 
+    /** Whether only a producer snapshot knows the open transaction. */
+    boolean isOpenBySnapshot;
+
     /** Whether a batch ever had a lower producer epoch than one before it. */
     boolean hasGoneBack;
 
@@ -121,6 +130,39 @@ final class ProducerReplay {
     return states.values();
   }
 
+  /**
+   * At the log's end: the transactions that the log does not show, and that the broker takes for
+   * open by its producer snapshot, the oldest first.
+   */
+  List<State> openBySnapshot(Replica replica) {
+    if (InheritedTransactions.mayBeOutdated(replica)) {
+      return List.of();
+    }
+    List<State> open = new ArrayList<>();
+    for (ProducerEntry entry : InheritedTransactions.of(replica).producers()) {
+      State inLog = states.get(entry.producerId());
+      if (inLog == null || (!inLog.isOpen() && inLog.endOffset < entry.currentTxnFirstOffset())) {
+        State state = new State(entry.producerId());
+        state.isOpenBySnapshot = true;
+        state.openEpoch = entry.epoch();
+        state.openFirstOffset = entry.currentTxnFirstOffset();
+        state.openEpochOffset = state.openFirstOffset;
+        state.openLastOffset = Math.max(state.openFirstOffset, entry.lastOffset());
+        state.openFirstTimestamp = entry.timestamp();
+        state.openLastTimestamp = entry.timestamp();
+        open.add(state);
+      }
+    }
+    return open;
+  }
+
+  /** At the log's end: the producers with an open transaction, by the log or by the snapshot. */
+  List<State> openAtEnd(Replica replica) {
+    return Stream.concat(
+            states.values().stream().filter(State::isOpen), openBySnapshot(replica).stream())
+        .toList();
+  }
+
   /** First offset of the oldest open transaction of any other producer; empty without one. */
   Optional<Long> oldestOpenBut(long producerId) {
     return openByFirstOffset.values().stream()
@@ -129,11 +171,12 @@ final class ProducerReplay {
         .findFirst();
   }
 
-  /** First offset of the oldest open transaction; empty without one. */
-  Optional<Long> oldestOpen() {
-    return openByFirstOffset.isEmpty()
-        ? Optional.empty()
-        : Optional.of(openByFirstOffset.firstKey());
+  /** At the log's end: where its oldest open transaction holds the last stable offset. */
+  long lastStableOffset(Replica replica) {
+    return openAtEnd(replica).stream()
+        .mapToLong(open -> Math.max(open.openFirstOffset, replica.logStartOffset()))
+        .min()
+        .orElse(replica.logEndOffset());
   }
 
   /** First offset of the oldest open transaction that begins at an offset or later. */

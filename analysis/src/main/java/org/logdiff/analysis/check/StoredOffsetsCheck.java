@@ -1,11 +1,13 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /**
@@ -18,7 +20,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
  * <tr><td>log start</td><td>not above the log end: a broker drops the whole log then</td></tr>
  * <tr><td>cleaner's first dirty offset</td><td>not above the log end; the broker sets it back</td></tr>
  * <tr><td>cleaner's first dirty offset</td><td>not above the last stable offset: a cleaner does not
- * pass an open transaction (law D). One that begins below the log start counts for nothing: what
+ * pass an open transaction (law D). One that begins below the log start counts only if the producer snapshot has it open: what
  * ended it may be gone with the rest that was there</td></tr>
  * </table>
  *
@@ -38,7 +40,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(ProducerReplay state) throws IOException {
     Replica replica = findings.context().replica();
     judge(
         OffsetCheckpoint.Kind.HIGH_WATERMARK,
@@ -81,10 +83,11 @@ final class StoredOffsetsCheck implements ReplicaCheck {
     judgeLastStable(state);
   }
 
-  private void judgeLastStable(ProducerReplay state) {
+  private void judgeLastStable(ProducerReplay state) throws IOException {
     Replica replica = findings.context().replica();
     OptionalLong cleanedTo = replica.cleanedTo();
-    Optional<Long> open = state.oldestOpenFrom(replica.logStartOffset());
+    Optional<Long> open =
+        passedBySnapshot(state, replica).or(() -> state.oldestOpenFrom(replica.logStartOffset()));
     if (cleanedTo.isEmpty()
         || open.isEmpty()
         || cleanedTo.getAsLong() > replica.logEndOffset()
@@ -102,16 +105,18 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 OffsetCheckpoint.Kind.CLEANER.fileName()
                     + " says "
                     + cleanedTo.getAsLong()
-                    + "; the last stable offset is "
-                    + open.get()
-                    + ", where a transaction begins that is open at the log's end")
+                    + "; a transaction that is open at the log's end begins at "
+                    + open.get())
             .derived(
                 "a cleaner never passes a transaction that is open: this replica had seen its end",
                 "law D")
             .sure(Confidence.INFERRED)
             .assuming(
                 "the checkpoint is of this log: the replica was not rebuilt or restored since")
-            .effectOnCommitted("nothing from " + open.get() + " on, until the transaction ends")
+            .effectOnCommitted(
+                "nothing from "
+                    + Math.max(open.get(), replica.logStartOffset())
+                    + " on, until the transaction ends")
             .exhibit(
                 stored.logDir().resolve(OffsetCheckpoint.Kind.CLEANER.fileName()),
                 0,
@@ -122,6 +127,19 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 "Keep a copy of the replica. Compare it with the others with logdiff: they tell"
                     + " whether they have the marker that ends the transaction.",
                 "Do not abort the transaction before: its outcome may have been another."));
+  }
+
+  /**
+   * First offset of a transaction that only the snapshot has open, if the cleaner has passed it.
+   */
+  private static Optional<Long> passedBySnapshot(ProducerReplay state, Replica replica)
+      throws IOException {
+    for (ProducerReplay.State open : state.openBySnapshot(replica)) {
+      if (StableOffset.isPassedByCleaner(replica, open.openFirstOffset)) {
+        return Optional.of(open.openFirstOffset);
+      }
+    }
+    return Optional.empty();
   }
 
   private void judge(

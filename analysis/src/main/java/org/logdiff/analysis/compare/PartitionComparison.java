@@ -42,7 +42,7 @@ public final class PartitionComparison implements AutoCloseable {
     evidence = scan.run();
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
     diagnosis.ifPresent(found -> settled = found.outcomes().all());
-    return new PartitionFindings(evidence, notes).report(diagnosis);
+    return new PartitionFindings(evidence, scan.coordinator(), notes).report(diagnosis);
   }
 
   /**

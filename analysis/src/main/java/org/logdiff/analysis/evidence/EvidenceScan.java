@@ -60,6 +60,7 @@ public final class EvidenceScan implements AutoCloseable {
   private List<ReplicaRange> ranges;
   private DeletedSegments deletedSegments;
   private PartitionTransactions transactions;
+  private CoordinatorWord coordinator;
   private SecondOpinion word;
   private TransactionLedger ledger;
   private List<EndMissedByIndex> missedByIndex;
@@ -88,6 +89,11 @@ public final class EvidenceScan implements AutoCloseable {
     }
   }
 
+  /** What the coordinators' logs say of the partition's transactions; after {@link #run}. */
+  public CoordinatorWord coordinator() {
+    return coordinator;
+  }
+
   @Override
   public void close() {
     if (survey != null) {
@@ -102,12 +108,11 @@ public final class EvidenceScan implements AutoCloseable {
     survey();
     Lineage lineage = new Lineage(survey, request.cluster().leadership(), request.statement());
     ranges = withMisplaced(lineage.ranges());
-    word =
-        new SecondOpinion(
-            survey.hasTransactions()
-                ? request.coordinator().apply(new ProducerProtocols(survey.events))
-                : CoordinatorWord.SILENT,
-            request.siblings());
+    coordinator =
+        survey.hasTransactions()
+            ? request.coordinator().apply(new ProducerProtocols(survey.events))
+            : CoordinatorWord.SILENT;
+    word = new SecondOpinion(coordinator, request.siblings());
     long[] stable = readTransactions();
     PartitionContext context =
         new PartitionContext(

@@ -1,8 +1,12 @@
 package org.logdiff.analysis.finding;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.Offsets;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.replica.Replica;
@@ -15,10 +19,24 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.InheritedLoss;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.UnexplainedOpen;
 
-/** Tells of ends that replicas lack for transactions below their log start. */
+/**
+ * Tells why a replica's last stable offset is held by a transaction of which the logs have little
+ * or nothing.
+ */
 public final class InheritedOpenFindings {
+  /** What a proof rests on if no other replica has a trace of the end. */
+  private static final Map<InheritedLoss.Proof, String> ASSUMED =
+      Map.of(
+          InheritedLoss.Proof.OWN_CLEANER,
+          "the cleaner's checkpoint is that of this log",
+          InheritedLoss.Proof.COORDINATOR,
+          "the clocks of the coordinator and of the producers agree, and the data did not arrive after its own marker (KAFKA-12671); the replica is stuck either way");
+
   private final PartitionContext context;
   private final List<NotExamined> notes;
 
@@ -27,12 +45,51 @@ public final class InheritedOpenFindings {
     this.notes = notes;
   }
 
-  List<Finding> of(List<InheritedLoss> losses) throws IOException {
+  List<Finding> of(InheritedLosses open) throws IOException {
+    open.unexplained().forEach(each -> notes.add(note(each)));
     List<Finding> findings = new ArrayList<>();
-    for (InheritedLoss loss : losses) {
+    for (InheritedLoss loss : open.losses()) {
       findings.add(finding(loss));
     }
     return findings;
+  }
+
+  private NotExamined note(UnexplainedOpen stuck) {
+    String name = context.name(stuck.replica());
+    OpenAtLogEnd open = stuck.open();
+    String notOpen = "it is not open on " + context.names(stuck.notOpenMask());
+    String list = "logdiff txns DIR --partition " + context.partition() + " --open";
+    String why =
+        switch (stuck.reason()) {
+          case MAY_BE_RUNNING ->
+              notOpen
+                  + ", but nothing shows that it has ended: a replica forgets a transaction if it is copied or restarted after the log start has passed the data."
+                  + " If it is still open in 15 minutes, compare again";
+          case HANGS ->
+              notOpen
+                  + ", and it should have ended by now, but nothing shows a lost marker. If kafka-transactions.sh find-hanging lists it, rebuild the replica of "
+                  + name
+                  + " or abort the transaction: see "
+                  + list;
+          case PASSED_BY_CLEANER ->
+              "the cleaner of "
+                  + name
+                  + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. See what would release it: "
+                  + list;
+          case OUTDATED_SNAPSHOT ->
+              "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. A broker that starts with these files takes the transaction for open";
+        };
+    boolean isHarmless = stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING;
+    return new NotExamined(
+        name,
+        "the transaction of producer %d from offset %d, which holds the last stable offset at %d"
+            .formatted(
+                open.producerId(),
+                open.firstOffset(),
+                context.lastStableOffsets()[stuck.replica()]),
+        why,
+        !isHarmless,
+        isHarmless);
   }
 
   private Finding finding(InheritedLoss loss) throws IOException {
@@ -43,15 +100,14 @@ public final class InheritedOpenFindings {
     CutCandidates.note(notes, loss.candidates(), replica.name(), "the marker");
     return new FindingBuilder(
             kind,
-            Fingerprint.of(kind, context, replica, null, loss.open().currentTxnFirstOffset()),
+            Fingerprint.of(kind, context, replica, null, loss.open().firstOffset()),
             replica.name(),
             summary(loss, kind, replica, offset))
-        .confidence(Confidence.DERIVED)
+        .confidence(ASSUMED.containsKey(loss.proof()) ? Confidence.INFERRED : Confidence.DERIVED)
         .among(offset, loss.candidates().ranges())
         .producerId(loss.open().producerId())
         .reasoning(steps(loss, replica))
-        .assumptions(
-            List.of("the producer snapshot of " + replica.name() + " is that of its broker"))
+        .assumptions(assumptions(loss, replica))
         .effects(List.of(MarkerEffects.pinned(context, loss.replica())))
         .remedy(remedy(loss, replica))
         .exhibits(exhibits(loss, replica))
@@ -66,6 +122,13 @@ public final class InheritedOpenFindings {
                         loss.end().lastTimestamp(),
                         loss.end().mask()))
         .build();
+  }
+
+  private static List<String> assumptions(InheritedLoss loss, Replica replica) {
+    return Stream.concat(
+            Stream.of("the producer snapshot of " + replica.name() + " is that of its broker"),
+            Stream.ofNullable(ASSUMED.get(loss.proof())))
+        .toList();
   }
 
   private static FindingKind kind(InheritedLoss loss) {
@@ -86,11 +149,11 @@ public final class InheritedOpenFindings {
             + " of producer "
             + loss.open().producerId()
             + "'s transaction from "
-            + loss.open().currentTxnFirstOffset()
+            + loss.open().firstOffset()
             + " on"
             + (offset == null ? "" : ", at " + offset);
     return switch (loss.fate()) {
-      case LOST -> replica.name() + " never received " + of;
+      case LOST -> replica.name() + " lacks " + of;
       case AT_RISK -> replica.name() + " still needs " + of + ", and it is gone";
       case GONE_BEFORE_CATCH_UP ->
           of + " is gone everywhere before " + replica.name() + " has received it";
@@ -106,14 +169,19 @@ public final class InheritedOpenFindings {
 
   private List<Exhibit> exhibits(InheritedLoss loss, Replica replica) throws IOException {
     Exhibits exhibits = new Exhibits();
-    for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      if (snapshot.state().producerEntries().contains(loss.open())) {
-        exhibits.snapshot(replica, snapshot, "shows the transaction open");
-      }
+    Optional<Replica.SnapshotAt> loaded = replica.snapshotAtStart();
+    if (loaded.isPresent()
+        && loaded.get().state().producerEntries().stream().anyMatch(loss.open()::isShownBy)) {
+      exhibits.snapshot(replica, loaded.get(), "shows the transaction open");
+    }
+    if (loss.coordinator() != null) {
+      loss.coordinator().exhibits().forEach(exhibits::add);
     }
     Replica witness = context.replicas().get(loss.witness());
-    if (loss.end() == null) {
-      exhibits.absence(witness, loss.open().currentTxnFirstOffset(), "goes on here");
+    if (loss.proof() == InheritedLoss.Proof.SNAPSHOT) {
+      exhibits.snapshot(witness, loss.snapshot(), "was taken after the transaction had ended");
+    } else if (loss.end() == null) {
+      exhibits.absence(witness, loss.open().firstOffset(), "goes on here");
     } else {
       exhibits.batch(
           witness,
@@ -140,19 +208,7 @@ public final class InheritedOpenFindings {
 
   private List<Step> steps(InheritedLoss loss, Replica replica) {
     List<Step> steps = new ArrayList<>();
-    steps.add(
-        new Step(
-            Confidence.OBSERVED,
-            "a producer snapshot of "
-                + replica.name()
-                + " shows a transaction of producer "
-                + loss.open().producerId()
-                + " open since "
-                + loss.open().currentTxnFirstOffset()
-                + ", below its log start ("
-                + replica.logStartOffset()
-                + ")",
-            "section 4"));
+    steps.add(new Step(Confidence.OBSERVED, opening(loss.open(), replica), "section 4"));
     steps.add(seen(loss));
     if (loss.candidates().only().isEmpty()) {
       steps.add(
@@ -165,20 +221,63 @@ public final class InheritedOpenFindings {
         new Step(
             Confidence.DERIVED,
             replica.name()
-                + " has no end marker of the producer after its snapshot, so the transaction is"
-                + " still open there: a log start ends none",
+                + " has no later end marker of the producer, so the transaction stays open there. Either it missed the marker"
+                + (loss.open().hasData()
+                    ? " or an old cleaner removed that"
+                    : ", or after a crash it replayed a segment from which the marker was compacted away"),
             "section 4"));
     return steps;
   }
 
-  private Step seen(InheritedLoss loss) {
-    if (loss.end() == null) {
-      return new Step(
-          Confidence.DERIVED,
-          context.name(loss.witness())
-              + " has neither the transaction's data nor the transaction open, so it had seen it end",
-          "law D, 5.2 r");
+  private static String opening(OpenAtLogEnd open, Replica replica) {
+    String transaction =
+        "a transaction of producer " + open.producerId() + " open since " + open.firstOffset();
+    if (open.hasData()) {
+      return replica.name() + " has " + transaction + ", with data up to " + open.lastOffset();
     }
+    return "a producer snapshot of "
+        + replica.name()
+        + " shows "
+        + transaction
+        + (open.firstOffset() < replica.logStartOffset()
+            ? ", below its log start (" + replica.logStartOffset() + ")"
+            : ", whose data is compacted away");
+  }
+
+  private Step seen(InheritedLoss loss) {
+    String witness = context.name(loss.witness());
+    return switch (loss.proof()) {
+      case MARKER -> seenMarker(loss);
+      case DATA_GONE ->
+          new Step(
+              Confidence.DERIVED,
+              witness
+                  + " has neither the transaction's data nor the transaction open, so it had seen it end",
+              "law D, 5.2 r");
+      case SNAPSHOT ->
+          new Step(
+              Confidence.DERIVED,
+              "the producer snapshots of " + witness + " show that the transaction has ended there",
+              "5.2 r");
+      case OWN_CLEANER ->
+          new Step(
+              Confidence.INFERRED,
+              "its own cleaner has passed the transaction, so that had ended; it is not open on "
+                  + witness,
+              "law D, 5.2 r");
+      case COORDINATOR ->
+          new Step(
+              Confidence.INFERRED,
+              loss.coordinator().text()
+                  + ", so the transaction had ended by "
+                  + Instant.ofEpochMilli(loss.coordinator().byMs())
+                  + "; the log goes on after that, and it is not open on "
+                  + witness,
+              "5.2 r");
+    };
+  }
+
+  private Step seenMarker(InheritedLoss loss) {
     return new Step(
         Confidence.OBSERVED,
         context.names(loss.end().mask())

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
@@ -18,6 +19,8 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -27,42 +30,75 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * does.
  */
 public record OpenOnAll(
-    PartitionContext context, PartitionTransactions transactions, List<ProducerEvent> events) {
-  /** The default of transaction.max.timeout.ms. */
-  private static final long LONGEST_TRANSACTION_MS = 15 * 60_000;
+    PartitionContext context,
+    PartitionTransactions transactions,
+    InheritedLosses open,
+    List<ProducerEvent> events) {
 
   Optional<Finding> finding() throws IOException {
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
     long offset = Arrays.stream(context.lastStableOffsets()).max().orElseThrow();
-    int first = ProducerEvents.firstAbove(events, offset - 1);
-    if (offset >= longest.logEndOffset() || first == events.size()) {
+    Optional<OpenAtLogEnd> holding =
+        IntStream.range(0, context.replicas().size())
+            .filter(
+                r -> offset < longest.logEndOffset() && context.lastStableOffsets()[r] == offset)
+            .boxed()
+            .flatMap(r -> open.openOn(r).stream().limit(1))
+            .findFirst()
+            .filter(transaction -> !isLost(transaction.producerId()));
+    if (holding.isEmpty()) {
       return Optional.empty();
     }
-    Optional<TransactionPart> open =
-        transactions
-            .ledger()
-            .partOf(events.get(first).producerId(), offset)
-            .filter(
-                part ->
-                    transactions.losses().stream()
-                        .noneMatch(loss -> loss.part().producerId() == part.producerId()));
     Optional<BatchLocator.Located> last =
         new BatchLocator().holding(longest, longest.logEndOffset() - 1);
-    if (open.isEmpty() || last.isEmpty()) {
+    if (last.isEmpty()) {
       return Optional.empty();
     }
-    TransactionPart part = open.get();
+    OpenAtLogEnd transaction = holding.get();
     long latestMs = last.get().header().maxTimestamp();
-    // Data carries what its producer likes; the marker before it carries a broker's clock.
-    long sinceMs = Math.max(events.get(first).lastTimestamp(), timeOfMarkerBefore(first));
-    boolean isOverdue = sinceMs >= 0 && latestMs - sinceMs > LONGEST_TRANSACTION_MS;
-    Optional<CoordinatorWord.Decision> ended =
-        part.decision()
-            .filter(decision -> decision.completedMs().orElse(Long.MAX_VALUE) < latestMs);
+    long sinceMs = sinceMs(transaction);
+    boolean isOverdue = sinceMs >= 0 && latestMs - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS;
+    Optional<CoordinatorWord.Ended> ended = ended(transaction, offset, latestMs);
     return isOverdue || ended.isPresent()
-        ? Optional.of(finding(part, offset, sinceMs, latestMs, ended))
+        ? Optional.of(finding(transaction.producerId(), offset, sinceMs, latestMs, ended))
         : Optional.empty();
+  }
+
+  private boolean isLost(long producerId) {
+    return transactions.losses().stream().anyMatch(loss -> loss.part().producerId() == producerId)
+        || open.losses().stream().anyMatch(loss -> loss.open().producerId() == producerId);
+  }
+
+  /** Data carries what its producer likes; the marker before it carries a broker's clock. */
+  private long sinceMs(OpenAtLogEnd transaction) {
+    int first = ProducerEvents.firstAbove(events, transaction.firstOffset() - 1);
+    boolean hasFirst =
+        first < events.size() && events.get(first).firstOffset() == transaction.firstOffset();
+    return Math.max(
+        hasFirst ? events.get(first).lastTimestamp() : transaction.lastTimestampMs(),
+        timeOfMarkerBefore(first));
+  }
+
+  /** By how it ended, if the coordinator's log tells that. */
+  private Optional<CoordinatorWord.Ended> ended(
+      OpenAtLogEnd transaction, long offset, long latestMs) throws IOException {
+    Optional<CoordinatorWord.Ended> decided =
+        transactions
+            .ledger()
+            .partOf(transaction.producerId(), offset)
+            .flatMap(TransactionPart::decision)
+            .filter(decision -> decision.completedMs().orElse(Long.MAX_VALUE) < latestMs)
+            .map(
+                decision ->
+                    new CoordinatorWord.Ended(
+                        decision.text(),
+                        decision.completedMs().getAsLong(),
+                        false,
+                        decision.exhibits()));
+    return decided.isPresent()
+        ? decided
+        : open.endedByCoordinator(transaction).filter(CoordinatorWord.Ended::isByEpoch);
   }
 
   private long timeOfMarkerBefore(int event) {
@@ -75,11 +111,11 @@ public record OpenOnAll(
   }
 
   private Finding finding(
-      TransactionPart part,
+      long producerId,
       long offset,
       long sinceMs,
       long latestMs,
-      Optional<CoordinatorWord.Decision> ended) {
+      Optional<CoordinatorWord.Ended> ended) {
     FindingKind kind = FindingKind.OPEN_ON_ALL_REPLICAS;
     long seconds = Math.max(0, latestMs - sinceMs) / 1000;
     return new FindingBuilder(
@@ -88,13 +124,13 @@ public record OpenOnAll(
             null,
             "a transaction of producer %d is open from %d on all replicas, since %s: for %s when the log ends"
                 .formatted(
-                    part.producerId(),
+                    producerId,
                     offset,
                     Instant.ofEpochMilli(sinceMs),
                     seconds < 120 ? seconds + " s" : seconds / 60 + " minutes"))
         .confidence(Confidence.INFERRED)
         .at(offset)
-        .producerId(part.producerId())
+        .producerId(producerId)
         .reasoning(
             List.of(
                 new Step(
@@ -104,7 +140,7 @@ public record OpenOnAll(
                 new Step(
                     Confidence.INFERRED,
                     ended
-                        .map(CoordinatorWord.Decision::text)
+                        .map(CoordinatorWord.Ended::text)
                         .orElse(
                             "by default a coordinator aborts a transaction after 15 minutes at the latest"),
                     "section 6")))
@@ -118,7 +154,7 @@ public record OpenOnAll(
                             "read_committed",
                             "the last stable offset is stuck at " + offset))
                 .toList())
-        .exhibits(ended.map(CoordinatorWord.Decision::exhibits).orElse(List.of()))
+        .exhibits(ended.map(CoordinatorWord.Ended::exhibits).orElse(List.of()))
         .remedy(
             List.of(
                 "See what would release it: logdiff txns DIR --partition "

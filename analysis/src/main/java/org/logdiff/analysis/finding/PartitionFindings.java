@@ -29,6 +29,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.scan.Survey;
 import org.logdiff.analysis.scan.Suspects;
+import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -40,12 +41,15 @@ public final class PartitionFindings {
   private final Survey survey;
   private final List<Replica> replicas;
   private final List<ReplicaRange> ranges;
+  private final CoordinatorWord coordinator;
   private final List<NotExamined> notes;
 
   /**
    * @param notes what could not be examined so far; takes more
    */
-  public PartitionFindings(PartitionEvidence evidence, List<NotExamined> notes) {
+  public PartitionFindings(
+      PartitionEvidence evidence, CoordinatorWord coordinator, List<NotExamined> notes) {
+    this.coordinator = coordinator;
     this.evidence = evidence;
     this.notes = notes;
     context = evidence.context();
@@ -101,12 +105,17 @@ public final class PartitionFindings {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    new OpenOnAll(context, transactions, survey.events).finding().ifPresent(findings::add);
-    findings.addAll(
-        new InheritedOpenFindings(context, notes)
-            .of(
-                new InheritedLosses(replicas, ranges, survey.events, transactions.ledger())
-                    .find()));
+    InheritedLosses open =
+        new InheritedLosses(
+            replicas,
+            ranges,
+            context.lastStableOffsets(),
+            survey.events,
+            transactions.ledger(),
+            transactions.losses(),
+            coordinator);
+    new OpenOnAll(context, transactions, open, survey.events).finding().ifPresent(findings::add);
+    findings.addAll(new InheritedOpenFindings(context, notes).of(open));
     findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
     return findings;
   }

@@ -22,6 +22,22 @@ public interface CoordinatorWord {
       long producerId, short dataEpoch, long firstTimestamp, long lastTimestamp);
 
   /**
+   * That a transaction has ended, in whichever way; empty if it may be running.
+   *
+   * @param lastTimestamp of its data, milliseconds
+   */
+  default Optional<Ended> ended(long producerId, short dataEpoch, long lastTimestamp) {
+    return Optional.empty();
+  }
+
+  /**
+   * @param text what the coordinator's log has, for the reader
+   * @param byMs when all markers had been written, by the coordinator's clock
+   * @param isByEpoch whether a later epoch shows it, whatever the timestamps of the data
+   */
+  record Ended(String text, long byMs, boolean isByEpoch, List<Exhibit> exhibits) {}
+
+  /**
    * A decision of the coordinator.
    *
    * @param isCommit COMMIT, or else ABORT

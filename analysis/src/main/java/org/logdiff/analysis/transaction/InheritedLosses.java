@@ -2,7 +2,6 @@ package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,124 +13,253 @@ import org.logdiff.analysis.key.CatchUp;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.InheritedLoss.Proof;
+import org.logdiff.analysis.transaction.UnexplainedOpen.Reason;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * Finds ends that replicas lack for transactions that began below their log start and have no data
- * above it. No cleaner and no log start ends a transaction: it stays open, and the last stable
- * offset stands still (docs/semantics.md, 4 and 5.2 r).
+ * Accounts for each transaction that is open at the end of a replica's log, where the ledger does
+ * not: neither a cleaner nor a log start ends a transaction, so the last stable offset can stand
+ * still for one of which little or nothing is left (docs/semantics.md, 5.2 r and s).
  */
 public final class InheritedLosses {
+  /** The default of transaction.max.timeout.ms. */
+  public static final long LONGEST_TRANSACTION_MS = 15 * 60_000;
+
   private static final int LISTED = 1000;
 
   private final List<Replica> replicas;
   private final List<ReplicaRange> ranges;
-  private final List<ProducerEvent> events;
   private final TransactionLedger ledger;
+  private final CoordinatorWord coordinator;
   private final CatchUp catchUp;
 
   /** Per replica. */
-  private final List<List<ProducerEntry>> open = new ArrayList<>();
+  private final List<List<OpenAtLogEnd>> open = new ArrayList<>();
 
   private final Map<Long, List<ProducerEvent>> eventsOf = new HashMap<>();
+  private final List<InheritedLoss> losses = new ArrayList<>();
+  private final List<UnexplainedOpen> unexplained = new ArrayList<>();
 
   /**
+   * @param lastStableOffsets per replica
    * @param events batches of transactions on all replicas, by offset
+   * @param told what the ledger has found
+   * @throws IOException if a log cannot be read
    */
   public InheritedLosses(
       List<Replica> replicas,
       List<ReplicaRange> ranges,
+      long[] lastStableOffsets,
       List<ProducerEvent> events,
-      TransactionLedger ledger) {
+      TransactionLedger ledger,
+      List<MarkerLoss> told,
+      CoordinatorWord coordinator)
+      throws IOException {
     this.replicas = replicas;
     this.ranges = ranges;
-    this.events = events;
     this.ledger = ledger;
+    this.coordinator = coordinator;
     this.catchUp = new CatchUp(ranges);
+    for (int r = 0; r < replicas.size(); r++) {
+      Replica replica = replicas.get(r);
+      boolean mayHaveOpen =
+          lastStableOffsets[r] < replica.logEndOffset()
+              || InheritedTransactions.of(replica).oldest().orElse(Long.MAX_VALUE)
+                  < replica.logStartOffset();
+      open.add(mayHaveOpen ? OpenAtLogEnd.of(r, replica, events) : List.of());
+      open.get(r).forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
+    }
+    if (!eventsOf.isEmpty()) {
+      gatherAbove(events);
+      judgeAllBut(told);
+    }
+  }
+
+  /** By replica and first offset of the transaction. */
+  public List<InheritedLoss> losses() {
+    return losses;
+  }
+
+  /** By replica and first offset of the transaction. */
+  public List<UnexplainedOpen> unexplained() {
+    return unexplained;
+  }
+
+  /** What a replica has open, the oldest first. */
+  public List<OpenAtLogEnd> openOn(int replica) {
+    return open.get(replica);
   }
 
   /**
-   * By replica and first offset of the transaction.
-   *
-   * @throws IOException if a log cannot be read
+   * What the coordinator says of a transaction, if the logs go on after its markers were written.
    */
-  public List<InheritedLoss> find() throws IOException {
-    for (int r = 0; r < replicas.size(); r++) {
-      open.add(openBelowLogStart(r));
-      open.get(r).forEach(entry -> eventsOf.put(entry.producerId(), new ArrayList<>()));
+  public Optional<CoordinatorWord.Ended> endedByCoordinator(OpenAtLogEnd transaction)
+      throws IOException {
+    long latestMs = -1;
+    for (Replica replica : replicas) {
+      latestMs = Math.max(latestMs, latestMs(replica));
     }
-    if (eventsOf.isEmpty()) {
-      return List.of();
-    }
-    for (ProducerEvent event : events) {
+    long goesOnMs = latestMs;
+    return coordinator
+        .ended(transaction.producerId(), transaction.producerEpoch(), transaction.lastTimestampMs())
+        .filter(ended -> ended.byMs() < goesOnMs);
+  }
+
+  /**
+   * Keeps the batches of the producers concerned, from where the oldest of their transactions
+   * begins.
+   */
+  private void gatherAbove(List<ProducerEvent> events) {
+    long lowest =
+        open.stream()
+            .flatMap(List::stream)
+            .mapToLong(OpenAtLogEnd::firstOffset)
+            .min()
+            .orElseThrow();
+    for (ProducerEvent event :
+        events.subList(ProducerEvents.firstAbove(events, lowest - 1), events.size())) {
       List<ProducerEvent> ofProducer = eventsOf.get(event.producerId());
       if (ofProducer != null && event.mask() != 0) {
         ofProducer.add(event);
       }
     }
-    List<InheritedLoss> losses = new ArrayList<>();
+  }
+
+  private void judgeAllBut(List<MarkerLoss> told) throws IOException {
     for (int r = 0; r < replicas.size(); r++) {
-      for (ProducerEntry entry : open.get(r)) {
-        loss(r, entry).ifPresent(losses::add);
+      for (OpenAtLogEnd transaction : open.get(r)) {
+        if (!isTold(r, transaction, told)
+            && transaction.lastOffset() < ranges.get(r).end()
+            && !ranges.get(r).mayHideAtOrAbove(transaction.lastOffset())) {
+          judge(r, transaction);
+        }
       }
     }
-    return losses;
   }
 
-  /** Without those that have data above the log start too, which are judged by that. */
-  private List<ProducerEntry> openBelowLogStart(int r) {
-    InheritedTransactions inherited = InheritedTransactions.of(replicas.get(r));
-    if (inherited.producers().isEmpty()) {
-      return List.of();
-    }
-    for (ProducerEvent event : events) {
-      if ((event.mask() & 1 << r) == 0 || event.lastOffset() < replicas.get(r).logStartOffset()) {
-        continue;
-      }
-      if (event.kind().isEnd()) {
-        inherited.end(event.producerId(), event.firstOffset());
-      } else if (event.kind() == ProducerEvent.Kind.DATA) {
-        inherited.leaveOut(event.producerId());
-      }
-    }
-    return inherited.producers().stream()
-        .sorted(Comparator.comparingLong(ProducerEntry::currentTxnFirstOffset))
-        .toList();
+  private static boolean isTold(int r, OpenAtLogEnd transaction, List<MarkerLoss> told) {
+    return told.stream()
+        .anyMatch(
+            loss ->
+                loss.replica() == r
+                    && loss.part().producerId() == transaction.producerId()
+                    && loss.part().lastOffset() >= transaction.firstOffset());
   }
 
-  private Optional<InheritedLoss> loss(int r, ProducerEntry entry) throws IOException {
-    long after = Math.max(entry.currentTxnFirstOffset(), entry.lastOffset());
-    Optional<ProducerEvent> next = next(entry, after);
+  private void judge(int r, OpenAtLogEnd transaction) throws IOException {
+    Optional<ProducerEvent> next = next(transaction);
+    if (transaction.hasData() && (next.isPresent() || isRemovedSomewhere(transaction))) {
+      // The ledger knows that it has ended, and has found the replica only to be behind.
+      return;
+    }
+    int notOpen = notOpenMask(r, transaction);
+    boolean isPassed = StableOffset.isPassedByCleaner(replicas.get(r), transaction.firstOffset());
+    if (!transaction.hasData() && InheritedTransactions.mayBeOutdated(replicas.get(r))) {
+      unexplained.add(new UnexplainedOpen(r, transaction, notOpen, Reason.OUTDATED_SNAPSHOT));
+      return;
+    }
+    Optional<Witness> witness = witness(r, transaction, next);
+    if (witness.isEmpty() && notOpen != 0) {
+      witness = withoutTrace(transaction, Integer.numberOfTrailingZeros(notOpen), isPassed);
+    }
+    if (witness.isPresent() && addLoss(r, transaction, witness.get(), next)) {
+      return;
+    }
+    if ((notOpen != 0 || isPassed) && !isEndStillToCome(r, transaction.producerId())) {
+      boolean isOverdue =
+          latestMs(replicas.get(r)) - transaction.lastTimestampMs() > LONGEST_TRANSACTION_MS;
+      Reason reason =
+          isPassed
+              ? Reason.PASSED_BY_CLEANER
+              : isOverdue || witness.filter(w -> w.coordinator() != null).isPresent()
+                  ? Reason.HANGS
+                  : Reason.MAY_BE_RUNNING;
+      unexplained.add(new UnexplainedOpen(r, transaction, notOpen, reason));
+    }
+  }
+
+  /**
+   * A replica without the transaction, and what shows that it has ended.
+   *
+   * @param before the end lay below this offset
+   * @param snapshot null unless that is the proof
+   * @param coordinator null unless that is the proof
+   */
+  private record Witness(
+      int replica,
+      Proof proof,
+      long before,
+      Replica.SnapshotAt snapshot,
+      CoordinatorWord.Ended coordinator) {
+    Witness(int replica, Proof proof, long before) {
+      this(replica, proof, before, null, null);
+    }
+  }
+
+  private boolean isRemovedSomewhere(OpenAtLogEnd transaction) {
+    return ledger
+        .partOf(transaction.producerId(), transaction.lastOffset())
+        .filter(part -> ledger.removers(part.data()) != 0)
+        .isPresent();
+  }
+
+  /**
+   * The replicas that go beyond a transaction's data and do not have it open. One whose log starts
+   * above the replica's end counts for nothing: that is behind, and will be copied anew.
+   */
+  private int notOpenMask(int r, OpenAtLogEnd transaction) {
+    int mask = 0;
+    for (int s = 0; s < ranges.size(); s++) {
+      if (ranges.get(s).end() > transaction.lastOffset()
+          && ranges.get(s).start() <= ranges.get(r).end()
+          && !hasOpen(s, transaction)) {
+        mask |= 1 << s;
+      }
+    }
+    return mask;
+  }
+
+  private boolean hasOpen(int s, OpenAtLogEnd transaction) {
+    return open.get(s).stream().anyMatch(other -> other.producerId() == transaction.producerId());
+  }
+
+  /**
+   * Whether the end can have been anywhere. If it will still come, nothing is added all the same.
+   */
+  private boolean addLoss(
+      int r, OpenAtLogEnd transaction, Witness witness, Optional<ProducerEvent> next)
+      throws IOException {
     Optional<ProducerEvent> end = next.filter(e -> e.kind() != ProducerEvent.Kind.DATA);
-    int witness =
-        end.map(e -> Integer.numberOfTrailingZeros(e.mask()))
-            .orElseGet(() -> witness(entry, after));
-    if (witness < 0 || ranges.get(r).mayHideAtOrAbove(after)) {
-      return Optional.empty();
-    }
-    long before = next.map(ProducerEvent::firstOffset).orElse(ranges.get(witness).end());
+    long before = next.map(ProducerEvent::firstOffset).orElse(witness.before());
     boolean isProven =
         end.filter(e -> e.kind() == ProducerEvent.Kind.COMMIT)
-                .filter(e -> e.producerEpoch() == entry.epoch() + 1)
+                .filter(e -> e.producerEpoch() == transaction.producerEpoch() + 1)
                 .isPresent()
-            && !ledger.speaksOlderProtocolAround(entry.producerId(), entry.epoch());
-    Candidates gaps = isProven ? Candidates.NONE : gapsBetween(after, before);
+            && !ledger.speaksOlderProtocolAround(
+                transaction.producerId(), transaction.producerEpoch());
+    Candidates gaps = isProven ? Candidates.NONE : gapsBetween(transaction.lastOffset(), before);
     List<OffsetRange> places = new ArrayList<>(gaps.ranges());
     end.ifPresent(e -> places.add(new OffsetRange(e.firstOffset(), e.firstOffset())));
     if (places.isEmpty()) {
-      return Optional.empty();
+      return false;
     }
-    return fate(r, entry.producerId(), places.get(0).first(), places.get(places.size() - 1).last())
+    fate(r, transaction.producerId(), places.get(0).first(), places.get(places.size() - 1).last())
         .map(
             fate ->
                 new InheritedLoss(
                     r,
-                    entry,
-                    witness,
+                    transaction,
+                    witness.replica(),
+                    witness.proof(),
                     end.orElse(null),
+                    witness.snapshot(),
+                    witness.coordinator(),
                     gaps.isEmpty() && end.isPresent(),
                     new Candidates(places, gaps.isCut()),
-                    fate));
+                    fate))
+        .ifPresent(losses::add);
+    return true;
   }
 
   /** Those of the ledger, which begin with the first batch, and what lies below that. */
@@ -155,16 +283,16 @@ public final class InheritedLosses {
    * go: an end, of which the full marker is taken, or data of a later epoch. Data of the same epoch
    * may be its own.
    */
-  private Optional<ProducerEvent> next(ProducerEntry entry, long after) {
+  private Optional<ProducerEvent> next(OpenAtLogEnd entry) {
     ProducerEvent next = null;
     for (ProducerEvent event : eventsOf.get(entry.producerId())) {
       if (next != null && event.firstOffset() > next.firstOffset()) {
         break;
       }
       boolean isOwnData =
-          event.kind() == ProducerEvent.Kind.DATA && event.producerEpoch() == entry.epoch();
+          event.kind() == ProducerEvent.Kind.DATA && event.producerEpoch() == entry.producerEpoch();
       boolean isNext =
-          event.firstOffset() > after
+          event.firstOffset() > entry.lastOffset()
               && event.kind() != ProducerEvent.Kind.OTHER_CONTROL
               && !isOwnData;
       if (isNext && (next == null || event.kind().isEnd())) {
@@ -174,70 +302,132 @@ public final class InheritedLosses {
     return Optional.ofNullable(next);
   }
 
-  /**
-   * A replica that has seen the end. Either its log reached down to the data, and its cleaner has
-   * removed that (law D), or a snapshot above its log start does not have the transaction open, for
-   * a broker forgets none that is. Or its snapshot knows the data, and no open transaction. -1 if
-   * there is none.
-   */
-  private int witness(ProducerEntry entry, long lastOffset) {
-    long firstOffset = entry.currentTxnFirstOffset();
-    int holders = 0;
-    for (ProducerEvent event : eventsOf.get(entry.producerId())) {
-      boolean isData = event.firstOffset() <= lastOffset && event.lastOffset() >= firstOffset;
-      holders |= isData ? event.mask() : 0;
+  /** A replica whose files show that it has seen the end. */
+  private Optional<Witness> witness(int r, OpenAtLogEnd transaction, Optional<ProducerEvent> next) {
+    if (next.isPresent() && next.get().kind() != ProducerEvent.Kind.DATA) {
+      int holder = Integer.numberOfTrailingZeros(next.get().mask());
+      return Optional.of(new Witness(holder, Proof.MARKER, next.get().firstOffset()));
     }
     for (int s = 0; s < ranges.size(); s++) {
-      Replica replica = replicas.get(s);
-      boolean reachedData =
-          !replica.segments().isEmpty()
-              && replica.segments().get(0).baseOffset() <= firstOffset
-              && ranges.get(s).end() > lastOffset
-              && !ranges.get(s).mayHideAtOrAbove(firstOffset);
-      boolean isRemoved = (holders & 1 << s) == 0;
-      boolean isEnded =
-          open.get(s).stream().noneMatch(other -> other.producerId() == entry.producerId())
-              && replica.snapshots().stream()
-                  .anyMatch(snapshot -> snapshot.offset() > replica.logStartOffset());
-      if ((reachedData && (isRemoved || (isEnded && lastOffset < replica.logStartOffset())))
-          || knowsEnded(replica, entry.producerId(), lastOffset)) {
-        return s;
+      if (s == r) {
+        continue;
+      }
+      if (hasLetDataGo(s, transaction)) {
+        return Optional.of(new Witness(s, Proof.DATA_GONE, ranges.get(s).end()));
+      }
+      Optional<Replica.SnapshotAt> ended = snapshotAfterEnd(s, transaction);
+      if (ended.isPresent()) {
+        return Optional.of(new Witness(s, Proof.SNAPSHOT, ended.get().offset(), ended.get(), null));
       }
     }
-    return -1;
+    return Optional.empty();
   }
 
-  private static boolean knowsEnded(Replica replica, long producerId, long lastOffset) {
-    return replica.snapshots().stream()
-        .filter(snapshot -> snapshot.offset() <= replica.logEndOffset())
-        .flatMap(snapshot -> snapshot.state().producerEntries().stream())
-        .filter(known -> known.producerId() == producerId)
-        .anyMatch(known -> known.lastOffset() >= lastOffset && !known.hasOpenTransaction());
+  /**
+   * A replica may only have forgotten the transaction: it was copied when the data was deleted, or
+   * started without a snapshot above its log start. So something else must show the end.
+   */
+  private Optional<Witness> withoutTrace(OpenAtLogEnd transaction, int s, boolean isPassed)
+      throws IOException {
+    long before = ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow();
+    return isPassed
+        ? Optional.of(new Witness(s, Proof.OWN_CLEANER, before))
+        : endedByCoordinator(transaction)
+            .map(ended -> new Witness(s, Proof.COORDINATOR, before, null, ended));
   }
 
-  /** Empty if the end, or one that does as well, will still come. */
+  /**
+   * Whether a replica's log reached down to the data, and either its cleaner has removed that (law
+   * D), or a snapshot above its log start does not have the transaction open, for a broker forgets
+   * none that is.
+   */
+  private boolean hasLetDataGo(int s, OpenAtLogEnd transaction) {
+    Replica replica = replicas.get(s);
+    if (replica.segments().get(0).baseOffset() > transaction.firstOffset()
+        || ranges.get(s).end() <= transaction.lastOffset()
+        || ranges.get(s).mayHideAtOrAbove(transaction.firstOffset())
+        || hasOpen(s, transaction)) {
+      return false;
+    }
+    boolean isRemoved =
+        eventsOf.get(transaction.producerId()).stream()
+            .filter(event -> (event.mask() & 1 << s) != 0)
+            .noneMatch(
+                event ->
+                    event.firstOffset() <= transaction.lastOffset()
+                        && event.lastOffset() >= transaction.firstOffset());
+    return isRemoved
+        || (transaction.lastOffset() < replica.logStartOffset()
+            && replica.snapshotAtStart().isPresent());
+  }
+
+  /**
+   * A replica's first snapshot that was taken after the end: it has the producer at a later epoch,
+   * or with that data and nothing open; or an earlier snapshot has the transaction open, and this
+   * one has not. A broker that forgets an open transaction when it starts deletes the snapshots
+   * that show it.
+   */
+  private Optional<Replica.SnapshotAt> snapshotAfterEnd(int s, OpenAtLogEnd transaction) {
+    boolean wasOpen = false;
+    for (Replica.SnapshotAt snapshot : replicas.get(s).snapshots()) {
+      Optional<ProducerEntry> known =
+          snapshot.state().producerEntries().stream()
+              .filter(entry -> entry.producerId() == transaction.producerId())
+              .findAny();
+      boolean isOpen = known.filter(ProducerEntry::hasOpenTransaction).isPresent();
+      boolean isEnded =
+          known.filter(entry -> entry.epoch() > transaction.producerEpoch()).isPresent()
+              || (wasOpen && !isOpen)
+              || (!isOpen
+                  && known
+                      .filter(entry -> entry.lastOffset() >= transaction.lastOffset())
+                      .isPresent());
+      if (isEnded
+          && snapshot.offset() > transaction.lastOffset()
+          && snapshot.offset() <= ranges.get(s).end()) {
+        return Optional.of(snapshot);
+      }
+      wasOpen = known.filter(transaction::isShownBy).isPresent();
+    }
+    return Optional.empty();
+  }
+
+  /** Timestamp of a log's last batch; -1 without one. */
+  private static long latestMs(Replica replica) throws IOException {
+    return new BatchLocator()
+        .holding(replica, replica.logEndOffset() - 1)
+        .map(batch -> batch.header().maxTimestamp())
+        .orElse(-1L);
+  }
+
+  private boolean isEndStillToCome(int r, long producerId) {
+    return eventsOf.get(producerId).stream()
+        .anyMatch(event -> event.kind().isEnd() && event.firstOffset() >= ranges.get(r).end());
+  }
+
+  /** Empty if the end, or one that does as well, will still come, or the replica be copied anew. */
   private Optional<InheritedLoss.Fate> fate(int r, long producerId, long first, long last) {
     ReplicaRange range = ranges.get(r);
     if (last < range.end()) {
       return Optional.of(InheritedLoss.Fate.LOST);
     }
-    boolean isStillToCome =
-        eventsOf.get(producerId).stream()
-            .anyMatch(event -> event.kind().isEnd() && event.firstOffset() >= range.end());
-    if (range.partsAtEnd() || isStillToCome) {
+    if (range.partsAtEnd() || isEndStillToCome(r, producerId)) {
       return Optional.empty();
-    }
-    if (first < range.end()) {
-      return Optional.of(InheritedLoss.Fate.LOST);
     }
     boolean mayBeCopiedAnew = false;
     boolean mayGoOn = false;
     for (int s = 0; s < ranges.size(); s++) {
-      if (s != r && !range.wasReadEarlier() && ranges.get(s).end() > first && catchUp.canLead(s)) {
+      if (s != r
+          && !range.wasReadEarlier()
+          && ranges.get(s).end() > Math.max(first, range.end())
+          && catchUp.canLead(s)) {
         boolean isAbove = ranges.get(s).start() > range.end();
         mayBeCopiedAnew |= isAbove;
         mayGoOn |= !isAbove;
       }
+    }
+    if (first < range.end() && !mayBeCopiedAnew) {
+      return Optional.of(InheritedLoss.Fate.LOST);
     }
     return mayGoOn
         ? Optional.of(

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * The transactions that a replica's broker knows to be open from a producer snapshot alone: they
- * began below the log start. What lies there may be deleted, but no transaction ends by that.
+ * The transactions that a replica's broker takes for open by its producer snapshot, whatever the
+ * log has of them. Their data may be deleted or compacted away, but no transaction ends by that.
  * Source: {@code ProducerStateManager.truncateAndReload}, which loads the newest snapshot above the
  * log start, Kafka 4.4.0.
  */
@@ -35,11 +36,25 @@ public final class InheritedTransactions {
     }
     Map<Long, ProducerEntry> open = new HashMap<>();
     for (ProducerEntry entry : snapshot.get().state().producerEntries()) {
-      if (entry.hasOpenTransaction() && entry.currentTxnFirstOffset() < replica.logStartOffset()) {
+      if (entry.hasOpenTransaction()) {
         open.put(entry.producerId(), entry);
       }
     }
     return new InheritedTransactions(snapshot.get().offset(), open);
+  }
+
+  /**
+   * Whether the replica's broker may know better than its files. It writes a snapshot with each new
+   * segment; if the last one is damaged or was not copied, markers above an older one may be
+   * compacted away.
+   */
+  public static boolean mayBeOutdated(Replica replica) {
+    long activeBase = replica.segments().get(replica.segments().size() - 1).baseOffset();
+    long cleanedTo = replica.knowsCheckpoints() ? replica.cleanedTo().orElse(0) : activeBase;
+    return replica
+        .snapshotAtStart()
+        .filter(snapshot -> snapshot.offset() < Math.min(activeBase, cleanedTo))
+        .isPresent();
   }
 
   /** Takes out what an end marker of the log ends: the snapshot knows all that lies below it. */
@@ -47,11 +62,6 @@ public final class InheritedTransactions {
     if (markerOffset >= snapshotOffset) {
       byProducer.remove(producerId);
     }
-  }
-
-  /** Takes out a producer's, whatever becomes of it. */
-  public void leaveOut(long producerId) {
-    byProducer.remove(producerId);
   }
 
   /** The first offset of the oldest one; empty without any. */
@@ -66,8 +76,10 @@ public final class InheritedTransactions {
     return firstOffsets;
   }
 
-  /** The producers that have one, as the snapshot has them. */
+  /** The producers that have one, as the snapshot has them, the oldest transaction first. */
   public List<ProducerEntry> producers() {
-    return List.copyOf(byProducer.values());
+    return byProducer.values().stream()
+        .sorted(Comparator.comparingLong(ProducerEntry::currentTxnFirstOffset))
+        .toList();
   }
 }

@@ -56,7 +56,7 @@ final class OpenTransactions {
   /** First offset of each, by producer id. */
   Map<Long, Long> firstOffsets() {
     Map<Long, Long> all = new HashMap<>(firstOffsets);
-    all.putAll(inherited.firstOffsets());
+    inherited.firstOffsets().forEach((id, first) -> all.merge(id, first, Math::min));
     return all;
   }
 }

@@ -14,10 +14,10 @@ import org.logdiff.format.batch.SpanKind;
  * offset of the oldest transaction that is open in its log; without one, its log end. Any data
  * batch opens, even an empty one; any full end marker closes what its producer has open; an empty
  * control batch changes nothing. Batches below the log start are not replayed; of a transaction
- * that began there a broker knows by a producer snapshot above the log start. It counts from the
- * batch that a read at the log start begins with, which may itself begin below it. Source: {@code
- * ProducerStateManager}, {@code ProducerAppendInfo} and {@code
- * UnifiedLog.maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ * that began there, or whose data is compacted away, a broker knows by a producer snapshot above
+ * the log start. It counts from the batch that a read at the log start begins with, which may
+ * itself begin below it. Source: {@code ProducerStateManager}, {@code ProducerAppendInfo} and
+ * {@code UnifiedLog.maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
  */
 public final class StableOffset {
   private StableOffset() {}
@@ -34,6 +34,20 @@ public final class StableOffset {
     return first.isEmpty()
         ? opened.logEndOffset()
         : place(opened, first.getAsLong()).map(Place::offset).orElse(opened.logEndOffset());
+  }
+
+  /**
+   * Whether a replica's cleaner has gone beyond where a transaction that is open from an offset on
+   * would have stopped it. Then the transaction had ended there (law D).
+   *
+   * @throws IOException if the medium fails
+   */
+  public static boolean isPassedByCleaner(Replica replica, long firstOpenOffset)
+      throws IOException {
+    long cleanedTo = replica.cleanedTo().orElse(0);
+    return cleanedTo > Math.max(firstOpenOffset, replica.logStartOffset())
+        && cleanedTo <= replica.logEndOffset()
+        && place(replica, firstOpenOffset).filter(stop -> stop.offset() < cleanedTo).isPresent();
   }
 
   /**

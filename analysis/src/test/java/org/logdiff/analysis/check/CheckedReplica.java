@@ -19,7 +19,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 
 /** The transaction checks on one partition of a log dir, as a test asks for them. */
-final class CheckedReplica {
+public final class CheckedReplica {
   private CheckedReplica() {}
 
   static List<Finding> findings(Path logDirPath, String partition) {
@@ -61,7 +61,7 @@ final class CheckedReplica {
   }
 
   /** As in {@code lost-end-marker on kafka2 at 5 of producer 1000}. */
-  static List<String> texts(Path logDirPath, String partition) {
+  public static List<String> texts(Path logDirPath, String partition) {
     return findings(logDirPath, partition).stream().map(CheckedReplica::text).sorted().toList();
   }
 

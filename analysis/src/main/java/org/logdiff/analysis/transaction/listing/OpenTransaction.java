@@ -40,15 +40,15 @@ final class OpenTransaction {
     isInherited = false;
   }
 
-  /** Began below the log start, as a snapshot says. */
-  OpenTransaction(ProducerEntry entry) {
+  /** Is open as a snapshot says; its first batch is deleted or compacted away. */
+  OpenTransaction(ProducerEntry entry, long logStartOffset) {
     producerId = entry.producerId();
     firstOffset = entry.currentTxnFirstOffset();
     firstEpoch = entry.epoch();
     lastEpoch = firstEpoch;
     lastOffset = Math.max(firstOffset, entry.lastOffset());
     lastTimestampMs = entry.timestamp();
-    isInherited = true;
+    isInherited = firstOffset < logStartOffset;
   }
 
   long producerId() {

@@ -1,7 +1,9 @@
 package org.logdiff.analysis.transaction.listing;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,10 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
   private final ReplicaView view;
   private final Consumer<ListedTransaction> sink;
   private final List<NotExamined> notes;
-  private final InheritedTransactions inherited;
+
+  /** What the producer snapshot has open, as far as the walk has not reached it. */
+  private final Deque<ProducerEntry> inherited;
+
   private final Map<Long, OpenTransaction> open = new HashMap<>();
   private final Map<Long, ListedTransaction.End> lastEnds = new HashMap<>();
   private final RecordCursor records = new RecordCursor();
@@ -65,10 +70,13 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     this.view = view;
     this.sink = sink;
     this.notes = notes;
-    inherited = InheritedTransactions.of(replica);
-    for (ProducerEntry entry : inherited.producers()) {
-      open.put(entry.producerId(), new OpenTransaction(entry));
-    }
+    inherited = new ArrayDeque<>(InheritedTransactions.of(replica).producers());
+    // One that has ended, and whose data is compacted away, is listed as a lone marker.
+    inherited.removeIf(
+        entry ->
+            entry.currentTxnFirstOffset() >= replica.logStartOffset()
+                && view.openTransactions().getOrDefault(entry.producerId(), -1L)
+                    != entry.currentTxnFirstOffset());
   }
 
   /**
@@ -79,6 +87,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
    */
   Optional<Standstill> run() throws IOException {
     view.walk(this);
+    openInheritedBelow(Long.MAX_VALUE);
     if (damages > DAMAGE_LISTED) {
       notes.add(
           new NotExamined(
@@ -134,12 +143,22 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     if (sight == BatchSight.BELOW_LOG_START) {
       return;
     }
+    openInheritedBelow(Math.max(batch.baseOffset(), replica.logStartOffset()));
     switch (kind) {
       case DATA -> data(batch, sight);
       case COMMIT -> end(batch, Outcome.COMMITTED);
       case ABORT -> end(batch, Outcome.ABORTED);
       case GRAVESTONE -> emptyControlBatch(batch);
       case OTHER_CONTROL -> otherControl(batch);
+    }
+  }
+
+  /** Opens those whose first batch the walk has not met. */
+  private void openInheritedBelow(long offset) {
+    while (!inherited.isEmpty() && inherited.peek().currentTxnFirstOffset() < offset) {
+      ProducerEntry entry = inherited.remove();
+      open.computeIfAbsent(
+          entry.producerId(), id -> new OpenTransaction(entry, replica.logStartOffset()));
     }
   }
 
@@ -179,7 +198,6 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
             batch.producerEpoch(),
             ProducerEvents.coordinatorEpochOf(batch).orElse(-1),
             batch.maxTimestamp());
-    inherited.end(producerId, batch.baseOffset());
     OpenTransaction ended = open.remove(producerId);
     if (view.openTransactions().containsKey(producerId)) {
       lastEnds.put(producerId, end);

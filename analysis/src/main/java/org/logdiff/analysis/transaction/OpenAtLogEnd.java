@@ -1,0 +1,82 @@
+package org.logdiff.analysis.transaction;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/**
+ * A transaction that is open at the end of a replica's log, and so holds its last stable offset.
+ *
+ * @param producerEpoch of its latest data
+ * @param lastOffset of its latest data
+ * @param lastTimestampMs of its latest data
+ * @param hasData whether the log has any of it above the log start; else only a producer snapshot
+ *     knows it
+ */
+public record OpenAtLogEnd(
+    long producerId,
+    short producerEpoch,
+    long firstOffset,
+    long lastOffset,
+    long lastTimestampMs,
+    boolean hasData) {
+
+  /**
+   * Those of a replica, the oldest first.
+   *
+   * @param r its number among the events
+   * @param events by offset
+   */
+  static List<OpenAtLogEnd> of(int r, Replica replica, List<ProducerEvent> events) {
+    InheritedTransactions inherited = InheritedTransactions.of(replica);
+    OpenTransactions open = new OpenTransactions(replica.logStartOffset(), inherited);
+    Map<Long, ProducerEvent> lastData = new HashMap<>();
+    for (ProducerEvent event : events) {
+      if ((event.mask() & 1 << r) != 0) {
+        open.add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
+        if (event.kind().isEnd()) {
+          lastData.remove(event.producerId());
+        } else if (event.kind() == ProducerEvent.Kind.DATA
+            && event.lastOffset() >= replica.logStartOffset()) {
+          lastData.put(event.producerId(), event);
+        }
+      }
+    }
+    Map<Long, OpenAtLogEnd> all = new HashMap<>();
+    inherited.producers().forEach(entry -> all.put(entry.producerId(), of(entry)));
+    Map<Long, Long> firstOffsets = open.firstOffsets();
+    lastData.forEach(
+        (id, data) ->
+            all.put(
+                id,
+                new OpenAtLogEnd(
+                    id,
+                    data.producerEpoch(),
+                    firstOffsets.get(id),
+                    data.lastOffset(),
+                    data.lastTimestamp(),
+                    true)));
+    return all.values().stream()
+        .sorted(Comparator.comparingLong(OpenAtLogEnd::firstOffset))
+        .toList();
+  }
+
+  private static OpenAtLogEnd of(ProducerEntry entry) {
+    long first = entry.currentTxnFirstOffset();
+    return new OpenAtLogEnd(
+        entry.producerId(),
+        entry.epoch(),
+        first,
+        Math.max(first, entry.lastOffset()),
+        entry.timestamp(),
+        false);
+  }
+
+  /** Whether a snapshot's entry shows this very transaction open. */
+  public boolean isShownBy(ProducerEntry entry) {
+    return entry.producerId() == producerId && entry.currentTxnFirstOffset() == firstOffset;
+  }
+}

@@ -1,0 +1,21 @@
+package org.logdiff.analysis.transaction;
+
+/**
+ * A transaction that holds a replica's last stable offset where another's is not held, or that its
+ * cleaner has passed, although no lost marker can be shown.
+ *
+ * @param notOpenMask the replicas that have come as far, and do not have it open
+ */
+public record UnexplainedOpen(int replica, OpenAtLogEnd open, int notOpenMask, Reason reason) {
+  /** What can be said of it. */
+  public enum Reason {
+    /** Nothing shows an end, and it is young enough to be running. */
+    MAY_BE_RUNNING,
+    /** It has ended or is overdue, and either never got a marker or lost it without a trace. */
+    HANGS,
+    /** The replica's cleaner has passed it, so it had ended there. */
+    PASSED_BY_CLEANER,
+    /** Only a snapshot has it open, and the broker may have a newer one. */
+    OUTDATED_SNAPSHOT
+  }
+}
