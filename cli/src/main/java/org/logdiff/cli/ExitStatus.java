@@ -112,6 +112,7 @@ public enum ExitStatus {
           case UNDETERMINED -> UNDETERMINED;
           case SAFE -> CLEAN;
         };
+    status = report.otherErrors().isEmpty() ? status : ERROR_FOUND;
     return report.failures().isEmpty() ? status : status.and(NOT_DONE);
   }
 

@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.start.MetadataVersions;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.start.StartRequest;
 import org.logdiff.analysis.start.Starts;
@@ -39,14 +41,15 @@ import picocli.CommandLine.Parameters;
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff start DIR... [--beside DIR...] [--at TIME] [--config K=V]...",
-      "                     [--json FILE] [--color WHEN] [--io-nice RATE]"
+      "                     [--release VERSION] [--json FILE] [--color WHEN]",
+      "                     [--io-nice RATE]"
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:It is safe to start; warnings may have been given.",
-      "1:Records would be lost, or the broker or a log dir would fail.",
+      "1:Records or metadata would be lost, the broker or a log dir would fail, or the comparison has found an error.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but something could not be replayed."
     })
@@ -64,7 +67,7 @@ final class StartCommand extends ConsoleCommand {
       arity = "1..*",
       paramLabel = "DIR",
       description =
-          "The other brokers' log dirs. The replicas are compared too, to tell what the broker loses as a follower or as a leader.")
+          "The log dirs of the other brokers and of the controllers. The replicas and the metadata logs are compared too, to tell what the broker loses as a follower or as a leader.")
   private List<String> beside = new ArrayList<>();
 
   @Option(
@@ -73,6 +76,13 @@ final class StartCommand extends ConsoleCommand {
       converter = Moment.class,
       description = "When it starts, for retention. Default: now.")
   private Instant at = Instant.now();
+
+  @Option(
+      names = "--release",
+      paramLabel = "VERSION",
+      description =
+          "The Kafka that is to be started, from 3.9 to 4.4, to see whether it can read the cluster's metadata.version.")
+  private String release;
 
   @Mixin private ConfigOption config;
   @Mixin private FormOptions form;
@@ -84,12 +94,19 @@ final class StartCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    Optional<MetadataVersions> readable =
+        release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
+    if (readable.isEmpty()) {
+      return refuse(
+          "--release: '" + release + "' is no version from 3.9 to 4.4, as in 4.2 or 4.2.1");
+    }
     StartRequest request =
         new StartRequest(
             brokers(directories),
             brokers(beside),
             config.given(spec.commandLine()),
-            at.toEpochMilli());
+            at.toEpochMilli(),
+            readable.get());
     List<List<Path>> all =
         Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
     String objection = form.objection(all);

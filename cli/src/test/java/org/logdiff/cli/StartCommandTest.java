@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -56,6 +57,11 @@ class StartCommandTest {
             "broker-does-not-start",
             false,
             logDir -> Files.delete(logDir.resolve("meta.properties"))),
+        hazard(
+            "broker-does-not-start",
+            true,
+            logDir ->
+                Files.write(logDir.resolve("__cluster_metadata-0/quorum-state"), new byte[0])),
         hazard(
             "log-dir-goes-offline",
             true,
@@ -149,6 +155,73 @@ class StartCommandTest {
         JsonRun.of("risk", sample.directory()).findValuesAsText("id"));
   }
 
+  /** Whatever has cut it; only the broker that was stopped last can be elected. */
+  @Test
+  void aLogBelowItsHighWatermarkIsAlwaysTold() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    List<String> ids = new ArrayList<>();
+    for (Path broker : sample.brokers()) {
+      Path log = broker.resolve(ACTIVE + ".log");
+      byte[] whole = Files.readAllBytes(log);
+      Files.write(log, new byte[0]);
+      ids.addAll(JsonRun.of("start", broker).findValuesAsText("id"));
+      Files.write(log, whole);
+    }
+    ids.sort(null);
+    assertEquals(
+        List.of(
+            "high-watermark-beyond-log-end",
+            "high-watermark-beyond-log-end",
+            "start-loses-records"),
+        ids);
+  }
+
+  @Test
+  void withoutMetadataAShortLogIsAnErrorUnlessAnotherHasTheRecords() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    for (Path broker : sample.brokers()) {
+      Files.move(
+          broker.resolve("__cluster_metadata-0"), folder.resolve("of-" + broker.getFileName()));
+    }
+    Path broker = sample.broker("kafka1");
+    Files.write(broker.resolve(ACTIVE + ".log"), new byte[0]);
+    assertEquals("not-safe", JsonRun.of("start", broker).path("answer").asText());
+    JsonNode beside = JsonRun.of("start", broker, "--beside", sample.broker("kafka2"));
+    assertEquals("undetermined", beside.path("answer").asText());
+    assertTrue(beside.findValuesAsText("id").contains("high-watermark-beyond-log-end"));
+  }
+
+  @Test
+  void anErrorOfTheComparisonIsNeverGreen() throws IOException {
+    Sample sample = Samples.named("lost-abort-marker-tv2-killed");
+    String wrong = sample.broker("kafka2").toString();
+    String right = sample.broker("kafka1").toString();
+    TestConsole ofWrong = new TestConsole();
+    assertEquals(1, Program.run(ofWrong.console, "start", wrong, "--beside", right));
+    assertTrue(ofWrong.out().contains("kafka2: starts, but has errors in foo-0"), ofWrong.out());
+    TestConsole ofRight = new TestConsole();
+    assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));
+    assertTrue(ofRight.out().contains("kafka1: safe to start, but the other"), ofRight.out());
+  }
+
+  @Test
+  void tellsHowMuchIsRecovered() throws IOException {
+    Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
+    Files.delete(logDir.resolve(".kafka_cleanshutdown"));
+    Files.delete(logDir.resolve("recovery-point-offset-checkpoint"));
+    long bytes = 0;
+    int segments = 0;
+    try (Stream<Path> files = Files.walk(logDir)) {
+      for (Path log : files.filter(file -> file.toString().endsWith(".log")).toList()) {
+        bytes += Files.size(log);
+        segments++;
+      }
+    }
+    JsonNode recovery = JsonRun.of("start", logDir).at("/brokers/0/recovery");
+    assertEquals(bytes, recovery.path("bytes").asLong());
+    assertEquals(segments, recovery.path("segments").asInt());
+  }
+
   /** The broker that was stopped last is the only eligible leader. */
   @Test
   void aRebuiltReplicaMustNotBeEligible() throws IOException {
@@ -159,7 +232,11 @@ class StartCommandTest {
     JsonNode started =
         JsonRun.of(
             "start", sample.broker("kafka1"), sample.broker("kafka2"), sample.broker("kafka3"));
-    assertEquals(List.of("start-loses-records"), started.findValuesAsText("id"));
+    assertEquals(
+        1,
+        started.findValuesAsText("summary").stream()
+            .filter(summary -> summary.contains("can be elected leader without"))
+            .count());
     assertFalse(started.toString().contains("kafka_cleanshutdown"));
   }
 

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -53,8 +54,12 @@ final class CheckTargets {
       Set<String> fileNames) {
 
     Set<String> topics() {
-      return targets.stream()
-          .map(target -> target.source().partition().topic())
+      return Stream.concat(
+              targets.stream().map(target -> target.source().partition()),
+              whole.stream()
+                  .flatMap(logDir -> logDir.partitions().stream())
+                  .map(PartitionDirectoryName::partition))
+          .map(TopicPartition::topic)
           .collect(Collectors.toSet());
     }
 

@@ -124,7 +124,7 @@ public final class Checkup {
 
   /**
    * A folder without a broker's own files is no log dir that anybody starts; a damaged
-   * meta.properties has its own error.
+   * meta.properties has its own error. A broker that may be running deletes within a minute.
    */
   private static List<Hazard> hazardsOf(LogDirectory logDir, ClusterMetadataLog metadata)
       throws IOException {
@@ -136,6 +136,9 @@ public final class Checkup {
                     hazard ->
                         hazard.cause() != Hazard.Cause.META_PROPERTIES
                             || !logDir.hasMetaProperties())
+                .filter(
+                    hazard ->
+                        !hazard.concernsPendingDeletion() || logDir.stoppedCleanly().orElse(false))
                 .toList();
   }
 

@@ -24,9 +24,13 @@ public final class Readers {
       GroupLogs logs,
       Function<PartitionReport, List<PartitionEvent>> events,
       ExhibitReader exhibits) {
-    if (logs.isEmpty()
-        || (logs.sizeBytes() > ALWAYS_READ_BYTES
-            && reports.stream().allMatch(report -> report.findings().isEmpty()))) {
+    if (logs.isEmpty()) {
+      return reports;
+    }
+    if (logs.sizeBytes() > ALWAYS_READ_BYTES
+        && reports.stream().allMatch(report -> report.findings().isEmpty())) {
+      logs.skip(
+          "their logs have more than 16 MiB, and are then read only if a partition has a finding. A group that has committed beyond a log's end is not found");
       return reports;
     }
     Map<String, PartitionReaders> readers = new HashMap<>();

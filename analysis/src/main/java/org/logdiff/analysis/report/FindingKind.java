@@ -69,7 +69,10 @@ public enum FindingKind {
   SPLIT_TRANSACTION("split-transaction", Severity.WARNING),
   OPEN_ON_ALL_REPLICAS("open-on-all-replicas", Severity.WARNING),
   GROUP_AHEAD_OF_LOG("group-ahead-of-log", Severity.WARNING),
-  POSSIBLY_COMMITTED_TAIL("possibly-committed-tail", Severity.WARNING);
+  POSSIBLY_COMMITTED_TAIL("possibly-committed-tail", Severity.WARNING),
+  QUORUM_LOSES_METADATA("quorum-loses-metadata", Severity.ERROR),
+  QUORUM_HAS_NO_LEADER("quorum-has-no-leader", Severity.ERROR),
+  START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING);
 
   private final String id;
   private final Severity severity;
@@ -92,6 +95,8 @@ public enum FindingKind {
   public boolean isOfStart() {
     return this == START_LOSES_RECORDS
         || this == BROKER_DOES_NOT_START
-        || this == LOG_DIR_GOES_OFFLINE;
+        || this == LOG_DIR_GOES_OFFLINE
+        || this == QUORUM_LOSES_METADATA
+        || this == QUORUM_HAS_NO_LEADER;
   }
 }

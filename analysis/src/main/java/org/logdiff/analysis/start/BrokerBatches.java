@@ -3,6 +3,7 @@ package org.logdiff.analysis.start;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.ControlRecord;
@@ -23,6 +24,10 @@ final class BrokerBatches implements Closeable {
   private static final int LEGACY_TIMESTAMP_POSITION = 18;
   private static final int CODEC_BITS = 0b111;
 
+  /** The default of {@code socket.request.max.bytes}: no larger batch reaches a broker. */
+  private static final int LARGEST_OPENED_BYTES = 100 << 20;
+
+  private final RecordCursor records = new RecordCursor();
   private final ReadOnlyFile log;
   private final long end;
   private final byte[] block = new byte[16 << 10];
@@ -92,38 +97,60 @@ final class BrokerBatches implements Closeable {
   void requireBaseOffset(Batch batch) throws IOException, LoadFailure {
     if (batch.isLegacy()
         && (block[load(batch.position() + UP_TO_MAGIC_BYTES, 1)] & CODEC_BITS) != 0
-        && !hasItsChecksum(batch)) {
+        && !(hasItsChecksum(batch) && open(batch, records) && records.next())) {
       throw unreadable(batch, "a compressed message of magic " + batch.header().magic());
     }
   }
 
   /**
    * {@code ProducerAppendInfo.append} reads the record of a control batch, without its checksum.
+   *
+   * @return false for Kafka's InvalidRecordException; other exceptions end the process at once
    */
-  void requireEndMarker(Batch batch) throws IOException, LoadFailure {
-    RecordBatchHeader header = batch.header();
-    if (batch.isLegacy()
-        || !header.isControl()
-        || !header.hasProducerId()
-        || header.recordsCount() == 0
-        || hasItsChecksum(batch)) {
-      return;
+  boolean isEndMarker(Batch batch) throws IOException, LoadFailure {
+    if (batch.header().recordsCount() < 0) {
+      return false;
     }
-    RecordCursor record = new RecordCursor();
-    boolean isOne =
-        header.sizeBytes() >= RecordBatchHeader.SIZE_BYTES
-            && header.sizeBytes() <= block.length
-            && record.open(block, load(batch.position(), header.sizeBytes()))
-            && record.next()
-            && ControlRecord.of(record.record())
-                .flatMap(ControlRecord::coordinatorEpoch)
-                .isPresent();
-    if (!isOne) {
+    if (!open(batch, records)) {
+      throw unreadable(batch, "a compressed end marker");
+    }
+    if (!records.next()) {
+      return false;
+    }
+    Optional<ControlRecord> control = ControlRecord.of(records.record());
+    if (!records.hasKey()
+        || control
+            .filter(marker -> marker.version() >= 0 && !marker.type().isEndTransaction())
+            .isPresent()) {
       throw unreadable(batch, "an end marker");
     }
+    return control.flatMap(ControlRecord::coordinatorEpoch).isPresent();
   }
 
-  private LoadFailure unreadable(Batch batch, String what) {
+  /** Sets a cursor before the records of a batch; false if they cannot be decompressed. */
+  boolean open(Batch batch, RecordCursor cursor) throws IOException {
+    long sizeBytes = batch.end() - batch.position();
+    if (sizeBytes > LARGEST_OPENED_BYTES
+        || (!batch.isLegacy() && sizeBytes < RecordBatchHeader.SIZE_BYTES)) {
+      return false;
+    }
+    if (sizeBytes <= block.length) {
+      return cursor.open(block, load(batch.position(), (int) sizeBytes));
+    }
+    byte[] whole = new byte[(int) sizeBytes];
+    log.read(whole, 0, whole.length, batch.position());
+    return cursor.open(whole, 0);
+  }
+
+  long bytesBehind(Batch batch) {
+    return end - batch.end();
+  }
+
+  Path path() {
+    return log.path();
+  }
+
+  LoadFailure unreadable(Batch batch, String what) {
     return new LoadFailure(
         Hazard.Cause.UNREADABLE_BATCH,
         log.path(),

@@ -69,7 +69,8 @@ final class BrokerSegment {
    *
    * @return false for Kafka's InvalidOffsetException
    */
-  boolean recover(long indexIntervalBytes) throws IOException, LoadFailure {
+  boolean recover(long indexIntervalBytes, BrokerProducers producers)
+      throws IOException, LoadFailure {
     isRecovered = true;
     index = new BrokerIndex(null);
     maxTimestamp = -1;
@@ -94,6 +95,9 @@ final class BrokerSegment {
           lastIndexed = valid;
         }
         valid = batch.end();
+        if (!producers.append(batch, batches)) {
+          break;
+        }
       }
     }
     sizeBytes = valid;
@@ -165,11 +169,15 @@ final class BrokerSegment {
   }
 
   private Batch lastBatch() throws IOException, LoadFailure {
-    return read(baseOffset + index.lastRelativeOffset(), sizeBytes, false);
+    return read(baseOffset + index.lastRelativeOffset(), sizeBytes, null);
   }
 
-  /** Goes over the batches from an offset up to a position, and returns the last; null for none. */
-  Batch read(long fromOffset, long endPosition, boolean isForProducers)
+  /**
+   * Goes over the batches from an offset up to a position, and returns the last; null for none.
+   *
+   * @param producers takes the batches; null if their state is not rebuilt
+   */
+  Batch read(long fromOffset, long endPosition, BrokerProducers producers)
       throws IOException, LoadFailure {
     Batch last = find(fromOffset);
     if (last != null && last.position() > endPosition) {
@@ -181,9 +189,11 @@ final class BrokerSegment {
     try (BrokerBatches batches = new BrokerBatches(log.path(), endPosition)) {
       long highest = -1;
       for (Batch next = last; next != null; next = batches.at(last.end())) {
-        if (isForProducers) {
+        if (producers != null) {
           requireNewTransaction(next, highest);
-          batches.requireEndMarker(next);
+          if (!producers.append(next, batches)) {
+            throw batches.unreadable(next, "an end marker");
+          }
         }
         highest = Math.max(highest, next.lastOffset());
         last = next;
@@ -257,7 +267,7 @@ final class BrokerSegment {
     }
   }
 
-  private BrokerBatches batches() throws IOException {
+  BrokerBatches batches() throws IOException {
     return new BrokerBatches(log.path(), sizeBytes);
   }
 }

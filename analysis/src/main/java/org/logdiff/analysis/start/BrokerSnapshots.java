@@ -1,9 +1,12 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.snapshot.ProducerSnapshot;
@@ -17,6 +20,7 @@ final class BrokerSnapshots {
   /** Null for one that the broker has just taken. */
   private final NavigableMap<Long, DirectoryEntry> snapshots = new TreeMap<>();
 
+  private final Map<Long, BrokerProducers> taken = new HashMap<>();
   private final NavigableMap<Long, BrokerSegment> segments;
 
   /**
@@ -31,8 +35,9 @@ final class BrokerSnapshots {
             offset -> snapshots.put(offset, files.of(LogFileName.Kind.PRODUCER_SNAPSHOT, offset)));
   }
 
-  void take(long offset) {
+  void take(long offset, BrokerProducers producers) {
     snapshots.put(offset, null);
+    taken.put(offset, producers.copy());
   }
 
   /**
@@ -53,11 +58,9 @@ final class BrokerSnapshots {
   }
 
   /** Reads the log from the latest intact snapshot up to an offset. */
-  void rebuild(long logStart, long endOffset) throws IOException, LoadFailure {
+  BrokerProducers rebuild(long logStart, long endOffset) throws IOException, LoadFailure {
     snapshots.keySet().removeIf(offset -> offset > endOffset || offset <= logStart);
-    while (!snapshots.isEmpty() && isCorrupt(snapshots.lastEntry().getValue())) {
-      snapshots.pollLastEntry();
-    }
+    BrokerProducers producers = loadLatest();
     long from = snapshots.isEmpty() ? logStart : snapshots.lastKey();
     if (from < endOffset) {
       for (BrokerSegment segment :
@@ -69,13 +72,25 @@ final class BrokerSnapshots {
         segment.read(
             Math.max(from, segment.baseOffset),
             end == null ? segment.sizeBytes() : end.position(),
-            true);
+            producers);
       }
-      take(endOffset);
+      take(endOffset, producers);
     }
+    return producers;
   }
 
-  private static boolean isCorrupt(DirectoryEntry file) throws IOException {
-    return file != null && !ProducerSnapshot.read(file.path()).damages().isEmpty();
+  /** A damaged one is dropped, and the one before it is tried. */
+  private BrokerProducers loadLatest() throws IOException {
+    for (; !snapshots.isEmpty(); snapshots.pollLastEntry()) {
+      DirectoryEntry file = snapshots.lastEntry().getValue();
+      if (file == null) {
+        return taken.get(snapshots.lastKey()).copy();
+      }
+      Decoded<ProducerSnapshot> read = ProducerSnapshot.read(file.path());
+      if (read.damages().isEmpty()) {
+        return BrokerProducers.of(read.value().orElseThrow(), file.path());
+      }
+    }
+    return new BrokerProducers();
   }
 }

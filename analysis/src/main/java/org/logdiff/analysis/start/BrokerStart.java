@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,9 +16,9 @@ import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -30,6 +31,10 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * committed.
  */
 final class BrokerStart {
+  private static final int PARTITIONS_NAMED = 3;
+
+  private final BrokerLogDirs own;
+  private final Cluster cluster;
   private final String name;
   private final StartRequest request;
   private final ClusterMetadataLog metadata;
@@ -37,31 +42,34 @@ final class BrokerStart {
   private final List<LogDirStart> logDirs = new ArrayList<>();
   private final List<LoadedLog> logs = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
+  private final Set<TopicPartition> replacedByShorter = new HashSet<>();
   private final List<Finding> findings = new ArrayList<>();
 
-  BrokerStart(
-      String name,
-      List<LogDirectory> listings,
-      StartRequest request,
-      ClusterMetadataLog metadata,
-      List<NotExamined> notes)
+  /**
+   * What is the same for all nodes of a request.
+   *
+   * @param isDeciding whether the metadata is that by which the cluster will go
+   */
+  record Cluster(
+      List<BrokerLogDirs> nodes, ClusterMetadataLog metadata, boolean isDeciding, Quorum quorum) {}
+
+  BrokerStart(BrokerLogDirs own, Cluster cluster, StartRequest request, List<NotExamined> notes)
       throws IOException {
-    this.name = name;
+    this.own = own;
+    this.cluster = cluster;
     this.request = request;
-    this.metadata = metadata;
     this.notes = notes;
-    for (LogDirectory listing : listings) {
+    name = own.name();
+    metadata = cluster.metadata();
+    for (LogDirectory listing : own.listings()) {
       logDirs.add(new LogDirStart(listing, metadata));
     }
   }
 
   /**
-   * @param committed the highest stored high watermarks of all brokers
-   * @param asFollower what it loses when it follows the others
+   * @param compared what the comparison says of its replicas
    */
-  StartReport.StartedBroker replay(Map<TopicPartition, Long> committed, List<Finding> asFollower)
-      throws IOException {
-
+  StartReport.StartedBroker replay(ComparedReplicas compared) throws IOException {
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -74,6 +82,7 @@ final class BrokerStart {
             .ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
       }
     }
+    inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
             .filter(log -> log.use() == LoadedLog.Use.SERVED)
@@ -85,8 +94,8 @@ final class BrokerStart {
       takeOver(future, served);
     }
     requireOneIdentity();
-    asLeader(served, committed);
-    findings.addAll(asFollower);
+    asLeader(served);
+    findings.addAll(compared.asFollower(nodeId()));
     List<StartReport.StartedLogDir> started =
         logDirs.stream()
             .map(
@@ -94,19 +103,70 @@ final class BrokerStart {
                     new StartReport.StartedLogDir(
                         logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
-    return new StartReport.StartedBroker(name, processStarts(), started, logs, findings);
+    return new StartReport.StartedBroker(
+        name, processStarts(), started, logs, findings, compared.errorsOf(nodeId()));
   }
 
-  Optional<Integer> nodeId() {
-    return logDirs.stream()
-        .flatMap(logDir -> logDir.meta().stream())
-        .flatMap(meta -> meta.nodeId().stream().boxed())
-        .findFirst();
+  private Optional<Integer> nodeId() {
+    return own.nodeId();
+  }
+
+  /** What it gets of the cluster's metadata, and what that makes of its directories. */
+  private void inQuorum() throws IOException {
+    Quorum quorum = cluster.quorum();
+    Optional<LoadedLog> log =
+        logs.stream().filter(each -> each.partition().equals(PartitionStart.METADATA)).findFirst();
+    Optional<RaftLog> raft = log.map(LoadedLog::raft);
+    raft.flatMap(loaded -> request.release().refusal(loaded.metadataVersion()))
+        .ifPresent(
+            why ->
+                tell(
+                    new Hazard(Hazard.Cause.METADATA_VERSION, log.get().directory(), why),
+                    PartitionStart.METADATA.toString()));
+    if (quorum.hazard().isPresent()) {
+      findings.add(StartFindings.of(quorum).orElseThrow());
+      return;
+    }
+    quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    if (metadata.isOnZooKeeper(own.meta(own.first()))
+        || (log.isPresent() && !log.get().hazards().isEmpty())) {
+      return;
+    }
+    boolean isMissing = log.isEmpty() || raft.filter(RaftLog::isEmpty).isPresent();
+    boolean hasUnconfirmed = setAsideUnknownTopics();
+    if ((isMissing && !quorum.canRefill(name)) || hasUnconfirmed) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether the cluster still has its metadata",
+              (isMissing
+                      ? "this is a KRaft node, and its __cluster_metadata-0 is empty or not in these log dirs. A broker fetches it anew, but a sole controller has lost all topics. If metadata.log.dir is another directory, give it too, joined by a comma; else give"
+                      : "its metadata log lacks topics that it has directories of. Give")
+                  + " the controllers' log dirs, and the other brokers', with --beside",
+              true));
+    }
+  }
+
+  /** Returns whether some are only unknown to a copy of the metadata that does not decide. */
+  private boolean setAsideUnknownTopics() throws IOException {
+    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    for (int i = 0; i < logs.size(); i++) {
+      LoadedLog log = logs.get(i);
+      if ((log.use() == LoadedLog.Use.SERVED || log.use() == LoadedLog.Use.RENAMED_TO_STRAY)
+          && !log.partition().equals(PartitionStart.METADATA)
+          && unserved.addLoaded(log, cluster.isDeciding())) {
+        logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
+      }
+    }
+    List<Hazard> found = unserved.hazards(own.first());
+    found.forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    return found.stream().anyMatch(hazard -> hazard.cause() == Hazard.Cause.TOPIC_NOT_CONFIRMED);
   }
 
   private boolean processStarts() {
     return hazards.stream()
             .noneMatch(hazard -> hazard.cause().result() == Hazard.Result.PROCESS_ENDS)
+        && !cluster.quorum().endsOnJoining(name)
         && !logDirs.stream().allMatch(this::goesOffline);
   }
 
@@ -175,44 +235,50 @@ final class BrokerStart {
     }
   }
 
-  private void asLeader(
-      Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Long> committed)
-      throws IOException {
-    Set<TopicPartition> failed =
+  private void asLeader(Map<TopicPartition, List<LoadedLog>> served) throws IOException {
+    Set<TopicPartition> told =
         logs.stream()
-            .filter(log -> !log.hazards().isEmpty())
+            .filter(
+                log ->
+                    log.use() == LoadedLog.Use.RENAMED_TO_STRAY
+                        || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt))
             .map(LoadedLog::partition)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    told.addAll(replacedByShorter);
     Predicate<TopicPartition> isUnknown =
-        logDirs.stream().map(LogDirStart::notReplayed).reduce(failed::contains, Predicate::or);
+        logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
+    ShortLogs rule =
+        new ShortLogs(own, cluster.nodes().stream().filter(node -> node != own).toList(), metadata);
+    Set<TopicPartition> partitions = new TreeSet<>();
+    cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
-    committed.forEach(
-        (partition, highWatermark) -> {
-          long end =
-              served.containsKey(partition) ? served.get(partition).get(0).logEndOffset() : 0;
-          if (end < highWatermark && !isUnknown.test(partition) && canBeElected(partition)) {
-            shortLogs.put(
-                partition,
-                new Hazard(
-                    Hazard.Cause.LEADS_WITH_SHORT_LOG,
-                    logDirs.get(0).path().resolve(partition.toString()),
-                    new OffsetRange(end, highWatermark - 1),
-                    (served.containsKey(partition)
-                            ? "its log ends at " + end
-                            : "the directory is not there")
-                        + ", a stored high watermark is "
-                        + highWatermark
-                        + ", and by the metadata the broker is an eligible leader replica or alone in the ISR"));
-          }
-        });
+    for (TopicPartition partition : partitions.stream().filter(isUnknown.negate()).toList()) {
+      rule.of(partition, served.getOrDefault(partition, List.of()).stream().findFirst())
+          .ifPresent(hazard -> shortLogs.put(partition, hazard));
+    }
+    List<String> ofUnknownIsr =
+        shortLogs.entrySet().stream()
+            .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
+            .filter(entry -> state(entry.getKey()).isEmpty())
+            .map(entry -> entry.getKey().toString())
+            .toList();
+    if (!ofUnknownIsr.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
+              "no metadata tells the ISR. Start it only if kafka-topics.sh --describe shows another leader",
+              true));
+    }
     boolean mayStartUnclean =
-        !shortLogs.isEmpty() && mayStartUnclean(served.keySet(), shortLogs.keySet());
+        shortLogs.values().stream().anyMatch(BrokerStart::isOfEligibleLeader)
+            && mayStartUnclean(served.keySet(), shortLogs.keySet());
     shortLogs.forEach(
         (partition, hazard) -> {
           Finding finding =
               new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
           findings.add(
-              !mayStartUnclean
+              !mayStartUnclean || !isOfEligibleLeader(hazard)
                   ? finding
                   : finding.withRemedy(
                       Stream.concat(
@@ -223,19 +289,8 @@ final class BrokerStart {
         });
   }
 
-  /**
-   * Without the clean shutdown file, the controller takes a broker out of the ELR when it
-   * registers.
-   */
-  private boolean canBeElected(TopicPartition partition) {
-    int node = nodeId().orElse(-1);
-    return state(partition)
-        .filter(
-            last ->
-                last.isr().equals(List.of(node))
-                    || (last.eligibleLeaderReplicas().contains(node)
-                        && logDirs.stream().allMatch(LogDirStart::wasClean)))
-        .isPresent();
+  private static boolean isOfEligibleLeader(Hazard hazard) {
+    return hazard.cause() == Hazard.Cause.LEADS_WITH_SHORT_LOG;
   }
 
   /** A stopped broker's own metadata may be too old to tell who else can lead. */
@@ -265,11 +320,7 @@ final class BrokerStart {
   }
 
   private Optional<PartitionEvent> state(TopicPartition partition) {
-    return metadata
-        .topic(partition.topic())
-        .filter(topic -> topic.removed().isEmpty())
-        .flatMap(topic -> metadata.partition(partition))
-        .map(PartitionHistory::last);
+    return ShortLogs.state(metadata, partition);
   }
 
   /** Source: {@code LogManager.recoverAbandonedFutureLogs}, Kafka 4.4.0. */
@@ -291,6 +342,7 @@ final class BrokerStart {
       logs.set(logs.indexOf(future), promoted);
       served.put(future.partition(), List.of(promoted));
       if (isShorter) {
+        replacedByShorter.add(future.partition());
         tell(
             new Hazard(
                 Hazard.Cause.SHORT_FUTURE_LOG,

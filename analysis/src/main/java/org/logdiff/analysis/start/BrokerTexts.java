@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -78,6 +79,15 @@ final class BrokerTexts {
     return id;
   }
 
+  /** Of a partition directory; empty also if the file is malformed, which loading it tells. */
+  static Optional<KafkaUuid> topicIdIfAny(Path directory) throws IOException {
+    try {
+      return topicId(directory.resolve(PartitionMetadata.FILE_NAME));
+    } catch (LoadFailure e) {
+      return Optional.empty();
+    }
+  }
+
   private static String value(List<String> lines, int line, Path file) throws LoadFailure {
     require(line < lines.size(), Hazard.Cause.FATAL_PARTITION_FILE, file, "it ends too early");
     String[] words = lines.get(line).split(":\\s+");
@@ -117,8 +127,7 @@ final class BrokerTexts {
         "it counts " + count + " entries and has " + (lines.size() - 2));
   }
 
-  private static List<String> lines(Path file, Hazard.Cause malformed)
-      throws IOException, LoadFailure {
+  static List<String> lines(Path file, Hazard.Cause malformed) throws IOException, LoadFailure {
     try {
       return StandardCharsets.UTF_8
           .newDecoder()

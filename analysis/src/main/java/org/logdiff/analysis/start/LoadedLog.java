@@ -9,6 +9,9 @@ import org.logdiff.format.TopicPartition;
  *
  * @param logEndOffset the offset that the first append gets; -1, as the log start, if loading fails
  * @param segments those that were there, by base offset
+ * @param retentionAssumes the settings, in words, that are not known and by which segments are
+ *     expired; null if there are none
+ * @param raft null unless it is the metadata log, and loads
  */
 public record LoadedLog(
     TopicPartition partition,
@@ -17,15 +20,36 @@ public record LoadedLog(
     long logStartOffset,
     long logEndOffset,
     List<LoadedSegment> segments,
-    List<Hazard> hazards) {
+    List<Hazard> hazards,
+    String retentionAssumes,
+    RaftLog raft) {
   public LoadedLog {
     segments = List.copyOf(segments);
     hazards = List.copyOf(hazards);
   }
 
+  LoadedLog(
+      TopicPartition partition,
+      Path directory,
+      Use use,
+      long logStartOffset,
+      long logEndOffset,
+      List<LoadedSegment> segments,
+      List<Hazard> hazards) {
+    this(partition, directory, use, logStartOffset, logEndOffset, segments, hazards, null, null);
+  }
+
   LoadedLog usedAs(Use other) {
     return new LoadedLog(
-        partition, directory, other, logStartOffset, logEndOffset, segments, hazards);
+        partition,
+        directory,
+        other,
+        logStartOffset,
+        logEndOffset,
+        segments,
+        hazards,
+        retentionAssumes,
+        raft);
   }
 
   /** What the broker does with the directory. */

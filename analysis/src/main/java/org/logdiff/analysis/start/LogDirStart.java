@@ -1,9 +1,11 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +17,10 @@ import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.DamageKind;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -31,12 +34,16 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * KafkaRaftServer.initializeLogDirs}, {@code LogManager.loadLogs}, Kafka 4.4.0.
  */
 public final class LogDirStart {
+  /** {@code DirectoryId.reserved}. */
+  private static final int RESERVED_IDS = 100;
+
   private final LogDirectory listing;
   private final ClusterMetadataLog metadata;
   private final Optional<MetaProperties> meta;
   private final Optional<QuotedStart> quoted;
   private final Map<OffsetCheckpoint.Kind, Map<TopicPartition, Long>> checkpoints =
       new EnumMap<>(OffsetCheckpoint.Kind.class);
+  private final Set<String> cleanedTopics = new HashSet<>();
   private final List<Hazard> hazards = new ArrayList<>();
 
   /**
@@ -61,13 +68,30 @@ public final class LogDirStart {
         hazards.add(e.hazard());
       }
     }
+    stored(OffsetCheckpoint.Kind.CLEANER)
+        .keySet()
+        .forEach(cleaned -> cleanedTopics.add(cleaned.topic()));
     listing.entries().stream()
         .filter(DirectoryEntry::isDirectory)
         .flatMap(entry -> ifForeign(entry.path()).stream())
         .forEach(hazards::add);
-    listing.partitions().stream()
-        .filter(name -> name.state() == PartitionDirectoryName.State.STRAY)
-        .forEach(this::lookIntoStray);
+    readBootstrap();
+    UnservedDirectories leftovers = new UnservedDirectories(metadata);
+    for (PartitionDirectoryName name : listing.partitions()) {
+      boolean isStray = name.state() == PartitionDirectoryName.State.STRAY;
+      try {
+        if (isStray) {
+          lookIntoStray(name);
+        }
+        if (isStray || name.state() == PartitionDirectoryName.State.DELETE) {
+          leftovers.addLeftover(
+              path().resolve(name.name()), name, meta.filter(own -> own.version() > 0).isPresent());
+        }
+      } catch (NoSuchFileException e) {
+        continue; // a running broker has just deleted it
+      }
+    }
+    hazards.addAll(leftovers.hazards(path()));
   }
 
   /** Those that need no log to be loaded. */
@@ -125,8 +149,7 @@ public final class LogDirStart {
   }
 
   boolean wasClean() {
-    return listing.brokerFiles().stream()
-        .anyMatch(file -> file.name().equals(CleanShutdownMarker.FILE_NAME));
+    return BrokerLogDirs.hasCleanShutdownFile(listing);
   }
 
   Map<TopicPartition, Long> stored(OffsetCheckpoint.Kind kind) {
@@ -135,7 +158,9 @@ public final class LogDirStart {
 
   LoadedLog load(PartitionDirectoryName name, boolean wasClean, GivenConfig given, long atMs)
       throws IOException {
-    return load(name, wasClean, new PartitionStart(meta, metadata, given, atMs));
+
+    return load(
+        name, wasClean, new PartitionStart(meta, metadata, given, cleanedTopics::contains, atMs));
   }
 
   LoadedLog load(PartitionDirectoryName name, boolean wasClean, PartitionStart start)
@@ -185,42 +210,85 @@ public final class LogDirStart {
         .forEach(
             damage ->
                 hazards.add(new Hazard(Hazard.Cause.META_PROPERTIES, file, damage.toString())));
+    if (listing.hasMetaProperties() && listing.metaProperties().damages().isEmpty()) {
+      meta.filter(own -> own.nodeId().isEmpty())
+          .ifPresent(
+              own ->
+                  hazards.add(
+                      new Hazard(
+                          Hazard.Cause.META_PROPERTIES,
+                          file,
+                          "it names no node, and only a broker with ZooKeeper fills that in")));
+      meta.flatMap(MetaProperties::directoryId)
+          .filter(id -> id.mostSignificantBits() == 0 && id.leastSignificantBits() < RESERVED_IDS)
+          .ifPresent(
+              id ->
+                  hazards.add(
+                      new Hazard(
+                          Hazard.Cause.META_PROPERTIES,
+                          file,
+                          "its directory.id is a reserved one")));
+    }
+  }
+
+  /** Every KRaft node reads the one beside its metadata log, although only a new quorum uses it. */
+  private void readBootstrap() throws IOException {
+    Path file = path().resolve(LogDirectory.BOOTSTRAP_CHECKPOINT_FILE_NAME);
+    if (!listing.partitions(PartitionStart.METADATA).isEmpty()
+        && !metadata.isOnZooKeeper(meta)
+        && ReadOnlyFile.describe(file) != null) {
+      try {
+        RaftRecords.readBootstrap(file);
+      } catch (LoadFailure e) {
+        hazards.add(e.hazard());
+      }
+    }
   }
 
   /**
-   * A start without partition.metadata has set the records aside, and nothing has filled the new
-   * directory.
+   * A start has set the records aside, for want of partition.metadata or of the cluster's metadata,
+   * and nothing has filled a new directory.
    */
-  private void lookIntoStray(PartitionDirectoryName name) {
+  private void lookIntoStray(PartitionDirectoryName name) throws IOException {
     TopicPartition partition = name.partition();
-    PartitionCopy stray = PartitionCopy.of(path().resolve(name.name()), partition);
+    Path directory = path().resolve(name.name());
+    PartitionCopy stray = PartitionCopy.of(directory, partition);
     PartitionCopy current = PartitionCopy.of(path().resolve(partition.toString()), partition);
-    if (current.logEndOffset() >= 0
-        && stray.logEndOffset() > current.logEndOffset()
-        && hasNoTopicId(stray.directory())) {
+    Optional<KafkaUuid> known = metadata.topic(partition.topic()).map(TopicHistory::topicId);
+    boolean hasNoId = ReadOnlyFile.describe(directory.resolve(PartitionMetadata.FILE_NAME)) == null;
+    boolean isMissed =
+        hasNoId
+            ? current.logEndOffset() >= 0
+            : BrokerTexts.topicIdIfAny(directory).equals(known)
+                && isOnlyOrEmpty(partition, current);
+    if (isMissed && stray.logEndOffset() > Math.max(0, current.logEndOffset())) {
       hazards.add(
           new Hazard(
               Hazard.Cause.STRAY_HOLDS_RECORDS,
-              stray.directory(),
-              "it holds "
-                  + partition
-                  + " ("
-                  + stray.extent()
-                  + ") and has no partition.metadata; the directory in use has less ("
-                  + current.extent()
-                  + ")"
-                  + metadata
-                      .topic(partition.topic())
-                      .map(topic -> "; by the metadata the topic's id is " + topic.topicId())
-                      .orElse("")));
+              directory,
+              "it holds %s (%s)%s; the directory in use has less (%s)%s"
+                  .formatted(
+                      partition,
+                      stray.extent(),
+                      hasNoId ? " and has no partition.metadata" : "",
+                      current.extent(),
+                      known.map(id -> "; by the metadata the topic's id is " + id).orElse(""))));
     }
   }
 
-  private static boolean hasNoTopicId(Path directory) {
-    try {
-      return ReadOnlyFile.describe(directory.resolve(PartitionMetadata.FILE_NAME)) == null;
-    } catch (IOException e) {
-      return false; // loading it says why
-    }
+  /** One that is out of the ISR, as after a reassignment, fetches what its stray directory has. */
+  private boolean isOnlyOrEmpty(TopicPartition partition, PartitionCopy current) {
+    int node = meta.map(own -> own.nodeId().orElse(-1)).orElse(-1);
+    return ShortLogs.state(metadata, partition)
+        .filter(last -> last.replicas().contains(node))
+        .filter(
+            last ->
+                last.replicas().size() == 1
+                    || (current.logEndOffset() <= 0 && last.isr().contains(node)))
+        .filter(
+            last ->
+                current.logEndOffset() >= 0
+                    || last.directoryOf(node).equals(meta.flatMap(MetaProperties::directoryId)))
+        .isPresent();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.report.OffsetRange;
@@ -69,6 +70,12 @@ final class LogLoading {
 
   long logEndOffset() {
     return logEndOffset;
+  }
+
+  /** The offset of the latest that was on the disk; 0 for none. */
+  long latestProducerSnapshot() throws LoadFailure {
+    SortedSet<Long> offsets = files.offsets(".snapshot");
+    return offsets.isEmpty() ? 0 : offsets.last();
   }
 
   List<BrokerSegment> kept() {
@@ -153,10 +160,10 @@ final class LogLoading {
       segment.recoverIntact();
       return true;
     }
-    snapshots.rebuild(given.logStartOffset(), segment.baseOffset);
-    boolean isInOrder = segment.recover(given.indexIntervalBytes());
+    BrokerProducers producers = snapshots.rebuild(given.logStartOffset(), segment.baseOffset);
+    boolean isInOrder = segment.recover(given.indexIntervalBytes(), producers);
     if (isInOrder) {
-      snapshots.take(segment.readNextOffset());
+      snapshots.take(segment.readNextOffset(), producers);
     }
     return isInOrder;
   }

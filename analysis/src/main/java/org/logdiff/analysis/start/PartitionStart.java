@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigOrigin;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -28,23 +29,31 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * LogManager.loadLog}, {@code KafkaRaftLog.createLog}, Kafka 4.4.0.
  *
  * @param meta of its log dir; empty if that cannot be read
+ * @param cleaned whether its log dir's cleaner-offset-checkpoint names a topic
  * @param atMs when it starts; milliseconds since 1970
  */
 public record PartitionStart(
     Optional<MetaProperties> meta,
     ClusterMetadataLog metadata,
     GivenConfig given,
+    Predicate<String> cleaned,
     long atMs,
     CleanerProfile version) {
   static final String METADATA_TOPIC = "__cluster_metadata";
+  static final TopicPartition METADATA = new TopicPartition(METADATA_TOPIC, 0);
 
   /** Of the version that the broker has registered with; else of the latest. */
   PartitionStart(
-      Optional<MetaProperties> meta, ClusterMetadataLog metadata, GivenConfig given, long atMs) {
+      Optional<MetaProperties> meta,
+      ClusterMetadataLog metadata,
+      GivenConfig given,
+      Predicate<String> cleaned,
+      long atMs) {
     this(
         meta,
         metadata,
         given,
+        cleaned,
         atMs,
         meta.flatMap(own -> metadata.metadataVersion(own.nodeId().orElse(-1)))
             .map(CleanerProfile::ofMetadataVersion)
@@ -61,29 +70,58 @@ public record PartitionStart(
   public static List<Hazard> hazardsOf(
       ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
       throws IOException {
+    return of(source, metadata, given, isIntact).map(LoadedLog::hazards).orElse(List.of());
+  }
+
+  static Optional<LoadedLog> of(
+      ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
+      throws IOException {
     LogDir logDir = source.logDir();
     String topic = source.partition().topic();
     if (logDir.meta().isEmpty()
         || (logDir.stoppedCleanly().isEmpty() && !topic.equals(METADATA_TOPIC))) {
-      return List.of();
+      return Optional.empty();
     }
     Optional<QuotedStart> quoted = QuotedStart.in(logDir.path());
-    Optional<LoadedLog> log =
-        quoted.isPresent()
-            ? quoted.map(start -> start.logs().get(source.partition().toString()))
-            : unlessChanged(
-                source.directory(),
-                () ->
-                    new PartitionStart(logDir.meta(), metadata, given, System.currentTimeMillis())
-                        .of(
-                            source.directory(),
-                            PartitionDirectoryName.parse(source.partition().toString())
-                                .orElseThrow(),
-                            logDir.stoppedCleanly().orElse(false),
-                            LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
-                            LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
-                            isIntact));
-    return log.map(LoadedLog::hazards).orElse(List.of());
+    return quoted.isPresent()
+        ? quoted.map(start -> start.logs().get(source.partition().toString()))
+        : unlessChanged(
+            source.directory(),
+            () ->
+                new PartitionStart(
+                        logDir.meta(),
+                        metadata,
+                        given,
+                        logDir::hasCleaned,
+                        System.currentTimeMillis())
+                    .of(
+                        source.directory(),
+                        PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
+                        logDir.stoppedCleanly().orElse(false),
+                        LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
+                        LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
+                        isIntact));
+  }
+
+  /** The metadata log of a log dir; empty if a running node has changed it meanwhile. */
+  static Optional<LoadedLog> metadataLog(
+      Path logDir, Optional<MetaProperties> meta, ClusterMetadataLog metadata) throws IOException {
+    Optional<QuotedStart> quoted = QuotedStart.in(logDir);
+    if (quoted.isPresent()) {
+      return Optional.ofNullable(quoted.get().logs().get(METADATA.toString()));
+    }
+    Path directory = logDir.resolve(METADATA.toString());
+    return unlessChanged(
+        directory,
+        () ->
+            new PartitionStart(meta, metadata, GivenConfig.NONE, topic -> false, 0)
+                .of(
+                    directory,
+                    PartitionDirectoryName.parse(METADATA.toString()).orElseThrow(),
+                    false,
+                    0,
+                    0,
+                    false));
   }
 
   interface Replay {
@@ -117,7 +155,13 @@ public record PartitionStart(
     TopicPartition partition = name.partition();
     boolean isMetadata = partition.topic().equals(METADATA_TOPIC);
     ReplicaConfig config =
-        TopicConfiguration.of(given, metadata, metadata.topic(partition.topic())).last(nodeId());
+        TopicConfiguration.of(
+                partition.topic(),
+                given,
+                metadata,
+                metadata.topic(partition.topic()),
+                cleaned.test(partition.topic()))
+            .last(nodeId());
     List<Hazard> hazards = new ArrayList<>();
     try {
       // The metadata log is opened as after a crash each time, and no checkpoint names it.
@@ -136,6 +180,8 @@ public record PartitionStart(
           BrokerTexts.topicId(directory.resolve(PartitionMetadata.FILE_NAME));
       LoadedLog.Use use = isMetadata ? LoadedLog.Use.SERVED : use(name, topicId);
       int expired = 0;
+      String assumed = null;
+      RaftLog raft = null;
       if (isMetadata) {
         // No recovery point says what was flushed; after a clean shutdown all was, so nothing is
         // merely torn.
@@ -156,15 +202,20 @@ public record PartitionStart(
                     hazard.path(),
                     hazard.offsets(),
                     hazard.seen()));
+        // On ZooKeeper it is left from a migration, and nothing opens it as a raft log.
+        if (!metadata.isOnZooKeeper(meta)) {
+          raft = new RaftStart(directory, log, hazards).replay(nodeId(), topicId);
+        }
       } else if (use == LoadedLog.Use.SERVED) {
         Retention retention = new Retention(log, config, atMs);
         expired = isKnownIntact ? 0 : retention.expired();
+        assumed = expired == 0 ? null : retention.assumed().orElse(null);
         hazards.addAll(retention.hazards());
         // A copy made while the broker stopped has the active time index at full size. With a
         // cleanup.policy that is only assumed, that is too little for an error.
         boolean isPolicyAssumed =
-            metadata.topic(partition.topic()).isEmpty()
-                && config.value(ConfigKey.CLEANUP_POLICY).origin() == ConfigOrigin.DEFAULT;
+            config.value(ConfigKey.CLEANUP_POLICY).certainty()
+                == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT;
         hazards.removeIf(
             hazard ->
                 isPolicyAssumed
@@ -186,7 +237,9 @@ public record PartitionStart(
           log.logStartOffset(),
           log.logEndOffset(),
           log.segments(expired),
-          hazards);
+          hazards,
+          assumed,
+          raft);
     } catch (LoadFailure e) {
       hazards.add(e.hazard());
       return new LoadedLog(
@@ -199,7 +252,7 @@ public record PartitionStart(
   }
 
   private LoadedLog.Use use(PartitionDirectoryName name, Optional<KafkaUuid> topicId) {
-    boolean isKRaft = meta.filter(properties -> properties.version() == 0).isEmpty();
+    boolean isKRaft = !metadata.isOnZooKeeper(meta);
     if (name.state() == PartitionDirectoryName.State.STRAY) {
       return LoadedLog.Use.LEFT_AS_STRAY;
     }

@@ -1,12 +1,14 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
@@ -34,15 +36,30 @@ public record ReplicaStarts(
           Hazard.Cause.NO_TOPIC_ID,
           Hazard.Cause.MALFORMED_PARTITION_FILE,
           Hazard.Cause.FATAL_PARTITION_FILE,
+          Hazard.Cause.NO_METADATA_SNAPSHOT,
           Hazard.Cause.FOREIGN_NAME);
 
   /** The report with these findings, and the verdict that they give. */
   public PartitionReport addedTo(PartitionReport compared) {
-    List<List<Hazard>> hazards =
-        compared.replicas().stream()
-            .map(
-                replica -> StartFindings.ofKnownFormats(hazardsOf(replica), compared.notExamined()))
-            .toList();
+    List<List<Hazard>> hazards = new ArrayList<>();
+    List<QuorumNode> nodes = new ArrayList<>();
+    for (ReplicaSummary replica : compared.replicas()) {
+      LogDir logDir = sourceOf(replica).logDir();
+      Optional<LoadedLog> log = load(replica);
+      hazards.add(
+          StartFindings.ofKnownFormats(
+              log.map(LoadedLog::hazards).orElse(List.of()), compared.notExamined()));
+      log.map(LoadedLog::raft)
+          .flatMap(
+              raft ->
+                  QuorumNode.of(
+                      replica.name(),
+                      logDir.meta(),
+                      logDir.path(),
+                      logDir.stoppedCleanly().orElse(false),
+                      raft))
+          .ifPresent(nodes::add);
+    }
     Predicate<Hazard> isOfCopy =
         hazard ->
             OF_COPIES.contains(hazard.cause())
@@ -50,7 +67,9 @@ public record ReplicaStarts(
                     .allMatch(
                         ofReplica ->
                             ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
-    List<Finding> findings = compared.findings();
+    // Records of two histories differ, and the raft layer has no unclean election to blame.
+    List<Finding> findings =
+        StartFindings.of(new Quorum(nodes)).map(List::of).orElse(compared.findings());
     for (int r = 0; r < hazards.size(); r++) {
       ReplicaSummary replica = compared.replicas().get(r);
       findings =
@@ -72,20 +91,22 @@ public record ReplicaStarts(
             .toList());
   }
 
-  private List<Hazard> hazardsOf(ReplicaSummary replica) {
-    ReplicaSource source =
-        sources.stream()
-            .filter(each -> each.directory().equals(replica.directory()))
-            .findFirst()
-            .orElseThrow();
+  private ReplicaSource sourceOf(ReplicaSummary replica) {
+    return sources.stream()
+        .filter(each -> each.directory().equals(replica.directory()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<LoadedLog> load(ReplicaSummary replica) {
     try {
-      return PartitionStart.hazardsOf(source, metadata, given, replica.damagedBytes() == 0);
+      return PartitionStart.of(sourceOf(replica), metadata, given, replica.damagedBytes() == 0);
     } catch (IOException e) {
       String failure = replica.name() + ": " + Unreadable.why(e);
       if (!failures.contains(failure)) {
         failures.add(failure);
       }
-      return List.of();
+      return Optional.empty();
     }
   }
 }

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.layout.LogFileName;
@@ -23,13 +27,36 @@ final class Retention {
   private final long retentionMs;
   private final long retentionBytes;
   private final long atMs;
+  private final ReplicaConfig config;
 
   Retention(LogLoading log, ReplicaConfig config, long atMs) {
     this.log = log;
+    this.config = config;
     this.atMs = atMs;
     segments = log.kept();
     retentionMs = config.isDeleted() ? config.longValue(ConfigKey.RETENTION_MS) : -1;
     retentionBytes = config.isDeleted() ? config.longValue(ConfigKey.RETENTION_BYTES) : -1;
+  }
+
+  /** The settings that retention goes by here and that are not known, in words. */
+  Optional<String> assumed() {
+    Map<String, List<String>> byOrigin = new LinkedHashMap<>();
+    if (retentionMs >= 0 || retentionBytes >= 0) {
+      for (ConfigKey key :
+          List.of(
+              ConfigKey.CLEANUP_POLICY,
+              retentionMs >= 0 ? ConfigKey.RETENTION_MS : ConfigKey.RETENTION_BYTES)) {
+        ConfigValue value = config.value(key);
+        if (!value.isKnown()) {
+          byOrigin
+              .computeIfAbsent(value.from(), from -> new ArrayList<>())
+              .add(key.kafkaName() + "=" + value.text());
+        }
+      }
+    }
+    return byOrigin.entrySet().stream()
+        .map(same -> String.join(" and ", same.getValue()) + " (" + same.getKey() + ")")
+        .reduce((a, b) -> a + " and " + b);
   }
 
   /** How many of the first segments go: by the log start, then by size, then by time. */
@@ -83,7 +110,8 @@ final class Retention {
                     + ", and the segment has records of "
                     + Instant.ofEpochMilli(recordMs)
                     + "; cleanup.policy has delete, with retention.ms="
-                    + retentionMs));
+                    + retentionMs
+                    + assumed().map(words -> ", assuming " + words).orElse("")));
       }
     }
     return hazards;

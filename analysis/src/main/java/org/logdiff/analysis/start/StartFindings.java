@@ -36,10 +36,28 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
           Hazard.Cause.OTHER_TOPIC_ID,
           Hazard.Cause.LOG_START_BEYOND_END);
 
+  /** What is wrong with the quorum as a whole, as a finding of the voter at fault. */
+  static Optional<Finding> of(Quorum quorum) {
+    return quorum
+        .hazard()
+        .flatMap(
+            hazard ->
+                new StartFindings(
+                        quorum.culprit().name(),
+                        Optional.of(quorum.culprit().id()),
+                        PartitionStart.METADATA.toString())
+                    .of(hazard));
+  }
+
   /** Empty for what is not replayed. */
   public Optional<Finding> of(Hazard hazard) {
     FindingKind kind =
         switch (hazard.cause().result()) {
+          case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
+          case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
+          case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
+          case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;
+          case BELOW_RECOVERY_POINT -> FindingKind.RECOVERY_POINT_BEYOND_LOG_END;
           case RECORDS_LOST -> FindingKind.START_LOSES_RECORDS;
           case PROCESS_ENDS -> FindingKind.BROKER_DOES_NOT_START;
           case LOG_DIR_OFFLINE -> FindingKind.LOG_DIR_GOES_OFFLINE;
@@ -51,9 +69,14 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
       return Optional.empty();
     }
     StartAdvice advice = StartAdvice.of(hazard, partition);
+    boolean isOfMany = partition.equals(LOG_DIR) && !hazard.details().isEmpty();
     String file =
-        (partition.equals(LOG_DIR) || hazard.path().endsWith(partition) ? "" : partition + "/")
-            + hazard.path().getFileName();
+        isOfMany
+            ? ""
+            : (partition.equals(LOG_DIR) || hazard.path().endsWith(partition)
+                    ? ""
+                    : partition + "/")
+                + hazard.path().getFileName();
     OffsetRange offsets = hazard.offsets();
     return Optional.of(
         new FindingBuilder(
@@ -66,15 +89,19 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     null,
                     0),
                 broker,
-                file + ": " + advice.happens())
+                isOfMany ? advice.happens() : file + ": " + advice.happens())
             .confidence(Confidence.DERIVED)
             .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
             .reasoning(
-                List.of(
-                    new Step(
-                        Confidence.DERIVED,
-                        SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
-                        "docs/start.md")))
+                Stream.concat(
+                        Stream.of(
+                            new Step(
+                                Confidence.DERIVED,
+                                SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
+                                "docs/start.md")),
+                        hazard.details().stream()
+                            .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
+                    .toList())
             .assumptions(
                 List.of("the broker's own files are as these, and it runs Kafka 3.9 to 4.4"))
             .remedy(advice.steps())
@@ -94,6 +121,10 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
               finding -> {
                 all.removeIf(
                     other -> other.kind() == FindingKind.TORN_TAIL && isAbout(other, hazard));
+                all.removeIf(
+                    other ->
+                        other.kind() == FindingKind.LEFTOVER_FILES
+                            && (isAbout(other, hazard) || isListedIn(hazard, other)));
                 all.replaceAll(
                     other ->
                         isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
@@ -105,6 +136,12 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
               });
     }
     return all;
+  }
+
+  private static boolean isListedIn(Hazard hazard, Finding leftover) {
+    return leftover.exhibits().stream()
+        .map(exhibit -> exhibit.file().getFileName() + ":")
+        .anyMatch(name -> hazard.details().stream().anyMatch(line -> line.startsWith(name)));
   }
 
   private static boolean isAbout(Finding finding, Hazard hazard) {

@@ -10,12 +10,21 @@ import org.logdiff.analysis.report.Severity;
 /**
  * What brokers do when they start.
  *
+ * @param quorum the metadata logs of all nodes that were given
+ * @param otherErrors what the comparison has found on the brokers beside
  * @param failures what was asked for and could not be done
  */
 public record StartReport(
-    long atMs, List<StartedBroker> brokers, List<String> failures, List<NotExamined> notExamined) {
+    long atMs,
+    List<StartedBroker> brokers,
+    List<MetadataCopy> quorum,
+    List<ReplicaError> otherErrors,
+    List<String> failures,
+    List<NotExamined> notExamined) {
   public StartReport {
     brokers = List.copyOf(brokers);
+    quorum = List.copyOf(quorum);
+    otherErrors = List.copyOf(otherErrors);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
   }
@@ -31,18 +40,67 @@ public record StartReport(
    * One broker.
    *
    * @param logs as each would be loaded if the process lived that long
-   * @param findings the gravest first
+   * @param findings of the start, the gravest first
+   * @param replicaErrors what is wrong with its replicas, whether it starts or not
    */
   public record StartedBroker(
       String name,
       boolean processStarts,
       List<StartedLogDir> logDirs,
       List<LoadedLog> logs,
-      List<Finding> findings) {
+      List<Finding> findings,
+      List<ReplicaError> replicaErrors) {
     public StartedBroker {
       logDirs = List.copyOf(logDirs);
       logs = List.copyOf(logs);
       findings = findings.stream().sorted(PartitionReport.ORDER).toList();
+      replicaErrors = List.copyOf(replicaErrors);
+    }
+
+    /** Whether the start itself does harm, or fails. */
+    public boolean mustNotStart() {
+      return findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+    }
+  }
+
+  /** An error of the comparison. */
+  public record ReplicaError(String partition, Finding finding, boolean isOfPreferredLeader) {}
+
+  /**
+   * One node's metadata log.
+   *
+   * @param isVoter null if nothing says
+   * @param isLatest by epoch, then log end; a log that was begun anew never is
+   * @param canBeElected null if that turns on voters that were not given
+   */
+  public record MetadataCopy(
+      String name,
+      int nodeId,
+      Boolean isVoter,
+      int lastEpoch,
+      long logStartOffset,
+      long logEndOffset,
+      boolean isLatest,
+      Boolean canBeElected,
+      Joining joining) {}
+
+  /** What becomes of a node's metadata log once the quorum has a leader. */
+  public enum Joining {
+    LEADS("can be elected"),
+    FOLLOWS("follows the leader"),
+    TRUNCATES("truncates its metadata log to follow the leader"),
+    MIXES_HISTORIES("keeps a part of its metadata log, and appends the leader's other history"),
+    FAILS("ends when it joins the leader"),
+    UNKNOWN("no leader can be elected among these");
+
+    private final String words;
+
+    Joining(String words) {
+      this.words = words;
+    }
+
+    public String words() {
+      return words;
     }
   }
 
@@ -51,8 +109,7 @@ public record StartReport(
 
   public Answer answer() {
     if (brokers.stream()
-        .flatMap(broker -> broker.findings().stream())
-        .anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+        .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty())) {
       return Answer.NOT_SAFE;
     }
     return failures.isEmpty() && notExamined.stream().noneMatch(NotExamined::leavesVerdictOpen)

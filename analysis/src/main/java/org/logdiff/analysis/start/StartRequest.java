@@ -10,9 +10,14 @@ import org.logdiff.analysis.config.GivenConfig;
  * @param brokers one element per argument: a broker's log dirs
  * @param beside likewise, of brokers that are only asked what they have; may be empty
  * @param atMs when it starts; milliseconds since 1970
+ * @param release what the Kafka that is to be started can read
  */
 public record StartRequest(
-    List<List<Path>> brokers, List<List<Path>> beside, GivenConfig config, long atMs) {
+    List<List<Path>> brokers,
+    List<List<Path>> beside,
+    GivenConfig config,
+    long atMs,
+    MetadataVersions release) {
   public StartRequest {
     brokers = brokers.stream().map(List::copyOf).toList();
     beside = beside.stream().map(List::copyOf).toList();

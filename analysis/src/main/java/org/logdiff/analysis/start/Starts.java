@@ -3,10 +3,8 @@ package org.logdiff.analysis.start;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -15,20 +13,15 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.request.DirectoryNames;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.PartitionDirectoryName;
-import org.logdiff.format.layout.SmallFile;
 
 /** Finds the brokers of a request, and replays the start of each. */
 public final class Starts {
@@ -47,27 +40,37 @@ public final class Starts {
    */
   public StartReport replay(Supplier<ComparisonReport> comparison) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
+    List<StartReport.MetadataCopy> copies = List.of();
+    List<StartReport.ReplicaError> otherErrors = List.of();
     try {
-      List<List<LogDirectory>> brokers = listed(request.brokers());
-      List<List<LogDirectory>> all =
-          Stream.concat(brokers.stream(), listed(request.beside()).stream()).toList();
-      List<LogDirectory> logDirs = all.stream().flatMap(List::stream).toList();
-      Map<TopicPartition, Long> committed = committed(logDirs);
-      ClusterMetadataLog metadata = metadata(logDirs, committed.keySet());
-      List<PartitionReport> compared =
-          all.size() > 1 && failures.isEmpty() ? partitions(comparison.get()) : List.of();
-      List<String> names =
-          DirectoryNames.ofBrokers(
-              all.stream().map(own -> own.stream().map(LogDirectory::path).toList()).toList());
-      for (int i = 0; i < brokers.size(); i++) {
-        noteWhatIsNotThere(names.get(i), brokers.get(i), all.size());
-        BrokerStart start = new BrokerStart(names.get(i), brokers.get(i), request, metadata, notes);
-        started.add(start.replay(committed, asFollower(compared, start.nodeId())));
+      List<List<LogDirectory>> asked = listed(request.brokers());
+      List<BrokerLogDirs> all =
+          named(Stream.concat(asked.stream(), listed(request.beside()).stream()).toList());
+      List<BrokerLogDirs> brokers = all.subList(0, asked.size());
+      BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
+      copies = cluster.quorum().copies();
+      ComparedReplicas compared =
+          new ComparedReplicas(compare(cluster, comparison), cluster.metadata());
+      for (BrokerLogDirs broker : brokers) {
+        started.add(new BrokerStart(broker, cluster, request, notes).replay(compared));
       }
+      otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
+      compared.undetermined().ifPresent(notes::add);
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
     }
-    return new StartReport(request.atMs(), started, failures, notes);
+    return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes);
+  }
+
+  private static List<BrokerLogDirs> named(List<List<LogDirectory>> all) throws IOException {
+    List<String> names =
+        DirectoryNames.ofBrokers(
+            all.stream().map(own -> own.stream().map(LogDirectory::path).toList()).toList());
+    List<BrokerLogDirs> nodes = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      nodes.add(new BrokerLogDirs(names.get(i), all.get(i)));
+    }
+    return nodes;
   }
 
   private List<List<LogDirectory>> listed(List<List<Path>> given) throws IOException {
@@ -99,103 +102,69 @@ public final class Starts {
     return brokers;
   }
 
-  private static Map<TopicPartition, Long> committed(List<LogDirectory> logDirs)
+  /** The cluster goes by the metadata of the quorum's leader, even if a broker's copy is longer. */
+  private BrokerStart.Cluster cluster(List<BrokerLogDirs> all, List<BrokerLogDirs> beside)
       throws IOException {
-    Map<TopicPartition, Long> committed = new HashMap<>();
-    for (LogDirectory logDir : logDirs) {
-      SmallFile<OffsetCheckpoint> stored =
-          logDir.offsetCheckpoint(OffsetCheckpoint.Kind.HIGH_WATERMARK);
-      stored
-          .value()
-          .filter(checkpoint -> stored.damages().isEmpty())
-          .ifPresent(
-              checkpoint ->
-                  checkpoint
-                      .offsets()
-                      .forEach(
-                          (partition, offset) -> committed.merge(partition, offset, Math::max)));
-    }
-    return committed;
-  }
-
-  private ClusterMetadataLog metadata(List<LogDirectory> logDirs, Set<TopicPartition> stored) {
-    Stream<TopicPartition> held =
-        logDirs.stream()
-            .flatMap(logDir -> logDir.partitions().stream())
-            .map(PartitionDirectoryName::partition);
+    Set<String> topics =
+        all.stream()
+            .flatMap(node -> node.partitions().stream())
+            .map(TopicPartition::topic)
+            .collect(Collectors.toSet());
+    boolean isMigrating = request.config().isMigrating();
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
-            logDirs.stream().map(LogDirectory::path).toList(),
-            Stream.concat(held, stored.stream())
-                .map(TopicPartition::topic)
-                .collect(Collectors.toSet()));
+            all.stream().flatMap(node -> node.listings().stream()).map(LogDirectory::path).toList(),
+            topics,
+            isMigrating);
+    Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, notes));
+    Optional<Path> deciding =
+        quorum
+            .decidingLogDir()
+            .filter(
+                logDir ->
+                    SlimCopies.holding(logDir).stream()
+                        .allMatch(copy -> copy.manifest().selection().takesAll()));
+    if (deciding.isPresent() && all.size() > 1) {
+      metadata = ClusterMetadataLog.read(List.of(deciding.get()), topics, isMigrating);
+    }
     notes.addAll(metadata.notes());
-    return metadata;
+    notes.addAll(quorum.doubts());
+    return new BrokerStart.Cluster(
+        all, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
   }
 
-  private List<PartitionReport> partitions(ComparisonReport report) {
+  private List<PartitionReport> compare(
+      BrokerStart.Cluster cluster, Supplier<ComparisonReport> comparison) {
+    List<BrokerLogDirs> all = cluster.nodes();
+    if (all.size() == 1) {
+      notes.add(
+          new NotExamined(
+              all.get(0).name(),
+              "what it truncates when it follows a leader, and the quorum",
+              "that takes the other brokers' and the controllers' log dirs: --beside DIR...",
+              false));
+      return List.of();
+    }
+    Quorum quorum = cluster.quorum();
+    if (quorum.hazard().isPresent()
+        || all.stream().anyMatch(node -> quorum.hazardOf(node.name()).isPresent())) {
+      notes.add(
+          new NotExamined(
+              null, "the replicas of the topics", "the nodes do not agree on the cluster", true));
+      return List.of();
+    }
+    if (!failures.isEmpty() || !shareAPartition(all)) {
+      return List.of();
+    }
+    ComparisonReport report = comparison.get();
     failures.addAll(report.failures());
     return report.partitions();
   }
 
-  private void noteWhatIsNotThere(String name, List<LogDirectory> own, int brokersGiven) {
-    if (own.stream()
-        .allMatch(
-            logDir ->
-                logDir
-                    .partitions(new TopicPartition(PartitionStart.METADATA_TOPIC, 0))
-                    .isEmpty())) {
-      notes.add(
-          new NotExamined(
-              name,
-              "__cluster_metadata-0",
-              "not in these log dirs; if metadata.log.dir is another directory, give it too, joined by a comma. A broker fetches a missing metadata log anew, but a single controller has lost all topics with it",
-              false));
-    }
-    if (brokersGiven == 1) {
-      notes.add(
-          new NotExamined(
-              name,
-              "what it truncates when it follows a leader",
-              "that takes the other brokers' log dirs: --beside DIR...",
-              false));
-    }
-  }
-
-  /** What the comparison says that it loses, or never gets, when it returns. */
-  private List<Finding> asFollower(List<PartitionReport> compared, Optional<Integer> nodeId) {
-    Set<FindingKind> kinds =
-        EnumSet.of(
-            FindingKind.CONFLICTING_RECORD,
-            FindingKind.DIVERGED_TAIL,
-            FindingKind.POSSIBLY_COMMITTED_TAIL,
-            FindingKind.ONLY_COPY,
-            FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
-            FindingKind.MARKER_GONE_BEFORE_CATCH_UP);
-    List<Finding> findings = new ArrayList<>();
-    for (PartitionReport partition : compared) {
-      List<String> own =
-          partition.replicas().stream()
-              .filter(replica -> nodeId.equals(Optional.ofNullable(replica.nodeId())))
-              .map(ReplicaSummary::name)
-              .toList();
-      partition.findings().stream()
-          .filter(
-              finding ->
-                  kinds.contains(finding.kind())
-                      && !own.isEmpty()
-                      && (finding.replica() == null || own.contains(finding.replica())))
-          .map(finding -> finding.withSummary(partition.partition() + ": " + finding.summary()))
-          .forEach(findings::add);
-    }
-    if (findings.stream().anyMatch(f -> f.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL)) {
-      notes.add(
-          new NotExamined(
-              null,
-              "whether the records that it truncates were committed",
-              "the files do not show how the later leader was elected",
-              true));
-    }
-    return findings;
+  private static boolean shareAPartition(List<BrokerLogDirs> all) {
+    Set<TopicPartition> seen = new HashSet<>();
+    return all.stream()
+        .flatMap(node -> node.partitions().stream().filter(each -> node.inUse(each).isPresent()))
+        .anyMatch(partition -> !seen.add(partition));
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.KafkaUuid;
@@ -37,6 +38,7 @@ public final class ClusterMetadataLog {
   private final Set<Integer> kraftBrokers;
   private final List<NotExamined> notes;
   private final boolean isReadToTheEnd;
+  private final Predicate<String> hasWholeHistory;
 
   private ClusterMetadataLog(Optional<MetadataReplay> replay, List<NotExamined> notes) {
     this.topics = replay.map(r -> r.state().topics()).orElse(List.of());
@@ -53,6 +55,11 @@ public final class ClusterMetadataLog {
       byId.putIfAbsent(topic.topicId(), topic);
     }
     this.isReadToTheEnd = replay.filter(r -> r.silence().isEmpty()).isPresent();
+    this.hasWholeHistory =
+        replay
+            .filter(MetadataReplay::isWholeHistory)
+            .map(r -> r.state().askedFor())
+            .orElse(topic -> false);
   }
 
   /**
@@ -199,6 +206,14 @@ public final class ClusterMetadataLog {
   /** The topic of an id. */
   public Optional<TopicHistory> topic(KafkaUuid topicId) {
     return Optional.ofNullable(byId.get(topicId));
+  }
+
+  /**
+   * Whether the log was read from its first record to its last, and no topic of a name that was
+   * asked for has ever had an id. A snapshot cannot show that: it forgets deleted topics.
+   */
+  public boolean neverHad(String name, KafkaUuid topicId) {
+    return hasWholeHistory.test(name) && !byId.containsKey(topicId);
   }
 
   /** The latest topic of a name. */

@@ -65,6 +65,11 @@ public final class GroupLogs {
     return copies.isEmpty();
   }
 
+  /** Says that they were not read, and why. */
+  public void skip(String why) {
+    note(String.join(" and ", TOPICS), why);
+  }
+
   /** Of all copies. */
   public long sizeBytes() {
     return copies.values().stream().flatMap(List::stream).mapToLong(Copy::sizeBytes).sum();

@@ -46,6 +46,7 @@ final class MetadataReplay implements RecordVisitor {
   private final List<Held> held = new ArrayList<>();
   private boolean isInTransaction;
   private boolean isSnapshot;
+  private boolean isFromTheBeginning;
   private long nextOffset;
   private Optional<String> silence = Optional.empty();
 
@@ -74,7 +75,8 @@ final class MetadataReplay implements RecordVisitor {
   private boolean start(PartitionDirectory directory) throws IOException {
     long firstOffset =
         directory.segments().isEmpty() ? Long.MAX_VALUE : directory.segments().get(0).baseOffset();
-    if (firstOffset == 0) {
+    isFromTheBeginning = firstOffset == 0;
+    if (isFromTheBeginning) {
       return true;
     }
     Optional<LogFile> snapshot =
@@ -176,6 +178,11 @@ final class MetadataReplay implements RecordVisitor {
     if (silence.isEmpty()) {
       silence = Optional.of(why);
     }
+  }
+
+  /** Whether every record that was ever written was replayed. */
+  boolean isWholeHistory() {
+    return isFromTheBeginning && nextOffset > 0 && silence.isEmpty();
   }
 
   MetadataState state() {

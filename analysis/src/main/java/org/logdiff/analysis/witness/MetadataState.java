@@ -39,6 +39,10 @@ final class MetadataState {
     this.isAskedFor = isAskedFor;
   }
 
+  Predicate<String> askedFor() {
+    return isAskedFor;
+  }
+
   /** Whether there is no room for more changes. */
   boolean isFull() {
     return changes >= CHANGE_LIMIT;

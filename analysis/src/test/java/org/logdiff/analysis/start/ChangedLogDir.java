@@ -3,13 +3,10 @@ package org.logdiff.analysis.start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -57,7 +54,13 @@ final class ChangedLogDir {
       Files.copy(file, logDir.resolve(source.relativize(file)));
     }
     stop();
-    for (int i = random.nextInt(4) == 0 ? 2 : 1; i > 0; i--) {
+    if (random.nextInt(5) == 0) {
+      changes.add("no indexes"); // as in a copy that leaves them out
+      for (Path index : files(logDir, ".index")) {
+        Files.delete(index);
+      }
+    }
+    for (int i = random.nextBoolean() ? 2 : 1; i > 0; i--) {
       change();
     }
   }
@@ -99,51 +102,7 @@ final class ChangedLogDir {
       changeLogDir();
       return;
     }
-    Path file = random.nextBoolean() ? files.get(files.size() - 1) : any(files);
-    byte[] bytes = Files.readAllBytes(file);
-    int at =
-        random.nextInt(
-            Math.max(
-                1,
-                random.nextBoolean()
-                    ? bytes.length
-                    : Math.min(bytes.length, RecordBatchHeader.SIZE_BYTES)));
-    String act =
-        any(
-            List.of(
-                "cut",
-                "emptied",
-                "zeroed",
-                "padded",
-                "flipped",
-                "flipped",
-                "flipped",
-                "missing",
-                "swapped",
-                "doubled",
-                ".swap",
-                ".cleaned"));
-    changes.add(file.getFileName() + " " + act + " " + at);
-    switch (act) {
-      case "cut" -> Files.write(file, Arrays.copyOf(bytes, at));
-      case "emptied" -> Files.write(file, new byte[0]);
-      case "zeroed" -> Files.write(file, Arrays.copyOf(Arrays.copyOf(bytes, at), bytes.length));
-      case "padded" ->
-          Files.write(file, new byte[any(List.of(5, 12, 24, 4096))], StandardOpenOption.APPEND);
-      case "missing" -> Files.delete(file);
-      case "doubled" -> Files.write(file, bytes, StandardOpenOption.APPEND);
-      case "swapped" -> {
-        Path other = any(files);
-        Files.write(file, Files.readAllBytes(other));
-        Files.write(other, bytes);
-      }
-      case "flipped" -> {
-        byte[] flipped = Arrays.copyOf(bytes, Math.max(1, bytes.length));
-        flipped[at] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        Files.write(file, flipped);
-      }
-      default -> Files.write(file.resolveSibling(file.getFileName() + act), bytes);
-    }
+    changes.add(new FileChanges(random).toOneOf(files));
   }
 
   private void changeLogDir() throws IOException {

@@ -77,6 +77,7 @@ class StartOracleTest {
                 start.meta(),
                 ClusterMetadataLog.read(List.of(), Set.of()),
                 GivenConfig.NONE,
+                topic -> false,
                 atMs,
                 version.profile));
     List<Hazard.Result> results =

@@ -1,7 +1,11 @@
 package org.logdiff.cli.json;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.start.LoadedLog;
+import org.logdiff.analysis.start.Recovery;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.cli.key.KeyDisclosure;
 
@@ -12,6 +16,8 @@ public record StartJson(
     long atMs,
     String answer,
     List<BrokerJson> brokers,
+    List<MetadataCopyJson> quorum,
+    List<FindingJson> otherErrors,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -24,6 +30,8 @@ public record StartJson(
         report.atMs(),
         word(report.answer()),
         report.brokers().stream().map(BrokerJson::of).toList(),
+        report.quorum().stream().map(MetadataCopyJson::of).toList(),
+        findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
@@ -32,11 +40,47 @@ public record StartJson(
     return Names.of(constant).replace('_', '-');
   }
 
+  private static List<FindingJson> findings(Stream<Finding> findings) {
+    return findings.map(finding -> FindingJson.of(finding, KeyDisclosure.of(false))).toList();
+  }
+
+  record MetadataCopyJson(
+      String name,
+      int nodeId,
+      Boolean voter,
+      int lastEpoch,
+      long logStartOffset,
+      long logEndOffset,
+      boolean latest,
+      Boolean electable,
+      String joining) {
+    static MetadataCopyJson of(StartReport.MetadataCopy copy) {
+      return new MetadataCopyJson(
+          copy.name(),
+          copy.nodeId(),
+          copy.isVoter(),
+          copy.lastEpoch(),
+          copy.logStartOffset(),
+          copy.logEndOffset(),
+          copy.isLatest(),
+          copy.canBeElected(),
+          word(copy.joining()));
+    }
+  }
+
+  record RecoveryJson(int partitions, int segments, long bytes, long estimatedMs) {
+    static RecoveryJson of(Recovery recovery) {
+      return new RecoveryJson(
+          recovery.partitions(), recovery.segments(), recovery.bytes(), recovery.estimatedMs());
+    }
+  }
+
   record BrokerJson(
       String name,
       boolean processStarts,
       List<LogDirJson> logDirs,
       List<LogJson> partitions,
+      RecoveryJson recovery,
       List<FindingJson> findings) {
     static BrokerJson of(StartReport.StartedBroker broker) {
       return new BrokerJson(
@@ -51,9 +95,12 @@ public record StartJson(
                           logDir.goesOffline()))
               .toList(),
           broker.logs().stream().map(LogJson::of).toList(),
-          broker.findings().stream()
-              .map(finding -> FindingJson.of(finding, KeyDisclosure.of(false)))
-              .toList());
+          RecoveryJson.of(Recovery.of(broker.logs())),
+          StartJson.findings(
+              Stream.concat(
+                      broker.findings().stream(),
+                      broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
+                  .sorted(PartitionReport.ORDER)));
     }
   }
 
@@ -65,7 +112,8 @@ public record StartJson(
       String use,
       Long logStartOffset,
       Long logEndOffset,
-      List<SegmentJson> segments) {
+      List<SegmentJson> segments,
+      String retentionAssumes) {
     static LogJson of(LoadedLog log) {
       boolean isLoaded = log.logEndOffset() >= 0;
       return new LogJson(
@@ -83,7 +131,8 @@ public record StartJson(
                           segment.keptBytes(),
                           segment.isRecovered(),
                           segment.isExpired()))
-              .toList());
+              .toList(),
+          log.retentionAssumes());
     }
   }
 

@@ -2,11 +2,14 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.LoadedLog;
+import org.logdiff.analysis.start.Recovery;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -15,6 +18,11 @@ import org.logdiff.cli.key.KeyDisclosure;
 
 /** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
 public final class StartRenderer {
+  private static final String METADATA = "__cluster_metadata-0";
+  private static final int IN_FULL = 2;
+  private static final int LISTED = 30;
+  private static final long NOTICED_MS = 1000;
+
   private final Paint paint;
   private final Printable printable;
 
@@ -32,25 +40,46 @@ public final class StartRenderer {
             || report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
     for (StartReport.StartedBroker broker : report.brokers()) {
       page.blank();
-      answer(broker, isOpen, page);
-      for (Finding finding : broker.findings()) {
-        findings.render(finding);
+      answer(broker, isOpen, report.otherErrors().size(), page);
+      if (broker.processStarts()) {
+        recovery(Recovery.of(broker.logs()), page);
       }
+      findings(broker.findings(), findings, page);
+      errors("Errors in its replicas", broker.replicaErrors(), page);
       changes(broker.logs(), page);
     }
+    errors("Errors on the other brokers", report.otherErrors(), page);
+    quorum(report.quorum(), page);
     new NotExaminedSection(page).render(report.notExamined());
   }
 
-  private static void answer(StartReport.StartedBroker broker, boolean isOpen, Page page)
+  private static void answer(
+      StartReport.StartedBroker broker, boolean isOpen, int otherErrors, Page page)
       throws IOException {
     String tally = broker.findings().isEmpty() ? "" : ", " + Phrases.tally(broker.findings());
-    if (broker.findings().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+    if (broker.mustNotStart()) {
       page.heading(0, Style.BAD, broker.name() + ": DO NOT START" + tally);
+    } else if (!broker.replicaErrors().isEmpty()) {
+      List<String> partitions =
+          broker.replicaErrors().stream()
+              .map(StartReport.ReplicaError::partition)
+              .distinct()
+              .toList();
+      page.heading(
+          0,
+          Style.BAD,
+          broker.name() + ": starts, but has errors in " + Words.some(partitions, IN_FULL) + tally);
     } else {
       page.heading(
           0,
-          isOpen ? Style.WARNING : Style.GOOD,
-          broker.name() + (isOpen ? ": undetermined" : ": safe to start") + tally);
+          isOpen || otherErrors > 0 ? Style.WARNING : Style.GOOD,
+          broker.name()
+              + (isOpen ? ": undetermined" : ": safe to start")
+              + tally
+              + (otherErrors == 0
+                  ? ""
+                  : ", but the other brokers have "
+                      + Phrases.count(otherErrors, "error", "errors")));
     }
     page.paragraph(
         2,
@@ -65,6 +94,126 @@ public final class StartRenderer {
                   ? ": clean shutdown"
                   : ": no clean shutdown, so logs are recovered")
               + (logDir.goesOffline() ? "; goes offline" : ""));
+    }
+  }
+
+  private static void recovery(Recovery recovery, Page page) throws IOException {
+    if (recovery.largest().stream().allMatch(log -> log.directory().endsWith(METADATA))
+        && recovery.estimatedMs() < NOTICED_MS) {
+      return; // the metadata log is recovered at every start
+    }
+    String amount =
+        "Recovery reads %s in %s of %s"
+            .formatted(
+                size(recovery.bytes()),
+                Phrases.count(recovery.segments(), "segment", "segments"),
+                Phrases.count(recovery.partitions(), "partition", "partitions"));
+    if (recovery.estimatedMs() < NOTICED_MS) {
+      page.paragraph(2, amount + ".");
+      return;
+    }
+    page.paragraph(
+        2,
+        "%s; the largest: %s. That takes about %s, if each log dir has one recovery thread, delivers %s a second and needs %d ms for each segment. Startup probes must allow for it."
+            .formatted(
+                amount,
+                Words.and(
+                    recovery.largest().stream()
+                        .map(log -> log.directory().getFileName() + " (" + size(log.bytes()) + ")")
+                        .toList()),
+                Durations.text(recovery.estimatedMs() / 1000 * 1000),
+                size(Recovery.BYTES_PER_SECOND),
+                Recovery.MS_PER_SEGMENT));
+  }
+
+  private static String size(long bytes) {
+    if (bytes >= 10_000_000_000L) {
+      return bytes / 1_000_000_000 + " GB";
+    }
+    return bytes >= 10_000_000 ? bytes / 1_000_000 + " MB" : bytes + " bytes";
+  }
+
+  /** A failed disk gives the same finding for every partition. */
+  private static void findings(List<Finding> findings, FindingSection section, Page page)
+      throws IOException {
+    Map<List<?>, Integer> seen = new HashMap<>();
+    List<String> alike = new ArrayList<>();
+    for (Finding finding : findings) {
+      if (seen.merge(List.of(finding.kind(), finding.remedy()), 1, Integer::sum) <= IN_FULL) {
+        section.render(finding);
+      } else {
+        alike.add(finding.kind().id() + ": " + finding.summary());
+      }
+    }
+    list("More findings, with the same steps as above", alike, page);
+  }
+
+  private static void errors(String title, List<StartReport.ReplicaError> errors, Page page)
+      throws IOException {
+    list(title, errors.stream().map(StartRenderer::line).toList(), page);
+    if (!errors.isEmpty()) {
+      page.paragraph(
+          2, "For the proof and what to do, compare the same directories: logdiff DIR...");
+    }
+  }
+
+  private static String line(StartReport.ReplicaError error) {
+    Finding finding = error.finding();
+    return "%s (%s%s).%s%s"
+        .formatted(
+            finding.summary(),
+            finding.kind().id(),
+            finding.replica() == null ? "" : " on " + finding.replica(),
+            finding.effects().stream()
+                .filter(
+                    effect ->
+                        effect.replica() != null && effect.replica().equals(finding.replica()))
+                .findFirst()
+                .map(effect -> " If " + effect.replica() + " leads: " + effect.statement() + ".")
+                .orElse(""),
+            error.isOfPreferredLeader()
+                ? " " + finding.replica() + " is the preferred leader."
+                : "");
+  }
+
+  private static void quorum(List<StartReport.MetadataCopy> copies, Page page) throws IOException {
+    if (copies.size() > 1) {
+      list("The metadata logs", copies.stream().map(StartRenderer::line).toList(), page);
+    }
+  }
+
+  private static String line(StartReport.MetadataCopy copy) {
+    boolean isVoter = Boolean.TRUE.equals(copy.isVoter());
+    String fate =
+        copy.joining() == StartReport.Joining.UNKNOWN ? "" : "; " + copy.joining().words();
+    if (isVoter && copy.joining() != StartReport.Joining.LEADS) {
+      fate =
+          (copy.canBeElected() == null
+                  ? "; whether it can be elected turns on voters that were not given"
+                  : copy.canBeElected() ? "; can be elected too" : "; cannot be elected")
+              + fate;
+    }
+    return "%s (node %d%s): epoch %d, log end %d%s%s"
+        .formatted(
+            copy.name(),
+            copy.nodeId(),
+            isVoter ? ", a voter" : "",
+            copy.lastEpoch(),
+            copy.logEndOffset(),
+            copy.isLatest() ? ", the latest" : "",
+            fate);
+  }
+
+  private static void list(String title, List<String> lines, Page page) throws IOException {
+    if (!lines.isEmpty()) {
+      page.blank();
+      page.heading(0, Style.STRONG, title);
+    }
+    for (String line : lines.subList(0, Math.min(lines.size(), LISTED))) {
+      page.item(2, "- ", line);
+    }
+    if (lines.size() > LISTED) {
+      page.item(2, "- ", "and " + (lines.size() - LISTED) + " more: --json has each");
     }
   }
 
@@ -88,9 +237,11 @@ public final class StartRenderer {
       changes.add("truncated; the log ends at " + log.logEndOffset());
     }
     long expired = log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count();
-    if (expired > 0) {
+    if (expired > 0 && log.use() == LoadedLog.Use.SERVED) {
       changes.add(
-          "retention deletes "
+          (log.retentionAssumes() == null
+                  ? "retention deletes "
+                  : "if " + log.retentionAssumes() + ", retention would delete ")
               + expired
               + " of "
               + Phrases.count(log.segments().size(), "segment", "segments")

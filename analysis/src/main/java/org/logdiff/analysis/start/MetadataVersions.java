@@ -1,0 +1,48 @@
+package org.logdiff.analysis.start;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The feature levels of {@code metadata.version} that a release can run with. Source: {@code
+ * MetadataVersion} of Kafka 3.9.1 and 4.4.0.
+ */
+public record MetadataVersions(String release, int lowest, int highest) {
+  private static final Pattern RELEASE = Pattern.compile("([0-9]\\.[0-9])(\\.[0-9]+)?");
+  private static final SortedMap<String, Integer> HIGHEST =
+      new TreeMap<>(Map.of("3.9", 21, "4.0", 25, "4.1", 27, "4.2", 29, "4.3", 30, "4.4", 33));
+
+  /** 3.3-IV3. */
+  private static final int LOWEST_FROM_4_0 = 7;
+
+  /** Of a release as in {@code 4.2} or {@code 4.2.1}; empty for one that is not replayed. */
+  public static Optional<MetadataVersions> of(String release) {
+    Matcher parts = RELEASE.matcher(release);
+    return !parts.matches()
+        ? Optional.empty()
+        : Optional.ofNullable(HIGHEST.get(parts.group(1)))
+            .map(
+                highest ->
+                    new MetadataVersions(
+                        release, release.startsWith("3") ? 1 : LOWEST_FROM_4_0, highest));
+  }
+
+  /** What any of the replayed releases can run with. */
+  public static MetadataVersions any() {
+    return new MetadataVersions(
+        HIGHEST.firstKey() + " to " + HIGHEST.lastKey(), 1, HIGHEST.get(HIGHEST.lastKey()));
+  }
+
+  /** Why not; empty if it can, or if the level is 0 for unknown. */
+  Optional<String> refusal(int level) {
+    return level == 0 || (level >= lowest && level <= highest)
+        ? Optional.empty()
+        : Optional.of(
+            "its metadata.version has feature level %d, and Kafka %s takes %d to %d"
+                .formatted(level, release, lowest, highest));
+  }
+}

@@ -1,0 +1,128 @@
+package org.logdiff.analysis.start;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.RecordPoint;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * Directories with records that the metadata does not place on their broker. There is one hazard
+ * for all of a cause, since a loss of the metadata hits every directory.
+ */
+final class UnservedDirectories {
+  private static final int TOPICS_NAMED = 4;
+
+  private final ClusterMetadataLog metadata;
+  private final Map<Hazard.Cause, List<Unserved>> found = new EnumMap<>(Hazard.Cause.class);
+
+  private record Unserved(TopicPartition partition, RecordCount count) {}
+
+  UnservedDirectories(ClusterMetadataLog metadata) {
+    this.metadata = metadata;
+  }
+
+  /**
+   * One that is named -stray or -delete already.
+   *
+   * @param wasAlwaysKRaft else its topic may have been deleted before the metadata log began
+   */
+  void addLeftover(Path directory, PartitionDirectoryName name, boolean wasAlwaysKRaft)
+      throws IOException {
+    Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(directory);
+    if (name.state() == PartitionDirectoryName.State.DELETE) {
+      if (id.flatMap(this::removal).isPresent()) {
+        add(Hazard.Cause.DELETED_TOPIC, directory, name.partition());
+      } else if (id.flatMap(metadata::topic).isEmpty()) {
+        add(Hazard.Cause.MARKED_FOR_DELETION, directory, name.partition());
+      }
+    } else if (wasAlwaysKRaft
+        && !name.mayHaveCutTopic()
+        && id.filter(own -> metadata.neverHad(name.partition().topic(), own)).isPresent()) {
+      add(Hazard.Cause.STRAY_OF_UNKNOWN_TOPIC, directory, name.partition());
+    }
+  }
+
+  /**
+   * One that is in use.
+   *
+   * @param isDeciding whether the metadata is that by which the cluster will go
+   * @return whether it is certain to become stray
+   */
+  boolean addLoaded(LoadedLog log, boolean isDeciding) throws IOException {
+    String topic = log.partition().topic();
+    Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(log.directory());
+    // Another id under a name that the metadata has is told for each directory, with the id to
+    // write.
+    boolean isUnknown = id.flatMap(metadata::topic).isEmpty() && metadata.topic(topic).isEmpty();
+    if (id.isEmpty() || (!isUnknown && removal(id.get()).isEmpty())) {
+      return false;
+    }
+    Hazard.Cause cause = Hazard.Cause.TOPIC_IS_GONE;
+    if (isUnknown && !isDeciding) {
+      cause = Hazard.Cause.TOPIC_NOT_CONFIRMED;
+    } else if (metadata.neverHad(topic, id.get())) {
+      cause = Hazard.Cause.UNKNOWN_TOPIC;
+    }
+    add(cause, log.directory(), log.partition());
+    return cause != Hazard.Cause.TOPIC_NOT_CONFIRMED;
+  }
+
+  List<Hazard> hazards(Path logDir) {
+    List<Hazard> hazards = new ArrayList<>();
+    found.forEach(
+        (cause, all) -> {
+          SortedSet<String> topics = new TreeSet<>();
+          all.forEach(each -> topics.add(each.partition().topic()));
+          hazards.add(
+              new Hazard(
+                  cause,
+                  logDir,
+                  null,
+                  "%s of %s (%d %s)"
+                      .formatted(
+                          RecordCount.total(all.stream().map(Unserved::count).toList()),
+                          Words.some(List.copyOf(topics), TOPICS_NAMED),
+                          all.size(),
+                          all.size() == 1 ? "directory" : "directories"),
+                  all.stream().map(each -> describe(each.count())).toList(),
+                  null));
+        });
+    return hazards;
+  }
+
+  private String describe(RecordCount count) {
+    return count
+        + count
+            .topicId()
+            .flatMap(this::removal)
+            .map(at -> "; the topic was deleted at " + Instant.ofEpochMilli(at.timestampMs()))
+            .orElse("");
+  }
+
+  private Optional<RecordPoint> removal(KafkaUuid topicId) {
+    return metadata.topic(topicId).flatMap(TopicHistory::removed);
+  }
+
+  private void add(Hazard.Cause cause, Path directory, TopicPartition partition)
+      throws IOException {
+    RecordCount.of(directory)
+        .ifPresent(
+            count ->
+                found
+                    .computeIfAbsent(cause, none -> new ArrayList<>())
+                    .add(new Unserved(partition, count)));
+  }
+}

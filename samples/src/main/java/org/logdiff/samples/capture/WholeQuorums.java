@@ -1,0 +1,405 @@
+package org.logdiff.samples.capture;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Takes the metadata from whole nodes in several ways, asks {@code logdiff start}, and sees that
+ * the nodes do what it has said. Then follows its advice, and reads all records. Each state before
+ * a start stays in {@code DIRECTORY/RELEASE/states}; some are kept in {@code samples/quorums}.
+ *
+ * <pre>WholeQuorums EMPTY_DIRECTORY [RELEASE/SCENARIO...]</pre>
+ */
+public final class WholeQuorums {
+  private static final String CLUSTER = "Zk3dX0pTQ1aYwq5Rr7m9Ag";
+  private static final String OTHER_CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
+  private static final String LOSES_METADATA = "quorum-loses-metadata";
+  private static final String DOES_NOT_START = "broker-does-not-start";
+
+  private final Path work;
+  private final String classPath;
+  private final List<String> wrong;
+  private KraftCluster cluster;
+  private Path state;
+
+  private interface Scenario {
+    void run(WholeQuorums quorums) throws Exception;
+  }
+
+  private WholeQuorums(Path work, String classPath, List<String> wrong) {
+    this.work = work;
+    this.classPath = classPath;
+    this.wrong = wrong;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Map<String, Scenario> scenarios =
+        new TreeMap<>(
+            Map.of(
+                "static", WholeQuorums::staticQuorum,
+                "dynamic", WholeQuorums::dynamicQuorum,
+                "damaged", WholeQuorums::damagedFiles,
+                "single", WholeQuorums::singleNode,
+                "three", WholeQuorums::threeVoters));
+    List<String> asked = Arrays.asList(arguments).subList(1, arguments.length);
+    List<String> wrong = new ArrayList<>();
+    for (String release : List.of("4.4", "3.9")) {
+      for (Map.Entry<String, Scenario> scenario : scenarios.entrySet()) {
+        String name = release + "/" + scenario.getKey();
+        if (asked.isEmpty() || asked.contains(name)) {
+          System.out.println(name);
+          Path work = Files.createDirectories(Path.of(arguments[0], name)).toAbsolutePath();
+          WholeQuorums quorums = new WholeQuorums(work, classPath(release), wrong);
+          try {
+            scenario.getValue().run(quorums);
+          } catch (IllegalStateException e) {
+            System.out.println("  " + e.getMessage());
+            wrong.add(name + ": " + e.getMessage());
+          } finally {
+            quorums.close();
+          }
+        }
+      }
+    }
+    if (!wrong.isEmpty()) {
+      throw new IllegalStateException("not as expected: " + wrong);
+    }
+  }
+
+  /** The jars that the release's oracle has resolved, and this program's for logging. */
+  private static String classPath(String release) throws IOException {
+    Path jars = Path.of("verification", "oracles", "kafka-" + release, "target", "classpath");
+    return Stream.concat(
+            Stream.of(Files.readString(jars).trim()),
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(jar -> jar.contains("log4j")))
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private void staticQuorum() throws Exception {
+    KraftNode broker = node(1, "broker");
+    KraftNode controller = node(100, "controller");
+    begin(List.of(broker, controller), List.of(controller), false);
+    expect("sound-static", broker, "safe");
+    expect(null, controller, "safe");
+
+    formatAndRun(controller, CLUSTER);
+    expect("controller-formatted", broker, LOSES_METADATA);
+    expect(null, controller, LOSES_METADATA);
+    seeTheMetadataGo(broker);
+    copyMetadata(broker, controller);
+    seeAllRecords();
+
+    formatAndRun(controller, OTHER_CLUSTER);
+    expect("controller-of-new-cluster", broker, LOSES_METADATA);
+    seeEnd(broker, controller);
+    controller.setIdentity("cluster.id", CLUSTER);
+    copyMetadata(broker, controller);
+    seeAllRecords();
+  }
+
+  /** One after the other, each mended as advised; a start then tries all that advice. */
+  private void damagedFiles() throws Exception {
+    KraftNode broker = node(1, "broker");
+    KraftNode controller = node(100, "controller");
+    begin(List.of(broker, controller), List.of(controller), false);
+
+    broker.setIdentity("cluster.id", OTHER_CLUSTER);
+    expect("other-cluster-id", broker, DOES_NOT_START);
+    seeEnd(broker, controller);
+    broker.setIdentity("cluster.id", CLUSTER);
+    for (Path file :
+        List.of(
+            controller.metadata().resolve("quorum-state"),
+            controller.logDir.resolve("bootstrap.checkpoint"),
+            latestSnapshot(controller))) {
+      Files.writeString(file, "not what Kafka has written");
+      expect(null, controller, DOES_NOT_START);
+      seeEnd(controller);
+      Files.delete(file);
+    }
+    Files.writeString(latestSnapshot(broker), "not what Kafka has written");
+    expect(null, broker, DOES_NOT_START);
+    seeEnd(broker, controller);
+    copyMetadata(controller, broker);
+    seeAllRecords();
+
+    SampleStore.delete(controller.metadata());
+    expect("controller-emptied", controller, LOSES_METADATA);
+    seeTheMetadataGo(broker);
+    copyMetadata(broker, controller);
+    SampleStore.delete(broker.metadata()); // a broker fetches it anew
+    seeAllRecords();
+  }
+
+  private void dynamicQuorum() throws Exception {
+    KraftNode broker = node(1, "broker");
+    KraftNode controller = node(100, "controller");
+    begin(List.of(broker, controller), List.of(controller), true);
+    expect("sound-dynamic", broker, "safe");
+
+    String directoryId = controller.setIdentity("directory.id", Uuid.randomUuid().toString());
+    expect("voter-with-other-directory-id", controller, "quorum-has-no-leader");
+    seeEnd(broker, controller);
+    controller.setIdentity("directory.id", directoryId);
+    seeAllRecords();
+
+    formatAndRun(controller, CLUSTER, "--standalone");
+    expect("controller-formatted-standalone", broker, LOSES_METADATA);
+    seeTheMetadataGo(broker);
+    controller.setIdentity("directory.id", directoryId);
+    copyMetadata(broker, controller);
+    seeAllRecords();
+  }
+
+  private void singleNode() throws Exception {
+    KraftNode node = node(1, "broker,controller");
+    begin(List.of(node), List.of(node), false);
+
+    SampleStore.delete(node.metadata());
+    expect("metadata-removed", node, "undetermined");
+    node.start();
+    awaitDirectory(node, "-stray");
+    seen("renames the topic's directory to -stray");
+    cluster.createTopic();
+    node.stop();
+    expect("all-stray", node, "stray-holds-records");
+    seen("serves the new topic, which is empty");
+    Path stray = directory(node, "-stray");
+    putUnderTheNewId(node, Files.move(stray, work.resolve(stray.getFileName())));
+    seeAllRecords();
+
+    node.start();
+    cluster.read();
+    cluster.deleteTopic();
+    awaitDirectory(node, "-delete");
+    node.stop();
+    expect("deleted-topic", node, "start-loses-records");
+    Path deleted = directory(node, "-delete");
+    Path copy = work.resolve("deleted");
+    EvidenceCopy.copyTree(deleted, copy);
+    node.start();
+    Waiting.until("the directory is removed", KraftNode.WAIT_MS, () -> !Files.exists(deleted));
+    seen("removes the directory");
+    cluster.createTopic();
+    node.stop();
+    putUnderTheNewId(node, copy);
+    seeAllRecords();
+  }
+
+  private void threeVoters() throws Exception {
+    List<KraftNode> nodes = new ArrayList<>();
+    for (int id = 1; id <= 3; id++) {
+      nodes.add(node(id, "broker,controller"));
+    }
+    begin(nodes, nodes, false);
+    KraftNode last = nodes.get(0);
+    List<KraftNode> emptied = nodes.subList(1, 3);
+    for (KraftNode node : emptied) {
+      SampleStore.delete(node.metadata());
+    }
+    expect("two-of-three-voters-emptied", emptied.get(0), LOSES_METADATA);
+    cluster.keep();
+    for (KraftNode node : emptied) {
+      node.start();
+    }
+    awaitRecords(emptied.get(0));
+    seen("elects a leader with the other empty voter, and begins a new metadata log");
+    cluster.putBack();
+    for (KraftNode node : emptied) {
+      copyMetadata(last, node);
+    }
+    seeAllRecords();
+  }
+
+  private KraftNode node(int id, String roles) throws IOException {
+    return new KraftNode(id, roles, work, classPath);
+  }
+
+  /** The records are written after a restart, so that their leader epoch is above a new topic's. */
+  private void begin(List<KraftNode> nodes, List<KraftNode> voters, boolean isDynamic)
+      throws Exception {
+    cluster = new KraftCluster(work, nodes);
+    for (KraftNode node : nodes) {
+      node.join(voters, isDynamic);
+      boolean isStandalone = isDynamic && voters.contains(node);
+      node.format(CLUSTER, isStandalone ? new String[] {"--standalone"} : new String[0]);
+    }
+    cluster.start();
+    cluster.createTopic();
+    nodes.get(0).stop();
+    nodes.get(0).start();
+    cluster.write();
+    stop();
+  }
+
+  /** The last of several voters would wait minutes for a controller to let it go. */
+  private void stop() throws Exception {
+    if (cluster.nodes.size() > 2) {
+      cluster.nodes.get(0).stop();
+      cluster.kill();
+    }
+    cluster.stop();
+  }
+
+  private void formatAndRun(KraftNode controller, String clusterId, String... options)
+      throws Exception {
+    controller.format(clusterId, options);
+    controller.start();
+    awaitRecords(controller);
+    controller.stop();
+  }
+
+  private static void awaitRecords(KraftNode node) throws Exception {
+    Path log = node.metadata().resolve("0".repeat(20) + ".log");
+    Waiting.until(
+        "a leader has written",
+        KraftNode.WAIT_MS,
+        () -> Files.exists(log) && Files.size(log) > 600);
+  }
+
+  /** The way back for the metadata log. */
+  private static void copyMetadata(KraftNode from, KraftNode to) throws IOException {
+    for (Path file : DataFiles.list(Files.createDirectories(to.metadata()))) {
+      if (!file.endsWith("quorum-state")) {
+        Files.delete(file);
+      }
+    }
+    for (Path file : DataFiles.list(from.metadata())) {
+      if (!file.endsWith("quorum-state")) {
+        Files.copy(file, to.metadata().resolve(file.getFileName()));
+      }
+    }
+  }
+
+  /** The way back for a directory whose topic the metadata does not have. */
+  private void putUnderTheNewId(KraftNode node, Path old) throws IOException {
+    Path current = node.logDir.resolve(KraftCluster.TOPIC + "-0");
+    Path empty = Files.move(current, Files.createTempDirectory(work, "backup").resolve("empty"));
+    EvidenceCopy.copyTree(old, current);
+    Files.write(
+        current.resolve("partition.metadata"),
+        Files.readAllBytes(empty.resolve("partition.metadata")));
+  }
+
+  /** Starts the nodes, and sees that the first ends. */
+  private void seeEnd(KraftNode... nodes) throws Exception {
+    cluster.keep();
+    for (KraftNode node : nodes) {
+      node.start();
+    }
+    Waiting.until("the node has ended", KraftNode.WAIT_MS, () -> !nodes[0].isRunning());
+    seen("ends");
+    cluster.putBack();
+  }
+
+  private void seeTheMetadataGo(KraftNode broker) throws Exception {
+    cluster.keep();
+    Path log = last(broker.metadata(), ".log");
+    byte[] before = Files.readAllBytes(log);
+    cluster.start();
+    Waiting.until(
+        "the broker has ended, or lost its metadata log",
+        KraftNode.WAIT_MS,
+        () -> !broker.isRunning() || !beginsWith(log, before));
+    seen(broker.isRunning() ? "truncates its metadata log to follow the new one" : "ends");
+    cluster.putBack();
+  }
+
+  private static boolean beginsWith(Path file, byte[] bytes) throws IOException {
+    try {
+      return Arrays.equals(bytes, Arrays.copyOf(Files.readAllBytes(file), bytes.length));
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  private void seeAllRecords() throws Exception {
+    for (KraftNode node : cluster.nodes) {
+      expect(null, node, "safe");
+    }
+    cluster.start();
+    cluster.read();
+    stop();
+    System.out.println("  after the advice, all records are read");
+  }
+
+  private static void awaitDirectory(KraftNode node, String ending) throws Exception {
+    Waiting.until("there is a " + ending, KraftNode.WAIT_MS, () -> directory(node, ending) != null);
+  }
+
+  /** Null if there is none. */
+  private static Path directory(KraftNode node, String ending) throws IOException {
+    return last(node.logDir, ending);
+  }
+
+  private static Path latestSnapshot(KraftNode node) throws IOException {
+    return last(node.metadata(), ".checkpoint");
+  }
+
+  private static Path last(Path folder, String ending) throws IOException {
+    return DataFiles.list(folder).stream()
+        .filter(path -> path.toString().endsWith(ending))
+        .max(Path::compareTo)
+        .orElse(null);
+  }
+
+  /**
+   * @param name under which the state is kept; null if it is not
+   * @param said a finding's id, or the answer
+   */
+  private void expect(String name, KraftNode node, String said) throws IOException {
+    boolean isSaid = cluster.ask(node).contains('"' + said + '"');
+    System.out.println("  " + node.logDir.getFileName() + (isSaid ? ": " : ": NOT ") + said);
+    if (!isSaid) {
+      wrong.add(node.logDir + " " + said);
+    }
+    if (name != null) {
+      state = work.resolveSibling("states").resolve(name);
+      cluster.copyTo(state);
+      shrink(state);
+      Files.write(
+          state.resolve("truth.properties"),
+          List.of("node=" + node.logDir.getFileName(), "said=" + said));
+    }
+  }
+
+  /**
+   * Preallocated indexes of the metadata log have 10 MiB each, and every start builds them anew.
+   */
+  private static void shrink(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList()) {
+        if (file.toString().endsWith("index") && Files.size(file) > 1 << 20) {
+          Files.write(file, new byte[0]);
+        }
+      }
+    }
+  }
+
+  private void seen(String what) throws IOException {
+    System.out.println("  the node " + what);
+    if (state != null) {
+      Path truth = state.resolve("truth.properties");
+      Files.writeString(truth, Files.readString(truth) + "seen=the node " + what + "\n");
+      state = null;
+    }
+  }
+
+  private void close() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+}
