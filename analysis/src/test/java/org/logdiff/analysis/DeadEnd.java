@@ -1,20 +1,26 @@
 package org.logdiff.analysis;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 
 /**
  * An answer by which nobody can repair a broken partition: no error names one of the replicas that
- * lack something, or none is called right although one in sync is sound.
+ * lack something, or none is called right although one in sync is sound. For one that may still
+ * catch up a warning is the answer.
  */
 final class DeadEnd {
+  private static final Set<FindingKind> OF_TAILS =
+      EnumSet.of(FindingKind.CONFLICTING_RECORD, FindingKind.POSSIBLY_COMMITTED_TAIL);
+
   private DeadEnd() {}
 
   /** What keeps the answer open, in words that are the same for one kind; empty if nothing does. */
@@ -29,7 +35,8 @@ final class DeadEnd {
     if (truth.lacking().isEmpty()) {
       return Optional.empty();
     }
-    if (!blamed.containsAll(truth.lacking())) {
+    if (truth.lacking().stream()
+        .anyMatch(replica -> !blamed.contains(replica) && !truth.mayStillCatchUp(replica))) {
       return Optional.of("a wrong replica has no error; " + cause(truth, partition));
     }
     return isSourceNamed || truth.sound().isEmpty()
@@ -39,6 +46,9 @@ final class DeadEnd {
 
   /** What is supposed of sound replicas; else what was found at all. */
   private static String cause(HarmCheck truth, PartitionReport partition) {
+    if (partition.findings().stream().map(Finding::kind).anyMatch(OF_TAILS::contains)) {
+      return "a replica still has the tail that an unclean election left";
+    }
     Set<String> supposed = new TreeSet<>();
     partition.findings().stream()
         .flatMap(Claim::of)

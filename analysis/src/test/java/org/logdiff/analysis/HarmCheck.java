@@ -80,6 +80,24 @@ final class HarmCheck {
     return lacks.keySet();
   }
 
+  /** Whether it is away, and all that it lacks is still on another that is away too. */
+  boolean mayStillCatchUp(String replica) {
+    return lacks.get(replica).stream()
+        .allMatch(
+            lack ->
+                lack instanceof Loss loss
+                    && loss.offset() >= aftermath.replica(loss.replica()).logEndOffset()
+                    && aftermath.replicas().stream()
+                        .filter(other -> !truth.parted().contains(other.nodeId()))
+                        .anyMatch(other -> holds(other, loss.offset())));
+  }
+
+  private static boolean holds(ReplicaState replica, long offset) {
+    return replica.records().stream().anyMatch(record -> record.offset() == offset)
+        || replica.batches().stream()
+            .anyMatch(batch -> batch.baseOffset() == offset && batch.marker().isPresent());
+  }
+
   /** Those in sync with which nothing is wrong. */
   List<String> sound() {
     return aftermath.replicas().stream()

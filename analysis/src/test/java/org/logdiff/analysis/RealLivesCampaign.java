@@ -74,9 +74,13 @@ final class RealLivesCampaign {
     knowledges.forEach(knowledge -> tallies.put(knowledge, new Tally()));
     for (int done = 1; done <= count; done++) {
       long seed = firstSeed + done - 1;
-      RealLife life = RealLife.of(seed);
-      HarmCheck truth = new HarmCheck(life.aftermath());
-      tallies.forEach((knowledge, tally) -> tally.add(seed, truth, life.compare(knowledge)));
+      try {
+        RealLife life = RealLife.of(seed);
+        HarmCheck truth = new HarmCheck(life.aftermath());
+        tallies.forEach((knowledge, tally) -> tally.add(seed, truth, life.compare(knowledge)));
+      } catch (RuntimeException e) {
+        tallies.values().forEach(tally -> tally.addThrown(seed, e));
+      }
       if (done % LIVES_PER_STEP == 0) {
         System.out.println("up to seed " + seed + ": " + tallies);
       }
@@ -103,7 +107,7 @@ final class RealLivesCampaign {
       List<Long> seeds = seedsByKind.get(kind);
       System.out.printf(
           "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList());
-      if (shrinks) {
+      if (shrinks && !kind.startsWith(Tally.THROWN)) {
         long seed = seeds.get(0);
         History shortest =
             Histories.shrink(

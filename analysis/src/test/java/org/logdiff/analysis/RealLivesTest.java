@@ -31,7 +31,7 @@ class RealLivesTest {
 
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */
   @ParameterizedTest
-  @CsvSource({"METADATA, 11", "NO_METADATA, 42", "STATEMENTS, 42"})
+  @CsvSource({"METADATA, 13", "NO_METADATA, 40", "STATEMENTS, 40"})
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);
     assertTrue(tally.deadEndCount() <= ceiling, () -> tally + ": " + tally.deadEnds);

@@ -9,6 +9,8 @@ import org.logdiff.analysis.report.ComparisonReport;
 
 /** How the answers to many lives went with one {@link Knowledge}: the seeds of each kind. */
 final class Tally {
+  static final String THROWN = "thrown: ";
+
   final SortedMap<String, List<Long>> failures = new TreeMap<>();
   final SortedMap<String, List<Long>> deadEnds = new TreeMap<>();
   private int lives;
@@ -21,6 +23,11 @@ final class Tally {
     report.partitions().stream()
         .flatMap(partition -> DeadEnd.of(truth, partition).stream())
         .forEach(kind -> add(deadEnds, kind, seed));
+  }
+
+  /** By the model or by logdiff: a campaign of hours goes on after it. */
+  void addThrown(long seed, RuntimeException e) {
+    add(failures, THROWN + e, seed);
   }
 
   private static void add(SortedMap<String, List<Long>> seeds, String kind, long seed) {

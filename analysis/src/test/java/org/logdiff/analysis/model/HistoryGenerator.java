@@ -492,21 +492,29 @@ public final class HistoryGenerator {
     }
   }
 
-  /** What is missed may mislead the cleaner afterwards, and all traces of producers may go. */
+  /**
+   * Of one broker, or of a rack. What is missed may mislead the cleaner afterwards, and all traces
+   * of producers may go.
+   */
   private void haveLongOutage() {
     if (cluster.inSync().size() < 2) {
       return;
     }
     writeSome();
     Optional<String> cut = chance(60) ? openTransaction() : Optional.empty();
-    int late = pick(cluster.inSync()).nodeId();
-    happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
+    List<Integer> late = new ArrayList<>();
+    Event.Absence absence = pick(List.of(Event.Absence.values()));
+    do {
+      int nodeId = pick(cluster.inSync()).nodeId();
+      late.add(nodeId);
+      happen(new Event.Leave(nodeId, absence));
+    } while (cluster.inSync().size() > 1 && chance(12));
     writeSome();
     cleanThoroughly();
     if (chance(10)) {
       return;
     }
-    happen(new Event.Return(late, Event.ALL));
+    late.forEach(nodeId -> happen(new Event.Return(nodeId, Event.ALL)));
     if (cut.isPresent() && chance(50)) {
       decide(cut.get());
     }

@@ -1,0 +1,127 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.ComparisonReport;
+
+/**
+ * An answer may stay open only if two histories with different culprits fit all the evidence. Here
+ * is such a pair for each kind: every file of every broker has the same bytes in both, and the
+ * operator states the same. {@code {this / that}} is where the two differ.
+ */
+class OpenAnswersTest {
+  private static final Pattern EITHER = Pattern.compile("\\{([^/]*)/([^}]*)}");
+
+  /** With it there is no metadata log at all, and the operator gives times. */
+  private static final long SEED = 3;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas 2", "replicas 3"})
+  void aLostTombstoneOrATailThatTheOthersCutOff(String replicas) {
+    String others = replicas.endsWith("2") ? "1" : "1 3";
+    assertOpen(
+        Knowledge.NO_METADATA,
+        """
+        %1$s | brokers 4 | k=1
+        {leader 2 / cut 2 | k=2 | clean | unclean 2 at once | back %2$s} | meanwhile
+        f=1 | cut 2 | {k=- / f=2} | f=3 | clean | back 2 | f=4 | clean
+        away 2 | back 2 | away 1 | back 1 | %3$s f=5 | clean
+        """
+            .formatted(replicas, others, replicas.endsWith("2") ? "" : "away 3 | back 3 |"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLostTombstoneOrAnAbortedOneThatMisledTheOthersCleaner(Knowledge knowledge) {
+    assertOpen(
+        knowledge,
+        """
+        replicas 2 | brokers 4 | k=1 | p1: begin {f=1 / k=-}
+        kill 1 | p1: abort | f=2 | clean | back 1 | p1: begin f=3 commit
+        kill 2 | {k=- / f=4} | f=5 | clean | back 2 | f=6 | clean
+        """);
+  }
+
+  /** The metadata shows the election, but not which keys were in the tail. */
+  @ParameterizedTest
+  @EnumSource
+  void aLostTombstoneOrTheTailOfAnUncleanElectionThatIsKnown(Knowledge knowledge) {
+    assertOpen(
+        knowledge,
+        """
+        replicas 2 | brokers 4 | k=1 | cut 2 | {f=1 / k=2} | clean | unclean 2 | back 1
+        f=2 | kill 2 | {k=- / f=3} | f=4 | clean | back 2 | f=5 | clean
+        """);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aTombstoneThatWentWithItsLostCommitOrATail(Knowledge knowledge) {
+    assertOpen(
+        knowledge,
+        """
+        replicas 2 | brokers 4 | k=1 | cut 2 | {f=1 / k=2} | clean | unclean 2 | back 1
+        p1: begin {k=- / f=2} | kill 2 | p1: commit | f=3 | clean | back 2
+        p1: begin f=4 abort | f=5 | clean
+        """);
+  }
+
+  private static void assertOpen(Knowledge knowledge, String both) {
+    List<String> texts =
+        atTheSameTime(EITHER.matcher(both).replaceAll("$1"), EITHER.matcher(both).replaceAll("$2"));
+    RealLife one = new RealLife(History.history(texts.get(0)), SEED);
+    RealLife other = new RealLife(History.history(texts.get(1)), SEED);
+    assertEquals(List.of(), differing(one.files(knowledge), other.files(knowledge)));
+    assertEquals(one.statement(knowledge), other.statement(knowledge));
+    HarmCheck truth = new HarmCheck(one.aftermath());
+    HarmCheck otherTruth = new HarmCheck(other.aftermath());
+    assertFalse(truth.lacking().isEmpty(), texts.get(0));
+    assertTrue(
+        Collections.disjoint(truth.lacking(), otherTruth.lacking()),
+        () -> truth.lacking() + " and " + otherTruth.lacking());
+    ComparisonReport report = one.compare(knowledge);
+    for (HarmCheck each : List.of(truth, otherTruth)) {
+      // An error with two readings begins with one of them, and in one history that is the wrong
+      // one.
+      assertEquals(
+          List.of(),
+          each.kindsOfProblems(report).stream()
+              .filter(kind -> !kind.startsWith(HarmCheck.Harm.BLAMES_SOUND_FIRST.name()))
+              .toList());
+      assertEquals("with losses, a dead end", each.answer(report));
+    }
+  }
+
+  /** At the step {@code meanwhile} the history that is earlier waits for the other. */
+  private static List<String> atTheSameTime(String one, String other) {
+    if (!one.contains("meanwhile")) {
+      return List.of(one, other);
+    }
+    long laterMs = Math.max(msUntilMeanwhile(one), msUntilMeanwhile(other));
+    return List.of(
+        one.replace("meanwhile", "wait " + (laterMs - msUntilMeanwhile(one))),
+        other.replace("meanwhile", "wait " + (laterMs - msUntilMeanwhile(other))));
+  }
+
+  private static long msUntilMeanwhile(String text) {
+    return History.history(text.substring(0, text.indexOf("meanwhile"))).replay().nowMs();
+  }
+
+  private static List<String> differing(Map<String, byte[]> one, Map<String, byte[]> other) {
+    TreeSet<String> paths = new TreeSet<>(one.keySet());
+    paths.addAll(other.keySet());
+    return paths.stream().filter(path -> !Arrays.equals(one.get(path), other.get(path))).toList();
+  }
+}
