@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -50,7 +51,7 @@ record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
     boolean isActive = context.isActive(segment);
     Decoded<T> read = kind.reader().read(file);
     if (!read.isIntact()) {
-      if (!isActive || context.replica().lastStop().wasClean().orElse(false)) {
+      if (!isActive || context.replica().inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER)) {
         findings.add(DamagedIndex.draft(findings, file, read.damages()));
       }
       return new SegmentIndex<>(file, Optional.empty(), false);

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.Confidence;
@@ -166,6 +167,9 @@ public final class OldCleanerBugs {
 
   /** An ABORT with data before it, on a replica whose index does not know it; -1 for none. */
   private long abortWithoutEntry(int r) {
+    if (!context.replicas().get(r).inventory().knows(EvidenceKind.TRANSACTION_INDEXES)) {
+      return -1;
+    }
     AbortIndex index = new AbortIndex(context.replicas().get(r).abortedEntries());
     Map<Long, Long> open = new TreeMap<>();
     for (ProducerEvent event : events) {

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.AbortIndex;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -73,6 +74,7 @@ public final class KeptData {
     Optional<ProducerEvent> end = ledger.decidingOn(r, part);
     if (end.isPresent()) {
       return end.get().kind() == ProducerEvent.Kind.ABORT
+          && replicas.get(r).inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
           && part.lastOffset() < replicas.get(r).cleanedTo().orElse(0)
           && indexes
               .get(r)

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
@@ -114,7 +115,7 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
   private static Optional<OffsetRange> notCleaned(Replica replica, OffsetRange gap) {
     long cleanedTo =
         Math.max(replica.cleanedTo().orElse(0), replica.segments().get(0).baseOffset());
-    return replica.knowsCheckpoints()
+    return replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
             && (gap.contains(cleanedTo)
                 || replica.isSegmentBase(cleanedTo)
                 || cleanedTo == replica.logStartOffset())

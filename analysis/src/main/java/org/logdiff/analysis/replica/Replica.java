@@ -81,10 +81,6 @@ public record Replica(
         lastStop);
   }
 
-  public boolean knowsCheckpoints() {
-    return inventory.knows(EvidenceKind.CLEANER_CHECKPOINT);
-  }
-
   /** Where the log starts if remote storage has offsets below the local start. */
   public OptionalLong remoteStartOffset() {
     return inventory.has(EvidenceKind.REMOTE_SEGMENTS)

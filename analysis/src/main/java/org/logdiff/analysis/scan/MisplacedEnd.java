@@ -3,6 +3,7 @@ package org.logdiff.analysis.scan;
 import java.io.IOException;
 import java.util.Optional;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 
 /**
@@ -15,7 +16,7 @@ final class MisplacedEnd {
 
   /** Empty unless one bit would move the batch into a gap that ends at the checkpoint. */
   static Optional<LonelyBatches.Misplaced> of(int number, Replica replica) throws IOException {
-    boolean wasClean = replica.lastStop().wasClean().orElse(false);
+    boolean wasClean = replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER);
     long end = replica.logEndOffset();
     long storedEnd =
         (wasClean ? replica.lastStop().recoveryPoint() : replica.highWatermark()).orElse(end);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
 
@@ -50,7 +51,10 @@ public final class InheritedTransactions {
    */
   public static boolean mayBeOutdated(Replica replica) {
     long activeBase = replica.segments().get(replica.segments().size() - 1).baseOffset();
-    long cleanedTo = replica.knowsCheckpoints() ? replica.cleanedTo().orElse(0) : activeBase;
+    long cleanedTo =
+        replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+            ? replica.cleanedTo().orElse(0)
+            : activeBase;
     return replica
         .snapshotAtStart()
         .filter(snapshot -> snapshot.offset() < Math.min(activeBase, cleanedTo))
