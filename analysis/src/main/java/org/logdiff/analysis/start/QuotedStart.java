@@ -28,7 +28,8 @@ public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
   public QuotedStart {
     hazards.forEach(QuotedStart::requireWhole);
     for (LoadedLog log : logs.values()) {
-      Stream.of(log.partition(), log.directory(), log.use()).forEach(Objects::requireNonNull);
+      Stream.of(log.partition().topic(), log.directory(), log.use())
+          .forEach(Objects::requireNonNull);
       log.segments().forEach(segment -> Objects.requireNonNull(segment.fate()));
       log.hazards().forEach(QuotedStart::requireWhole);
     }

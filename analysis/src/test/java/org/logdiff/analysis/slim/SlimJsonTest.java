@@ -29,7 +29,7 @@ class SlimJsonTest {
         "{'hazards':[{'cause':'FOREIGN_NAME','path':'/d/x','seen':'x'}],'logs':{'foo-0':{"
             + "'partition':{'topic':'foo','partition':0},'directory':'/d/foo-0','use':'SERVED',"
             + "'segments':[{'fate':'KEPT'}],'hazards':[]}}}",
-        List.of("hazards", "cause", "path", "seen", "logs", "directory", "use", "fate"));
+        List.of("hazards", "cause", "path", "seen", "logs", "topic", "directory", "use", "fate"));
   }
 
   @Test
