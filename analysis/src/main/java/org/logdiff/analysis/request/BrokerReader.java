@@ -89,7 +89,8 @@ final class BrokerReader {
     if (!entry.isDirectory()) {
       failures.add(
           path
-              + ": is a file; give the broker's log dir (log.dirs), or a partition directory in it");
+              + (entry.sizeBytes() == 0 ? ": is an empty file" : ": is a file")
+              + "; give the broker's log dir (log.dirs), or a partition directory in it");
       return;
     }
     List<DirectoryEntry> entries = ReadOnlyFile.list(path);

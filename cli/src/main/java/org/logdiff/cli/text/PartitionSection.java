@@ -46,14 +46,9 @@ final class PartitionSection {
       render(brief.get());
     }
     ImpactSection.render(partition, keys, showsAll, page);
-    page.paragraph(2, extent(partition) + ", " + Phrases.count(bytes(partition), "byte", "bytes"));
-    if (partition.topicId() != null) {
-      page.paragraph(2, "topic id " + partition.topicId());
+    if (!partition.replicas().isEmpty()) {
+      renderReplicas(partition);
     }
-    page.blank();
-    new ReplicaTable(page, partition.replicas())
-        .tiered(partition.background().coverage().isTiered())
-        .render();
     for (ReplicaSummary replica : partition.replicas()) {
       Path logDir = replica.directory().getParent();
       if (logDir != null
@@ -136,6 +131,17 @@ final class PartitionSection {
     return partition.verdict() == Verdict.CONSISTENT
         && partition.findings().isEmpty()
         && partition.findingsNotListed() == 0;
+  }
+
+  private void renderReplicas(PartitionReport partition) throws IOException {
+    page.paragraph(2, extent(partition) + ", " + Phrases.count(bytes(partition), "byte", "bytes"));
+    if (partition.topicId() != null) {
+      page.paragraph(2, "topic id " + partition.topicId());
+    }
+    page.blank();
+    new ReplicaTable(page, partition.replicas())
+        .tiered(partition.background().coverage().isTiered())
+        .render();
   }
 
   private static String title(PartitionReport partition) {
