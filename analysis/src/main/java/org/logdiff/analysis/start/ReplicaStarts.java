@@ -70,25 +70,30 @@ public record ReplicaStarts(
     // Records of two histories differ, and the raft layer has no unclean election to blame.
     List<Finding> findings =
         StartFindings.of(new Quorum(nodes)).map(List::of).orElse(compared.findings());
+    List<NotExamined> notes = new ArrayList<>();
     for (int r = 0; r < hazards.size(); r++) {
       ReplicaSummary replica = compared.replicas().get(r);
+      List<Hazard> own = new ArrayList<>(hazards.get(r));
+      own.removeIf(isOfCopy);
+      if (own.removeIf(TopicIdsLeftOut::explains)) {
+        notes.add(TopicIdsLeftOut.note(replica.name()));
+      }
       findings =
           new StartFindings(
                   replica.name(), Optional.ofNullable(replica.nodeId()), compared.partition())
-              .addedTo(findings, hazards.get(r).stream().filter(isOfCopy.negate()).toList());
+              .addedTo(findings, own);
     }
-    return compared.judgedBy(
-        findings,
-        hazards.get(0).stream()
-            .filter(isOfCopy)
-            .map(
-                hazard ->
-                    new NotExamined(
-                        null,
-                        hazard.path().getFileName().toString(),
-                        "missing or unfit on all replicas, so probably only in the copies; if the brokers' own files are like that, see logdiff start before they start",
-                        false))
-            .toList());
+    hazards.get(0).stream()
+        .filter(isOfCopy)
+        .map(
+            hazard ->
+                new NotExamined(
+                    null,
+                    hazard.path().getFileName().toString(),
+                    "missing or unfit on all replicas, so probably only in the copies; if the brokers' own files are like that, see logdiff start before they start",
+                    false))
+        .forEach(notes::add);
+    return compared.judgedBy(findings, notes);
   }
 
   private ReplicaSource sourceOf(ReplicaSummary replica) {

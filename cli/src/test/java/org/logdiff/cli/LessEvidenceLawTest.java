@@ -1,0 +1,119 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.logdiff.cli.SlimRuns.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/**
+ * With less evidence the answer may get vaguer. It never blames a replica that the whole evidence
+ * calls right, and never turns green without saying in its first lines what was missing.
+ *
+ * <p>{@code -Dlogdiff.omissions=N} runs more seeds, from {@code -Dlogdiff.seed} on.
+ */
+class LessEvidenceLawTest {
+  private static final int FIRST_LINES = 5;
+
+  /** What has failed stays, to be looked at. */
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  static LongStream seeds() {
+    long first = Long.getLong("logdiff.seed", 0);
+    return LongStream.range(first, first + Integer.getInteger("logdiff.omissions", 48));
+  }
+
+  private record Answer(int status, String text, JsonNode partitions) {}
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void theAnswerOnlyGetsVaguer(long seed) throws IOException {
+    // The first numbers of Random are much alike for seeds that follow each other.
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    List<Sample> samples = Samples.all().stream().filter(s -> s.brokers().size() > 1).toList();
+    Sample sample = samples.get(random.nextInt(samples.size())).copyTo(folder.resolve("copy"));
+    List<String> partitions = partitionsOfUsers(sample.brokers().get(0));
+    String partition = partitions.get(random.nextInt(partitions.size()));
+    List<String> selection = random.nextInt(4) == 0 ? List.of() : List.of("-p", partition);
+    Answer whole = answer(sample.brokers(), selection);
+    Omissions omissions = new Omissions(sample.brokers(), partition, random);
+    Answer less = answer(omissions.make(), selection);
+
+    List<String> broken = new ArrayList<>();
+    less.partitions.forEach(report -> broken.addAll(blamed(report, whole)));
+    String firstLines = less.text.lines().limit(FIRST_LINES).collect(Collectors.joining(" "));
+    if (less.status == 0
+        && whole.status != 0
+        && !Pattern.compile(omissions.words()).matcher(firstLines.replaceAll("\\s+", " ")).find()) {
+      broken.add("turns green without a word");
+    }
+    assertEquals(List.of(), broken, sample.directory() + " " + selection + ", " + omissions);
+  }
+
+  private static List<String> partitionsOfUsers(Path broker) throws IOException {
+    try (Stream<Path> entries = Files.list(broker)) {
+      return entries
+          .map(entry -> entry.getFileName().toString())
+          .filter(name -> name.matches("[a-z].*-\\d+"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private Answer answer(List<Path> brokers, List<String> selection) throws IOException {
+    Path json = Files.createTempDirectory(folder, "answer").resolve("evidence.json");
+    SlimRuns.Run run = run(brokers, selection, "--json", json);
+    return new Answer(
+        run.status(), run.out(), new ObjectMapper().readTree(json.toFile()).get("partitions"));
+  }
+
+  /**
+   * Blamed is who is called wrong, or has an error that no other reading takes from it. An error
+   * whose likeliest reading is a file left out of the copy blames no broker.
+   */
+  private static List<String> blamed(JsonNode report, Answer whole) {
+    Set<String> right = new HashSet<>();
+    for (JsonNode other : whole.partitions) {
+      if (other.get("partition").equals(report.get("partition"))) {
+        other.get("right").forEach(name -> right.add(name.asText()));
+      }
+    }
+    List<String> blamed = new ArrayList<>();
+    for (JsonNode wrong : report.get("wrong")) {
+      if (right.contains(wrong.asText())) {
+        blamed.add(report.get("partition").asText() + ": " + wrong.asText() + " is called wrong");
+      }
+    }
+    for (JsonNode finding : report.get("findings")) {
+      String replica = finding.path("replica").asText();
+      if (right.contains(replica)
+          && finding.get("severity").asText().equals("error")
+          && !finding.at("/readings/0/id").asText().equals("missing-segment")
+          && finding.get("readings").findValuesAsText("replica").stream()
+              .allMatch(other -> other.equals("null") || other.equals(replica))) {
+        blamed.add(finding.get("id").asText() + " on " + replica);
+      }
+    }
+    return blamed;
+  }
+}
