@@ -35,6 +35,7 @@ public final class ClusterComparison {
   private final RequestResolver resolver;
   private final SortedMap<TopicPartition, List<ReplicaSource>> sources;
   private final Witnesses witnesses;
+  private final NamedBrokers named;
 
   /**
    * What came of one partition.
@@ -66,7 +67,6 @@ public final class ClusterComparison {
   }
 
   private ClusterComparison(ComparisonRequest request, PagePool memory) {
-    this.request = request;
     this.memory = memory;
     resolver =
         new RequestResolver(
@@ -75,6 +75,8 @@ public final class ClusterComparison {
             request.namesNodes(),
             request.ignoresIds());
     sources = resolver.resolve();
+    named = new NamedBrokers(request.statement(), resolver, sources.values());
+    this.request = request.withStatement(named.usable());
     witnesses =
         new Witnesses(
             resolver.logDirs(),
@@ -109,12 +111,12 @@ public final class ClusterComparison {
   public List<String> failures() {
     return sources.isEmpty() && resolver.failures().isEmpty()
         ? List.of("the directories share no partition")
-        : resolver.failures();
+        : Stream.concat(resolver.failures().stream(), named.failures().stream()).toList();
   }
 
   /** What of it is left aside. */
   public List<NotExamined> notes() {
-    return resolver.notes();
+    return Stream.concat(resolver.notes().stream(), named.notes().stream()).toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.Leadership;
@@ -59,14 +60,19 @@ final class MetadataWord implements ClusterWord {
   }
 
   @Override
-  public long shortestDeleteRetentionMs() {
-    return assignedNodes().stream()
-        .flatMap(
-            node ->
-                configuration.history(ConfigKey.DELETE_RETENTION_MS, Optional.of(node)).stream())
-        .mapToLong(inForce -> inForce.value().asLong())
-        .min()
-        .orElse(0);
+  public DeleteRetention shortestDeleteRetention() {
+    List<ConfigValue> values =
+        assignedNodes().stream()
+            .flatMap(
+                node ->
+                    configuration
+                        .history(ConfigKey.DELETE_RETENTION_MS, Optional.of(node))
+                        .stream())
+            .map(TopicConfiguration.InForce::value)
+            .toList();
+    return new DeleteRetention(
+        values.stream().mapToLong(ConfigValue::asLong).min().orElse(0),
+        !values.isEmpty() && values.stream().allMatch(value -> value.setting().isPresent()));
   }
 
   @Override

@@ -156,7 +156,7 @@ final class PartitionJob {
     ComparisonRequest request = work.request();
     Witnesses witnesses = work.witnesses();
     List<ExaminedFiles> files = files(replicas);
-    ClusterWord cluster = witnesses.clusterOf(partition, topicId);
+    ClusterWord cluster = witnesses.clusterOf(partition, topicId, sources);
     Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
     try (PartitionComparison comparison =
         new PartitionComparison(
@@ -166,6 +166,7 @@ final class PartitionJob {
                 topicId,
                 replicas,
                 protocols -> witnesses.coordinatorOf(partition, protocols),
+                () -> witnesses.transactionUseIn(partition),
                 witnesses.siblings().wordFor(partition),
                 cluster,
                 request.statement(),

@@ -12,6 +12,8 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.Leadership;
+import org.logdiff.analysis.evidence.TransactionUse;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.sibling.Siblings;
@@ -62,10 +64,17 @@ final class Witnesses {
 
   /** The cluster metadata's word on a partition. */
   ClusterWord clusterOf(TopicPartition partition, String topicId) {
+    return clusterOf(partition, topicId, List.of());
+  }
+
+  /** The same, knowing the brokers of its replicas. */
+  ClusterWord clusterOf(TopicPartition partition, String topicId, List<ReplicaSource> sources) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
     TopicConfiguration configuration = configurationOf(partition, topicId, given);
     if (topic.isEmpty()) {
-      return ClusterWord.silent(configuration);
+      return ClusterWord.silent(
+          configuration,
+          sources.stream().anyMatch(source -> metadata().isOnZooKeeper(source.logDir().meta())));
     }
     PartitionHistory history = topic.get().partitions().get(partition.partition());
     return new MetadataWord(
@@ -108,10 +117,7 @@ final class Witnesses {
   /** The transaction coordinators' word on the transactions of a partition. */
   synchronized CoordinatorWord coordinatorOf(
       TopicPartition partition, ProducerProtocols protocols) {
-    if (coordinator == null) {
-      coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
-    }
-    return new CoordinatorOfPartition(coordinator, partition, protocols);
+    return new CoordinatorOfPartition(coordinator(), partition, protocols);
   }
 
   private record CoordinatorOfPartition(
@@ -152,6 +158,21 @@ final class Witnesses {
                       entry.isAfterEpoch(producerId, dataEpoch),
                       entry.exhibits()));
     }
+  }
+
+  /** What the coordinators' logs show of transactions that may have left nothing in a partition. */
+  synchronized TransactionUse transactionUseIn(TopicPartition partition) {
+    if (coordinator().names(partition)) {
+      return TransactionUse.IN_PARTITION;
+    }
+    return coordinator().isSilent() ? TransactionUse.NOT_SEEN : TransactionUse.IN_CLUSTER;
+  }
+
+  private TransactionCoordinatorLog coordinator() {
+    if (coordinator == null) {
+      coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
+    }
+    return coordinator;
   }
 
   /** What of the internal topics could not be read. */

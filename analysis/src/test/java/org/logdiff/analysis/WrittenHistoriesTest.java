@@ -6,9 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.model.History.history;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
+import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -46,7 +51,7 @@ class WrittenHistoriesTest {
             replicas 3 | k0=v1 | p1: begin | p1: k1=v2 | kill 2 | k0=- | k5=v7 | p1: abort | k6=v8
             roll 1 | roll 3 | pass 1 | pass 3 | fullpass 1 | fullpass 3 | wait 1000 | fullpass 1
             fullpass 3 | fullpass 1 | fullpass 3 | wait 1000 | filler=v2 | roll 1 | roll 3 | pass 1
-            pass 3 | fullpass 1 | fullpass 3 | back 2 from 3
+            pass 3 | fullpass 1 | fullpass 3 | back 2 from 3 | y=1 | away 1 | back 1 | z=1
             """,
             "lost-tombstone on kafka2 at 2",
             "lost-end-marker on kafka2 at 2,4");
@@ -277,6 +282,7 @@ class WrittenHistoriesTest {
   @Test
   void c_aTombstoneOfUnprovenOutcomeIsNotTheOnlyCandidate() {
     finds(
+        onlyAway("1", "2"),
         """
         replicas 3 | p3: begin | k1=v33 | kill 2 | p3: commit | p2: k1=- | p2: commit | roll 1
         fullpass 1 | wait 1000 | filler=v1 | roll 1 | pass 1 | back 2 from 1 | rebuild 1 from 2
@@ -340,8 +346,7 @@ class WrittenHistoriesTest {
         roll 3 | fullpass 3 | wait 1000 | filler=v4 | roll 3 | pass 3 | fullpass 3 | wait 1000
         fullpass 3
         """,
-        "lost-tombstone on kafka1 at 2-5",
-        "lost-tombstone on kafka2 at 2-5");
+        "disputed-value on null at 1");
   }
 
   @Test
@@ -678,9 +683,9 @@ class WrittenHistoriesTest {
             p1: [k0=- k3=- k1=v34] | back 2 from 1 | p2: begin | p2: k0=- | p1: commit | p2: commit
             roll 2 | pass 2 | fullpass 2 | wait 1000 | fullpass 2
             """,
-            "disputed-value on null at 0");
-    assertTrue(
-        findings.stream().allMatch(each -> hasReading(each, FindingKind.LOST_COMMIT_MARKER)));
+            "lost-tombstone on kafka2 at 4-5,7",
+            "lost-commit-marker on kafka1 at 5");
+    assertTrue(hasReading(findings.get(0), FindingKind.LOST_COMMIT_MARKER));
   }
 
   /** Either both committed, or the first lost an ABORT besides: the first explains as much. */
@@ -806,6 +811,7 @@ class WrittenHistoriesTest {
   @Test
   void d_whoShowsItGoneWhateverTheOutcomeSaysHowFarTheTombstoneCanLie() {
     finds(
+        onlyAway("1", "3"),
         """
         replicas 3 | p3: protocol 1 | away 1 | p3: begin | [k0=- k6=v25] | p3: fence
         back 1 from 2 | p3: begin | p3: k6=- | cut 1 | cut 3 | p3: abort | p3: begin | p3: k7=v46
@@ -916,7 +922,7 @@ class WrittenHistoriesTest {
             p2: commit | p3: commit | pass 1 | fullpass 1 | wait 1000 | fullpass 1 | back 2 from 1
             fullpass 2 | wait 1000 | fullpass 2
             """,
-            "lost-tombstone on kafka1 at 3-4");
+            "disputed-value on null at 0");
     assertTrue(
         findings.get(0).readings().stream()
             .anyMatch(reading -> "kafka2".equals(reading.replica())));
@@ -1084,9 +1090,21 @@ class WrittenHistoriesTest {
     return finding.readings().stream().anyMatch(reading -> reading.kind() == kind);
   }
 
+  private static OperatorStatement onlyAway(String... brokers) {
+    return new OperatorStatement(
+        false, Optional.of(Stream.of(brokers).map(OperatorStatement.Outage::new).toList()));
+  }
+
   static List<Finding> finds(String text, String... expected) {
+    return finds(OperatorStatement.NONE, text, expected);
+  }
+
+  private static List<Finding> finds(OperatorStatement statement, String text, String... expected) {
     Aftermath aftermath = history(text).replay();
-    ComparisonReport report = HistoryCheck.compare(aftermath);
+    ComparisonReport report;
+    try (RamDirectory directory = new RamDirectory()) {
+      report = ComparedHistory.compare(ReplicaWriter.write(aftermath, directory.path()), statement);
+    }
     List<Finding> findings = report.partitions().get(0).findings();
     assertEquals(List.of(expected), findings.stream().map(WrittenHistoriesTest::text).toList());
     assertEquals(List.of(), HistoryCheck.problems(aftermath, report));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
@@ -21,6 +22,7 @@ import org.logdiff.cli.json.JsonTree;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.text.VerificationRenderer;
 import org.logdiff.cli.verify.Verification;
 import org.logdiff.cli.verify.VerificationJson;
@@ -102,7 +104,8 @@ final class VerifyEvidenceCommand extends ConsoleCommand {
     }
     Intake intake = Intake.of(brokers);
     intake.failures().forEach(console::complain);
-    Verification verification = verify(new Verifier(read, secret, tool()), intake.brokers());
+    Verification verification =
+        verify(new Verifier(read, secret, tool()), intake.brokers(), statementOf(read));
     boolean written =
         form.write(
             console,
@@ -116,25 +119,36 @@ final class VerifyEvidenceCommand extends ConsoleCommand {
         .code();
   }
 
-  private Verification verify(Verifier verifier, List<List<Path>> brokers) {
+  private Verification verify(
+      Verifier verifier, List<List<Path>> brokers, OperatorStatement statement) {
     Function<List<String>, ComparisonReport> comparison =
         brokers.size() < 2
             ? null
-            : partitions -> compare(brokers, partitions, verifier.fingerprints().size());
+            : partitions -> compare(brokers, partitions, verifier.fingerprints().size(), statement);
     return verifier.verify(brokers.stream().flatMap(List::stream).toList(), comparison);
   }
 
+  /** Findings that rest on what the operator has stated come again only with that. */
+  private static OperatorStatement statementOf(JsonNode document) {
+    return StatementOptions.in(
+        document.at("/tool/commandLine").valueStream().map(JsonNode::asText).toList());
+  }
+
   private ComparisonReport compare(
-      List<List<Path>> brokers, List<String> partitions, int findings) {
+      List<List<Path>> brokers,
+      List<String> partitions,
+      int findings,
+      OperatorStatement statement) {
     try (ProgressLine progress = console.progress()) {
       return Comparison.run(
           new ComparisonRequest(
-              brokers,
-              partitions,
-              List.of(),
-              Runtime.getRuntime().availableProcessors(),
-              MEMORY_BYTES,
-              Math.max(findings, ComparisonRequest.DEFAULT_LISTED_FINDINGS)),
+                  brokers,
+                  partitions,
+                  List.of(),
+                  Runtime.getRuntime().availableProcessors(),
+                  MEMORY_BYTES,
+                  Math.max(findings, ComparisonRequest.DEFAULT_LISTED_FINDINGS))
+              .withStatement(statement),
           progress);
     }
   }

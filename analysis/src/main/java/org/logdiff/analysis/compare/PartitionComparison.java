@@ -5,22 +5,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.align.ParallelWalk;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.diagnosis.Diagnosis;
 import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.EvidenceScan;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.ScanRequest;
+import org.logdiff.analysis.finding.OpenQuestion;
 import org.logdiff.analysis.finding.PartitionFindings;
+import org.logdiff.analysis.finding.StatementCheck;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.transaction.Outcomes;
 
 /** Compares the replicas of one partition: scan, evidence, diagnosis, findings. */
 public final class PartitionComparison implements AutoCloseable {
   private final ParallelWalk walk;
   private final List<NotExamined> notes;
-  private final EvidenceScan scan;
+  private final ScanRequest request;
+  private EvidenceScan scan;
   private PartitionEvidence evidence;
   private List<OutcomeDecisions.Decision> settled = List.of();
 
@@ -30,19 +36,50 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public PartitionComparison(ScanRequest request, long chunkBytes, List<NotExamined> notes)
       throws IOException {
-    this.notes = new ArrayList<>(notes);
+    this.request = request;
+    this.notes = List.copyOf(notes);
     walk = new ParallelWalk(request.replicas(), request.threads(), chunkBytes);
-    scan = new EvidenceScan(request, walk, this.notes);
   }
 
   /**
+   * The files are asked first, so that the report can tell what rests on the operator's statement,
+   * and a statement that they contradict decides nothing.
+   *
    * @throws IOException if the medium fails or a file shrinks while it is read
    */
   public PartitionReport run() throws IOException {
+    PartitionReport unaided = judge(request.withoutStatement());
+    Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
+    if (request.statement().equals(OperatorStatement.NONE)
+        || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
+      return with(unaided, new Premises(List.of(), List.of(), question));
+    }
+    List<OutcomeDecisions.Decision> settledUnaided = settled;
+    PartitionReport aided = judge(request);
+    StatementCheck check = new StatementCheck(evidence);
+    List<String> contradictions = check.contradictions(unaided, aided);
+    if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
+      settled = settledUnaided;
+      return with(unaided, new Premises(List.of(), contradictions, question));
+    }
+    return with(
+        aided,
+        new Premises(
+            check.stated(), List.of(), new OpenQuestion(evidence, aided).find().orElse(null)));
+  }
+
+  private PartitionReport judge(ScanRequest asked) throws IOException {
+    close();
+    List<NotExamined> all = new ArrayList<>(notes);
+    scan = new EvidenceScan(asked, walk, all);
     evidence = scan.run();
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
-    diagnosis.ifPresent(found -> settled = found.outcomes().all());
-    return new PartitionFindings(evidence, scan.coordinator(), notes).report(diagnosis);
+    settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
+    return new PartitionFindings(evidence, scan.coordinator(), all).report(diagnosis);
+  }
+
+  private static PartitionReport with(PartitionReport report, Premises premises) {
+    return report.withBackground(report.background().withPremises(premises));
   }
 
   /**
@@ -67,7 +104,9 @@ public final class PartitionComparison implements AutoCloseable {
 
   @Override
   public void close() {
-    scan.close();
+    if (scan != null) {
+      scan.close();
+    }
   }
 
   /** What is proven, or else an ABORT that keys or the coordinator's clocks have settled. */

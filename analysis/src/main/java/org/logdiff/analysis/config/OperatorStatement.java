@@ -39,5 +39,17 @@ public record OperatorStatement(boolean hadNoUncleanElection, Optional<List<Outa
     public Outage(String broker) {
       this(broker, Long.MIN_VALUE, Long.MAX_VALUE);
     }
+
+    /** Whether the broker is given as a number. */
+    public boolean isByNodeId() {
+      return broker.matches("[0-9]{1,9}");
+    }
+
+    /** Whether it is of a broker; its node id is empty if not known. */
+    public boolean isOf(String name, Optional<Integer> nodeId) {
+      return isByNodeId()
+          ? nodeId.equals(Optional.of(Integer.valueOf(broker)))
+          : broker.equals(name);
+    }
   }
 }

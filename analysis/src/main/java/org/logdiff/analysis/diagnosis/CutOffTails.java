@@ -11,10 +11,13 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.Leadership;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.Presence;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.scan.RecordGaps;
@@ -44,9 +47,11 @@ public final class CutOffTails {
 
   private final PartitionContext context;
   private final RecordGaps gaps;
+  private final Outages outages;
   private final Map<Cut, Long> lastSuperseded = new HashMap<>();
 
-  CutOffTails(PartitionContext context, RecordGaps gaps) {
+  CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages) {
+    this.outages = outages;
     this.context = context;
     this.gaps = gaps;
   }
@@ -106,7 +111,9 @@ public final class CutOffTails {
             .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
             .toList();
     if (elections.isEmpty()) {
-      return context.knowsElectionsAfter(epoch) ? Sign.NONE : withoutMetadata(value, losers, epoch);
+      return context.knowsElectionsAfter(epoch) || context.statement().hadNoUncleanElection()
+          ? Sign.NONE
+          : withoutMetadata(value, losers, epoch);
     }
     int first = elections.get(0).leaderEpoch();
     long cut = context.startOfEpoch(first);
@@ -153,16 +160,55 @@ public final class CutOffTails {
   private Sign withoutMetadata(KeyRecord value, List<Integer> losers, int epoch)
       throws IOException {
     long offset = value.offset();
-    long cut = context.startOfEpoch(epoch + 1);
+    long cut = firstPossibleCut(value, losers, epoch);
     if (epoch >= 0 && (cut == Long.MAX_VALUE || !mayHaveCleanedBeyond(losers, offset, cut))) {
       return Sign.NONE;
     }
     boolean isAsLikely =
-        (losers.size() < holders(value).count()
-                && holders(value).noneMatch(r -> showsAbsence(r, offset)))
+        (epoch >= 0 && context.isUncleanElectionSetTo(true))
+            || (losers.size() < holders(value).count()
+                && holders(value)
+                    .noneMatch(r -> outages.above(offset).presence(r) == Presence.AWAY))
             || losers.stream()
                 .allMatch(loser -> seemsTruncated(context.replicas().get(loser), offset));
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
+  }
+
+  /**
+   * Where the first leader epoch begins that can have cut off a tail; MAX_VALUE if none can. If the
+   * traces rule out that the losers were away or are copies of each other, they all had the tail,
+   * and the new leader was a holder.
+   */
+  private long firstPossibleCut(KeyRecord value, List<Integer> losers, int epoch) {
+    long offset = value.offset();
+    if (!outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList())) {
+      return context.startOfEpoch(epoch + 1);
+    }
+    boolean hasLoserRun =
+        losers.stream().anyMatch(r -> outages.above(offset).byTraces(r) == Presence.RUNNING);
+    return holders(value)
+        .boxed()
+        .flatMap(
+            r ->
+                context.replicas().get(r).leaderEpochs().entries().stream()
+                    .filter(
+                        entry ->
+                            entry.epoch() > epoch && mayHaveBeenElected(r, entry, hasLoserRun)))
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * A new leader notes its epoch at its log end, so nobody has it begin earlier. And it was down,
+   * with its log ending there: that shows, unless a later restart has erased it.
+   *
+   * @param hasLoserRun whether a loser has neither restarted nor truncated since before the value
+   */
+  private boolean mayHaveBeenElected(int r, LeaderEpochs.Entry entry, boolean hasLoserRun) {
+    long lastStop = outages.lastStopOffset(r).orElse(Long.MAX_VALUE);
+    return entry.startOffset() == context.startOfEpoch(entry.epoch())
+        && (entry.startOffset() == lastStop || (entry.startOffset() < lastStop && !hasLoserRun));
   }
 
   /**
@@ -177,19 +223,6 @@ public final class CutOffTails {
             .filter(
                 at -> at > aboveOffset && at < replica.logEndOffset() && !replica.isSegmentBase(at))
             .anyMatch(at -> replica.leaderEpochs().nextStartAbove(at - 1) == at);
-  }
-
-  /**
-   * It is behind, or it was stopped or started where nobody has a record: a tombstone can have been
-   * there.
-   */
-  private boolean showsAbsence(int r, long aboveOffset) {
-    Replica replica = context.replicas().get(r);
-    return context.isBehind(r)
-        || replica.snapshots().stream()
-            .map(Replica.SnapshotAt::offset)
-            .anyMatch(
-                at -> at > aboveOffset && !replica.isSegmentBase(at) && hasGap(at - 1, at + 1));
   }
 
   private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)

@@ -20,17 +20,15 @@ public record Diagnosis(
       return Optional.empty();
     }
     PartitionEvidence.Details details = evidence.details().get();
-    CutOffTails tails = new CutOffTails(evidence.context(), details.gaps());
-    LongAbsences absences = new LongAbsences(evidence);
-    OutcomeDecisions outcomes =
-        new OutcomeDecisions(evidence, absences, tails.explained(details.keys()));
+    CutOffTails tails = new CutOffTails(evidence.context(), details.gaps(), details.outages());
+
+    OutcomeDecisions outcomes = new OutcomeDecisions(evidence, tails.explained(details.keys()));
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
     List<Explanation> values =
-        new StorySearch(
-                evidence, outcomes, tails, absences, new TombstoneGaps(details.gaps(), ends))
+        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends))
             .explanations();
     OffsetRanges tombstones =
         OffsetRanges.of(

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
-import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.evidence.UnseenRecords;
@@ -21,7 +21,7 @@ final class KeyFaults {
   /** What no cleaner does weighs more than one thing lost. */
   private static final int UNEXPLAINED = 2;
 
-  private final PartitionContext context;
+  private final Outages outages;
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
   private final Set<Long> cutOff;
@@ -30,7 +30,7 @@ final class KeyFaults {
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
   KeyFaults(PartitionEvidence evidence, Set<Long> cutOff) {
-    context = evidence.context();
+    outages = evidence.details().orElseThrow().outages();
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     this.cutOff = cutOff;
@@ -68,7 +68,7 @@ final class KeyFaults {
       if (hasGoneWrong(judgement)) {
         faults +=
             judgement.row() == KeyCase.C
-                    && context.receivedAllSince(judgement.replica(), judgement.offset())
+                    && outages.isInSync(judgement.replica(), judgement.offset())
                 ? IMPOSSIBLE
                 : 1;
       } else if (isUnexplained(judgement)) {

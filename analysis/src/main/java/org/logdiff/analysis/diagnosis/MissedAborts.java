@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
-import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.Presence;
+import org.logdiff.analysis.evidence.TransactionUse;
 import org.logdiff.analysis.evidence.UnseenRecords;
 import org.logdiff.analysis.key.KeyJudgement;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -29,20 +31,24 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * and its cleaner let that supersede the value.
  */
 final class MissedAborts {
-  private final PartitionContext context;
+
+  private static final Story.AbortMissed UNSEEN = new Story.AbortMissed(List.of());
+
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
   private final OutcomeReading reading;
   private final List<TransactionPart> undecided;
-  private final LongAbsences longAbsences;
+  private final Outages outages;
+  private final TransactionUse use;
 
-  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions, LongAbsences longAbsences) {
-    context = evidence.context();
+  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions) {
+
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     reading = decisions.reading();
     undecided = decisions.undecided();
-    this.longAbsences = longAbsences;
+    outages = evidence.details().orElseThrow().outages();
+    use = evidence.details().orElseThrow().transactionUse();
   }
 
   /** Empty if the replica has received everything, or there is no room for it. */
@@ -58,35 +64,33 @@ final class MissedAborts {
                 .anyMatch(
                     record ->
                         record.offset() > difference.offset() && canHaveMisled(key, record, loser));
-    return isPossible && !context.receivedAllSince(loser, difference.offset())
+    return isPossible
+            && use != TransactionUse.NO_TOMBSTONES
+            && key.mayHaveBeenMisled(loser, difference.offset(), outages.above(difference.offset()))
         ? Optional.of(new Story.AbortMissed(aborts))
         : Optional.empty();
   }
 
   /**
-   * Where a missed tombstone explains it too. One loser that has received everything rules them all
-   * out.
+   * Where a missed tombstone explains it too.
+   *
+   * @param isTraced whether the files show how it was missed; then no transaction is supposed of
+   *     which they show nothing
    */
-  List<Story> inPlaceOfDeletion(Difference difference) {
+  List<Story> inPlaceOfDeletion(Difference difference, boolean isTraced) {
+    Optional<Outages.Miss> unseenAbort = isTraced ? Optional.empty() : unseenAbort(difference);
+    if (isAsLikely(difference)
+        || unseenAbort
+            .filter(
+                abort -> surplus(difference, abort) < (use == TransactionUse.IN_PARTITION ? 1 : 0))
+            .isPresent()) {
+      return difference.losers().stream()
+          .map(loser -> new Story(loser, ORDINARY, on(difference, loser).orElse(UNSEEN)))
+          .toList();
+    }
     KeyEvaluation key = difference.key();
     KeyJudgement judgement = difference.judgement();
-    if (key.witnesses(difference.offset(), reading).stream()
-        .anyMatch(loser -> context.receivedAllSince(loser, difference.offset()))) {
-      return List.of();
-    }
     List<Story> stories = new ArrayList<>();
-    if (!key.witnesses(difference.offset(), reading).isEmpty()
-        && (haveHoldersSeemedNear(difference) || longAbsences.wasLoserAwayForAnEnd(difference))) {
-      difference
-          .losers()
-          .forEach(
-              loser ->
-                  on(difference, loser)
-                      .ifPresent(missed -> stories.add(new Story(loser, ORDINARY, missed))));
-    }
-    if (!stories.isEmpty()) {
-      return stories;
-    }
     Set<List<MissedEnd>> missed = new LinkedHashSet<>(misleading(key, judgement, reading));
     Stream.concat(undecided.stream(), key.unprovenParts().stream())
         .distinct()
@@ -98,9 +102,39 @@ final class MissedAborts {
         aborts ->
             stories.add(
                 new Story(aborts.get(0).replica(), POSSIBLE, new Story.AbortMissed(aborts))));
-    return stories.isEmpty() && mayHaveBeenMisledUnseen(key, judgement)
-        ? List.of(new Story(judgement.witness(), POSSIBLE, new Story.AbortMissed(List.of())))
+    return stories.isEmpty() && unseenAbort.isPresent() && use == TransactionUse.IN_PARTITION
+        ? difference.losers().stream().map(loser -> new Story(loser, POSSIBLE, UNSEEN)).toList()
         : stories;
+  }
+
+  /**
+   * Whether a producer that the logs show can have had such a transaction, and that takes no more
+   * unseen outages than a missed tombstone does.
+   */
+  boolean isAsLikely(Difference difference) {
+    return !difference.key().witnesses(difference.offset(), reading).isEmpty()
+        && difference.losers().stream().anyMatch(loser -> on(difference, loser).isPresent())
+        && surplus(difference, outages.above(difference.offset())) <= 0;
+  }
+
+  /** How many more outages that nothing shows a missed ABORT takes than a missed tombstone. */
+  private long surplus(Difference difference, Outages.Miss abort) {
+    Outages.Miss tombstone = outages.above(difference.offset());
+    return difference.losers().stream().filter(r -> !abort.wasAwayInTransaction(r)).count()
+        - difference.holders().filter(r -> tombstone.presence(r) != Presence.AWAY).count();
+  }
+
+  /** That of a transaction of which nobody has anything left; empty if the losers missed none. */
+  private Optional<Outages.Miss> unseenAbort(Difference difference) {
+    long offset = difference.offset();
+    List<Integer> witnesses = difference.key().witnesses(offset, reading);
+    if (witnesses.isEmpty() || use.compareTo(TransactionUse.IN_CLUSTER) < 0) {
+      return Optional.empty();
+    }
+    return unseen.placeOfUnseenAbort(offset, witnesses.get(0)).stream()
+        .mapToObj(place -> outages.above(offset, place, -1))
+        .filter(abort -> difference.key().mayHaveBeenMisled(witnesses.get(0), offset, abort))
+        .findFirst();
   }
 
   /**
@@ -125,36 +159,8 @@ final class MissedAborts {
             .distinct()
             .toList();
     return misled.containsAll(difference.losers())
-        ? misled.stream()
-            .map(loser -> new Story(loser, POSSIBLE, new Story.AbortMissed(List.of())))
-            .toList()
+        ? misled.stream().map(loser -> new Story(loser, POSSIBLE, UNSEEN)).toList()
         : List.of();
-  }
-
-  /** By clocks, which prove nothing: who was away shortly may have been made anew from another. */
-  private boolean haveHoldersSeemedNear(Difference difference) {
-    long writtenMs = difference.value().timestamp();
-    boolean areAllNear =
-        context.areAllGiven()
-            && difference.holders().allMatch(r -> context.seemsNeverAwayForLongSince(r, writtenMs));
-    return difference
-        .holders()
-        .anyMatch(
-            r ->
-                (areAllNear || context.seemsInSyncSince(r, writtenMs))
-                    && unseen.hasLostWithin(r, difference.offset()));
-  }
-
-  /**
-   * Whether a single replica shows deleted what several others have, and there is room above for an
-   * aborted record, its ABORT and the COMMIT that ended it there instead, of which nobody has
-   * anything left.
-   */
-  private boolean mayHaveBeenMisledUnseen(KeyEvaluation key, KeyJudgement judgement) {
-    return Integer.bitCount(key.history.at(judgement.offset()).mask()) > 1
-        && key.witnesses(judgement.offset(), reading).size() == 1
-        && !transactions.ledger().transactions().isEmpty()
-        && unseen.missingAbove(judgement.offset(), judgement.witness()) >= 3;
   }
 
   /** The missed ABORTs with which a reading says nothing of the replica; empty if it still does. */

@@ -22,17 +22,17 @@ final class OpenOutcomes {
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
   private final CutOffTails tails;
-  private final LongAbsences absences;
+  private final MissedAborts aborts;
 
   OpenOutcomes(
       PartitionTransactions transactions,
       OutcomeDecisions decisions,
       CutOffTails tails,
-      LongAbsences absences) {
+      MissedAborts aborts) {
     this.transactions = transactions;
     this.decisions = decisions;
     this.tails = tails;
-    this.absences = absences;
+    this.aborts = aborts;
   }
 
   /**
@@ -102,7 +102,7 @@ final class OpenOutcomes {
    */
   private List<Integer> atFault(Difference difference, Tried tried) throws IOException {
     List<Integer> replicas = new ArrayList<>(tails.likelyAmong(difference));
-    if (difference.judgement().row() == KeyCase.D && absences.wasLoserAwayForAnEnd(difference)) {
+    if (difference.judgement().row() == KeyCase.D && aborts.isAsLikely(difference)) {
       replicas.addAll(difference.losers());
     }
     if (tried.isAsLikely) {

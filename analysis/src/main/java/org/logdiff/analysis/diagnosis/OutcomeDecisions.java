@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.KeysOfParts;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.Presence;
 import org.logdiff.analysis.evidence.UnseenRecords;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
@@ -33,12 +36,6 @@ import org.logdiff.analysis.transaction.TransactionPart;
  */
 public final class OutcomeDecisions {
   private static final int ROUNDS = 3;
-
-  /**
-   * One that was in sync at the time lacks an end only if another lost it, and it was made anew
-   * from that.
-   */
-  private static final int INHERITED = 2;
 
   /** More open questions about the same keys than this are not tried in all combinations. */
   static final int TRIED_TOGETHER = 6;
@@ -83,6 +80,7 @@ public final class OutcomeDecisions {
   private final List<KeyEvaluation> keys;
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
+  private final Outages outages;
   private final PartitionContext context;
   private final KeysOfParts keysOfParts;
   private final KeyFaults weights;
@@ -98,13 +96,14 @@ public final class OutcomeDecisions {
   /**
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
-  OutcomeDecisions(PartitionEvidence evidence, LongAbsences absences, Set<Long> cutOff) {
+  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
     weights = new KeyFaults(evidence, cutOff);
     keysOfParts = evidence.details().orElseThrow().keysOfParts();
     context = evidence.context();
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keys();
     unseen = evidence.details().orElseThrow().unseen();
+    outages = evidence.details().orElseThrow().outages();
     decide();
     List<TransactionPart> byKeysAlone =
         decisions.keySet().stream()
@@ -115,7 +114,7 @@ public final class OutcomeDecisions {
                         && !isCertainlyLost(part)
                         && mayHaveEndedOtherwise(part))
             .toList();
-    new UnlikelyAborts(evidence, absences, reading)
+    new UnlikelyAborts(evidence, reading)
         .among(byKeysAlone)
         .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
     undecided =
@@ -166,7 +165,7 @@ public final class OutcomeDecisions {
     return of(part).filter(Decision::isInDoubt).isPresent()
         && isDisputable(part)
         && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
-        && againstIsr(part, other) < KeyFaults.IMPOSSIBLE
+        && !isAgainstIsr(part, other)
         && !leavesLossUnexplained(part, other);
   }
 
@@ -287,31 +286,22 @@ public final class OutcomeDecisions {
     if (isCertainlyLost(part)) {
       return contradicting;
     }
-    return Math.max(againstIsr(part, isCommit), contradicting - 1);
+    return isAgainstIsr(part, isCommit) ? KeyFaults.IMPOSSIBLE : Math.max(0, contradicting - 1);
   }
 
-  /** What it weighs that replicas which were in the ISR end the part in the other way. */
-  private int againstIsr(TransactionPart part, boolean isCommit) {
-    int weight = 0;
-    for (int r = 0; r < context.replicas().size(); r++) {
-      Optional<ProducerEvent> end =
-          (part.holders() & 1 << r) == 0
-              ? Optional.empty()
-              : transactions
-                  .ledger()
-                  .decidingOn(r, part)
-                  .filter(own -> (own.kind() == ProducerEvent.Kind.COMMIT) != isCommit);
-      if (end.isPresent() && context.receivedAllSince(r, part.firstOffset())) {
-        return KeyFaults.IMPOSSIBLE;
-      }
-      if (end.isPresent()
-          && context.seemsInSyncBetween(
-              r, part.data().get(0).lastTimestamp(), end.get().lastTimestamp())
-          && !leavesLossUnexplained(part, !isCommit)) {
-        weight = INHERITED;
-      }
-    }
-    return weight;
+  /** Whether a replica that cannot have missed its end has ended the part in the other way. */
+  private boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
+    return IntStream.range(0, context.replicas().size())
+        .filter(r -> transactions.endsOtherwise(r, part, isCommit))
+        .anyMatch(
+            r ->
+                outages
+                        .above(
+                            part.firstOffset(),
+                            part.lastOffset(),
+                            transactions.ledger().decidingOn(r, part).orElseThrow().lastTimestamp())
+                        .presence(r)
+                    == Presence.IN_SYNC);
   }
 
   private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
@@ -438,7 +428,7 @@ public final class OutcomeDecisions {
   private boolean mayBeLateCopy(int replica, TransactionPart part, KeyRecord record) {
     long needed = transactions.endOf(part).isPresent() ? 1 : 2;
     return unseen.missingAbove(record.offset(), replica) >= needed
-        && !context.receivedAllSince(replica, record.offset());
+        && !outages.isInSync(replica, record.offset());
   }
 
   /** Whether a tombstone was lost on a replica whatever the outcomes that were decided here. */

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -26,11 +27,16 @@ final class SharedFaults {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
+  private final Outages outages;
   private final Set<Integer> lackingAnEnd;
   private final Map<Integer, Set<Long>> abortedFrom = new HashMap<>();
 
   SharedFaults(
-      PartitionContext context, PartitionTransactions transactions, OutcomeDecisions decisions) {
+      PartitionContext context,
+      PartitionTransactions transactions,
+      OutcomeDecisions decisions,
+      Outages outages) {
+    this.outages = outages;
     this.context = context;
     this.transactions = transactions;
     this.decisions = decisions;
@@ -49,7 +55,7 @@ final class SharedFaults {
               .or(() -> missedAbort(difference, loser))
               .map(cause -> new Story(loser, Story.Support.ORDINARY, cause))
               .or(() -> missedCommit(difference, loser));
-      if (story.isEmpty() && context.receivedAllSince(loser, difference.offset())) {
+      if (story.isEmpty() && outages.isInSync(loser, difference.offset())) {
         return List.of();
       }
       story.ifPresent(stories::add);
@@ -65,7 +71,7 @@ final class SharedFaults {
   }
 
   private Optional<Story.Cause> missedAbort(Difference difference, int loser) {
-    if (context.receivedAllSince(loser, difference.offset())) {
+    if (outages.isInSync(loser, difference.offset())) {
       return Optional.empty();
     }
     return later(difference)
@@ -89,7 +95,7 @@ final class SharedFaults {
     TransactionPart part = difference.key().partOf(difference.value());
     if (part == null
         || transactions.endsOtherwise(loser, part, false)
-        || context.receivedAllSince(loser, difference.offset())) {
+        || outages.isInSync(loser, difference.offset())) {
       return Optional.empty();
     }
     boolean isTakenForAborted =

@@ -36,11 +36,7 @@ final class StorySearch {
   private final LostValues lostValues;
 
   StorySearch(
-      PartitionEvidence evidence,
-      OutcomeDecisions decisions,
-      CutOffTails tails,
-      LongAbsences absences,
-      TombstoneGaps gaps)
+      PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
       throws IOException {
     context = evidence.context();
     PartitionTransactions transactions = evidence.transactions();
@@ -52,12 +48,12 @@ final class StorySearch {
     }
     tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
     commits = new MissedCommits(context, transactions, details.vanished());
-    aborts = new MissedAborts(evidence, decisions, absences);
+    aborts = new MissedAborts(evidence, decisions);
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);
-    shared = new SharedFaults(context, transactions, decisions);
-    open = new OpenOutcomes(transactions, decisions, tails, absences);
+    shared = new SharedFaults(context, transactions, decisions, details.outages());
+    open = new OpenOutcomes(transactions, decisions, tails, aborts);
     lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
   }
 
@@ -113,7 +109,7 @@ final class StorySearch {
    */
   private boolean wouldHaveTombstone(int replica, Difference difference) {
     long offset = difference.offset();
-    return context.receivedAllSince(replica, offset)
+    return details.outages().isInSync(replica, offset)
         && !difference.key().mayBeHiddenAbove(replica, offset)
         && (details.unseen().hasLostWithin(replica, offset)
             || (!context.isBehind(replica)
@@ -160,7 +156,10 @@ final class StorySearch {
           ? lostValues.of(difference, cut, false)
           : Story.only(difference, missed);
     }
-    stories.addAll(aborts.inPlaceOfDeletion(difference));
+    stories.addAll(
+        aborts.inPlaceOfDeletion(
+            difference,
+            stories.stream().anyMatch(story -> story.support() == Story.Support.TRACED)));
     if (cut != CutOffTails.Sign.NONE) {
       difference
           .losers()

@@ -26,14 +26,14 @@ final class UnlikelyAborts {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final KeysOfParts keys;
-  private final LongAbsences absences;
+
   private final OutcomeReading reading;
 
-  UnlikelyAborts(PartitionEvidence evidence, LongAbsences absences, OutcomeReading reading) {
+  UnlikelyAborts(PartitionEvidence evidence, OutcomeReading reading) {
     context = evidence.context();
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keysOfParts();
-    this.absences = absences;
+
     this.reading = reading;
   }
 
@@ -51,11 +51,8 @@ final class UnlikelyAborts {
         .collect(Collectors.groupingBy(TransactionPart::holders))
         .values()
         .stream()
-        .flatMap(
-            parts ->
-                absencesNeeded(parts) >= TOO_MANY_ABSENCES
-                    ? parts.stream()
-                    : parts.stream().filter(this::wereOnlyLosersAway))
+        .filter(parts -> absencesNeeded(parts) >= TOO_MANY_ABSENCES)
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -70,22 +67,6 @@ final class UnlikelyAborts {
       }
     }
     return needed;
-  }
-
-  /**
-   * Nobody was away when the ABORT would have been written, and those that lack the values can have
-   * missed a later one.
-   */
-  private boolean wereOnlyLosersAway(TransactionPart part) {
-    return transactions
-            .ledger()
-            .decidingOn(Integer.numberOfTrailingZeros(part.holders()), part)
-            .filter(
-                commit ->
-                    !absences.isAnyBetween(
-                        part.data().get(0).lastTimestamp(), commit.lastTimestamp()))
-            .isPresent()
-        && ifCommitted(part).anyMatch(absences::wasLoserAwayForAnEnd);
   }
 
   private Stream<Difference> ifCommitted(TransactionPart part) {

@@ -8,8 +8,13 @@ import org.logdiff.analysis.report.Exhibit;
 /** What the cluster's metadata says of a partition. */
 public interface ClusterWord {
   /** No metadata was given. */
-  static ClusterWord silent(TopicConfiguration given) {
+  static ClusterWord silent(TopicConfiguration given, boolean isOnZooKeeper) {
     return new ClusterWord() {
+      @Override
+      public boolean isOnZooKeeper() {
+        return isOnZooKeeper;
+      }
+
       @Override
       public TopicConfiguration configuration() {
         return given;
@@ -43,6 +48,11 @@ public interface ClusterWord {
 
   Policy policy();
 
+  /** Whether the brokers are, and so have no metadata log to ask for. */
+  default boolean isOnZooKeeper() {
+    return false;
+  }
+
   /** Node ids that should hold a replica; empty if unknown. */
   List<Integer> assignedNodes();
 
@@ -57,11 +67,18 @@ public interface ClusterWord {
   }
 
   /**
+   * How long tombstones and markers are kept.
+   *
+   * @param isCertain whether the metadata sets it, so that no properties file can have set less
+   */
+  record DeleteRetention(long ms, boolean isCertain) {}
+
+  /**
    * The shortest delete.retention.ms that ever was in force for the topic, on any broker that has a
    * replica; Kafka's default where none was set. 0 if nothing is known.
    */
-  default long shortestDeleteRetentionMs() {
-    return 0;
+  default DeleteRetention shortestDeleteRetention() {
+    return new DeleteRetention(0, false);
   }
 
   /**

@@ -43,6 +43,7 @@ import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransactions;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * Gathers the evidence of a partition: a pass that finds what differs; if keys are touched, a pass
@@ -134,7 +135,7 @@ public final class EvidenceScan implements AutoCloseable {
       narrowTo(missing.ranges());
     }
     Optional<PartitionEvidence.Details> details =
-        isSuspicious(suspects) ? Optional.of(details(suspects)) : Optional.empty();
+        isSuspicious(suspects) ? Optional.of(details(context, suspects)) : Optional.empty();
     return new PartitionEvidence(
         context.with(ranges), survey, lineage, transactions, missing, suspects, details);
   }
@@ -243,7 +244,8 @@ public final class EvidenceScan implements AutoCloseable {
     return hidden;
   }
 
-  private PartitionEvidence.Details details(Suspects suspects) throws IOException {
+  private PartitionEvidence.Details details(PartitionContext context, Suspects suspects)
+      throws IOException {
     List<Suspect> sorted = suspects.sorted();
     Map<KeyHash, Suspect> byHash = suspects.byHash();
     long lowest = suspects.lowestOffset();
@@ -266,23 +268,42 @@ public final class EvidenceScan implements AutoCloseable {
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
     }
-    UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps);
+    Outages outages = new Outages(context.with(ranges), ledger, gaps);
+    TransactionUse use = transactionUse();
+    UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps, use);
     TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
     List<KeyEvaluation> keys =
         sorted.stream()
             .map(
                 suspect ->
-                    new KeyEvaluation(histories.get(suspect.hash()), ranges, ledger, unseen, taken))
+                    new KeyEvaluation(
+                        histories.get(suspect.hash()), ranges, ledger, unseen, outages, taken))
             .toList();
     return new PartitionEvidence.Details(
         keys,
         new KeysOfParts(keys, taken),
         gaps,
         unseen,
+        outages,
+        use,
         markerKeys,
         deletedSegments,
         VanishedTransactions.find(replicas, survey.events, word::ask, request.memory()),
         this::sequences);
+  }
+
+  private TransactionUse transactionUse() {
+    if (InternalTopic.of(request.topic()).isPresent()) {
+      return TransactionUse.NO_TOMBSTONES;
+    }
+    boolean isInSnapshot =
+        replicas.stream()
+            .flatMap(replica -> replica.snapshots().stream())
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .anyMatch(entry -> entry.hasOpenTransaction() || entry.coordinatorEpoch() >= 0);
+    return survey.hasTransactions() || isInSnapshot
+        ? TransactionUse.IN_PARTITION
+        : request.transactionUse().get();
   }
 
   private void hideMisplacedRecords(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.key.KeyJudge;
 import org.logdiff.analysis.key.KeyJudgement;
@@ -33,6 +34,7 @@ public final class KeyEvaluation {
   private final List<ReplicaRange> ranges;
   private final TakenForCommitted taken;
   private final UnseenRecords unseen;
+  private final Outages outages;
   private final Map<KeyRecord, TransactionPart> partOf = new LinkedHashMap<>();
   private final List<TransactionPart> unproven = new ArrayList<>();
 
@@ -41,7 +43,9 @@ public final class KeyEvaluation {
       List<ReplicaRange> ranges,
       TransactionLedger ledger,
       UnseenRecords unseen,
+      Outages outages,
       TakenForCommitted taken) {
+    this.outages = outages;
     this.history = history;
     this.ranges =
         ranges.stream()
@@ -169,6 +173,9 @@ public final class KeyEvaluation {
    * @param most that are looked for
    */
   public List<MissedEnd> missedAborts(int replica, long offset, int most) {
+    if (!mayHaveBeenMisled(replica, offset, outages.above(offset))) {
+      return List.of();
+    }
     return unseen.missedEnds(
         ProducerEvent.Kind.ABORT,
         replica,
@@ -176,12 +183,52 @@ public final class KeyEvaluation {
         history.records().stream()
             .filter(record -> !record.isOn(replica) && !isCommitted(record))
             .toList(),
+        end ->
+            mayHaveBeenMisled(
+                replica,
+                offset,
+                end.isEndGone()
+                    ? outages.above(offset, end.after() + 1, end.latestMs())
+                    : outages.above(
+                        offset,
+                        end.before(),
+                        end.latestMs() < 0 ? -1 : end.latestMs() + Outages.MOST_LAG_MS)),
         most);
+  }
+
+  /**
+   * Whether the outages allow that a replica lacks a value because it missed a marker. Then so did
+   * all that have nothing of the key from there on, and none whose last record is that value.
+   */
+  public boolean mayHaveBeenMisled(int replica, long offset, Outages.Miss marker) {
+    List<Integer> lacking =
+        replicas(
+            r ->
+                ranges.get(r).covers(offset)
+                    && !ranges.get(r).mayHideAtOrAbove(offset)
+                    && !ranges.get(r).partsAtEnd()
+                    && lastOffsetOn(r) < offset);
+    return !marker.rulesOut(
+        lacking.contains(replica) ? lacking : List.of(replica),
+        replicas(r -> lastOffsetOn(r) == offset));
+  }
+
+  private long lastOffsetOn(int replica) {
+    return history.records().stream()
+        .filter(record -> record.isOn(replica))
+        .mapToLong(KeyRecord::offset)
+        .max()
+        .orElse(-1);
+  }
+
+  private List<Integer> replicas(IntPredicate which) {
+    return IntStream.range(0, ranges.size()).filter(which).boxed().toList();
   }
 
   /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
   public List<MissedEnd> missedCommits(int replica, long offset) {
-    return unseen.missedEnds(ProducerEvent.Kind.COMMIT, replica, offset, List.of(), MISSED_ENDS);
+    return unseen.missedEnds(
+        ProducerEvent.Kind.COMMIT, replica, offset, List.of(), end -> true, MISSED_ENDS);
   }
 
   /** The latest tombstone above a value that certainly counts, and that a replica lacks. */
@@ -247,17 +294,6 @@ public final class KeyEvaluation {
   /** Whether damage can hide a later record of this key on a replica. */
   public boolean mayBeHiddenAbove(int replica, long offset) {
     return ranges.get(replica).mayHideAtOrAbove(offset + 1);
-  }
-
-  /** Whether the transaction of an end can have had a record of this key above an offset. */
-  public boolean canBeIn(MissedEnd end, long offset) {
-    return unseen.hasRoom(end, offset)
-        || history.records().stream()
-            .anyMatch(
-                record ->
-                    record.offset() > offset
-                        && !isCommitted(record)
-                        && end.canHaveEnded(record.producerId(), record.offset()));
   }
 
   /** Whether a replica lacks a value that nothing it has supersedes for certain. */

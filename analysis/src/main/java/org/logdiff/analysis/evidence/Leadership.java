@@ -151,17 +151,6 @@ public final class Leadership {
                     && event.at().timestampMs() == change.timestampMs());
   }
 
-  /** Whether a broker is fenced, and has not served since a time, by the controller's clock. */
-  boolean isDownSince(int nodeId, long atMs) {
-    List<BrokerEvent> all = metadata.brokerEvents(nodeId);
-    return !all.isEmpty()
-        && all.get(all.size() - 1).kind() == BrokerEvent.Kind.FENCED
-        && all.stream()
-            .noneMatch(
-                event ->
-                    event.kind() == BrokerEvent.Kind.UNFENCED && event.at().timestampMs() > atMs);
-  }
-
   /** Whether a broker has served since an event, and so may have truncated its log. */
   boolean hasRunSince(int nodeId, PartitionEvent event) {
     return metadata.brokerEvents(nodeId).stream()

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -37,18 +38,6 @@ public record PartitionContext(
     OperatorStatement statement) {
 
   /**
-   * By so much a replica can be late that is in sync: replica.lag.time.max.ms, 30 s by default, and
-   * half of that until the leader looks again.
-   */
-  private static final long MOST_LAG_MS = 45_000;
-
-  /**
-   * By so much a producer's clock can be ahead: message.timestamp.after.max.ms, an hour by default
-   * since Kafka 4.0.
-   */
-  private static final long MOST_AHEAD_MS = 3_600_000;
-
-  /**
    * Whether the metadata says that a replica was away more than once. A last time that is not over
    * counts only if the others have gone on without it.
    */
@@ -64,51 +53,6 @@ public record PartitionContext(
                         .count())
             .orElse(0L)
         > 1;
-  }
-
-  /**
-   * Whether a replica seems to have been in sync ever since a record was written, as {@link
-   * #absencesSince} has it: a producer's clock may be days off.
-   */
-  public boolean seemsInSyncSince(int replica, long timestampMs) {
-    return absencesSince(replica, timestampMs).filter(List::isEmpty).isPresent();
-  }
-
-  /**
-   * Whether a replica seems never to have been away for as long as brokers keep tombstones and end
-   * markers, which is delete.retention.ms. It proves nothing: a properties file may have set less,
-   * and the replica may have been made anew from another in that time.
-   */
-  public boolean seemsNeverAwayForLongSince(int replica, long timestampMs) {
-    long keptMs = cluster.shortestDeleteRetentionMs();
-    return absencesSince(replica, timestampMs)
-        .filter(absences -> absences.stream().allMatch(absence -> absence.isShorterThan(keptMs)))
-        .isPresent();
-  }
-
-  /**
-   * When a replica was out of the ISR since a record was written, or shortly before, as its
-   * producer's clock may have been ahead. A time that is not over counts only if the others have
-   * gone on without the replica, and its broker may have fetched meanwhile.
-   *
-   * @param timestampMs the record's timestamp, milliseconds by its producer's clock; -1 for none
-   * @return empty if the metadata does not go back to that time
-   */
-  private Optional<List<ClusterWord.Absence>> absencesSince(int replica, long timestampMs) {
-    return replicas
-        .get(replica)
-        .nodeId()
-        .filter(node -> timestampMs >= 0 && cluster.isOfKRaftSince(timestampMs))
-        .map(
-            node ->
-                cluster.absences(node).stream()
-                    .filter(
-                        absence ->
-                            absence.isOver()
-                                ? absence.untilMs() + MOST_AHEAD_MS >= timestampMs
-                                : isBehind(replica)
-                                    && !cluster.leadership().isDownSince(node, absence.fromMs()))
-                    .toList());
   }
 
   /**
@@ -157,6 +101,52 @@ public record PartitionContext(
         .orElse(Long.MAX_VALUE);
   }
 
+  /**
+   * The leader epoch of an offset; -1 if unknown. A follower that copied a cleaned log may lack
+   * epochs, so the highest counts.
+   */
+  public int epochAt(long offset) {
+    return IntStream.range(0, replicas.size())
+        .filter(r -> ranges.get(r).covers(offset))
+        .map(r -> replicas.get(r).leaderEpochs().epochAt(offset).orElse(-1))
+        .max()
+        .orElse(-1);
+  }
+
+  /**
+   * The outages of a replica's broker by the operator's list; empty without a list, or if the list
+   * has node ids and that of the replica is not known.
+   */
+  public Optional<List<OperatorStatement.Outage>> statedOutages(int r) {
+    Replica replica = replicas.get(r);
+    return statement
+        .outages()
+        .filter(
+            all ->
+                replica.nodeId().isPresent()
+                    || all.stream().noneMatch(OperatorStatement.Outage::isByNodeId))
+        .map(
+            all ->
+                all.stream()
+                    .filter(outage -> outage.isOf(replica.name(), replica.nodeId()))
+                    .toList());
+  }
+
+  /**
+   * Whether unclean.leader.election.enable is known to be true, or to be false. It only ranks
+   * causes: it may have been changed and changed back, and an election by hand ignores it.
+   */
+  public boolean isUncleanElectionSetTo(boolean value) {
+    return replicas.stream()
+        .map(
+            replica ->
+                cluster
+                    .configuration()
+                    .last(replica.nodeId())
+                    .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE))
+        .anyMatch(setting -> setting.isKnown() && setting.asBoolean() == value);
+  }
+
   /** Whether all replicas are here that the partition has by the metadata. */
   public boolean areAllGiven() {
     List<Integer> given = replicas.stream().flatMap(replica -> replica.nodeId().stream()).toList();
@@ -167,25 +157,6 @@ public record PartitionContext(
   public boolean isBehind(int replica) {
     long end = ranges.get(replica).end();
     return ranges.stream().anyMatch(other -> other.end() > end);
-  }
-
-  /**
-   * Whether the metadata shows a replica in sync from a time until long enough after another. It
-   * proves nothing: it rests on clocks, and the replica may have been made anew since.
-   */
-  public boolean seemsInSyncBetween(int replica, long fromMs, long toMs) {
-    return replicas
-        .get(replica)
-        .nodeId()
-        .filter(node -> cluster.isOfKRaftSince(fromMs))
-        .filter(
-            node ->
-                cluster.absences(node).stream()
-                    .noneMatch(
-                        absence ->
-                            absence.fromMs() <= toMs + MOST_LAG_MS
-                                && (!absence.isOver() || absence.untilMs() >= fromMs)))
-        .isPresent();
   }
 
   PartitionContext with(List<ReplicaRange> otherRanges) {
@@ -222,7 +193,7 @@ public record PartitionContext(
    * tombstones are kept.
    */
   public boolean wasAnyAwayForLong(int but) {
-    long keptMs = cluster.shortestDeleteRetentionMs();
+    long keptMs = cluster.shortestDeleteRetention().ms();
     Set<Integer> behind =
         IntStream.range(0, replicas.size())
             .filter(this::isBehind)

@@ -37,6 +37,8 @@ public record PartitionEvidence(
       KeysOfParts keysOfParts,
       RecordGaps gaps,
       UnseenRecords unseen,
+      Outages outages,
+      TransactionUse transactionUse,
       MarkerKeys markerKeys,
       DeletedSegments deletedSegments,
       List<VanishedTransaction> vanished,

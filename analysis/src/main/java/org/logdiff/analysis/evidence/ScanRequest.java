@@ -3,6 +3,7 @@ package org.logdiff.analysis.evidence;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
@@ -15,6 +16,7 @@ import org.logdiff.analysis.transaction.ProducerProtocols;
  * @param topicId null if unknown
  * @param replicas at least two, opened
  * @param coordinator asked only if the partition has transactions, with what their batches show
+ * @param transactionUse by the coordinators' logs; asked only if something is suspicious
  * @param siblings asked only about transactions that something suspicious depends on
  * @param mostKeys suspicious ones that are worked out
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
@@ -25,10 +27,30 @@ public record ScanRequest(
     String topicId,
     List<Replica> replicas,
     Function<ProducerProtocols, CoordinatorWord> coordinator,
+    Supplier<TransactionUse> transactionUse,
     CoordinatorWord siblings,
     ClusterWord cluster,
     OperatorStatement statement,
     int threads,
     PagePool memory,
     int mostKeys,
-    Function<String, LongConsumer> progress) {}
+    Function<String, LongConsumer> progress) {
+
+  /** The same by the files alone. */
+  public ScanRequest withoutStatement() {
+    return new ScanRequest(
+        partition,
+        topic,
+        topicId,
+        replicas,
+        coordinator,
+        transactionUse,
+        siblings,
+        cluster,
+        OperatorStatement.NONE,
+        threads,
+        memory,
+        mostKeys,
+        progress);
+  }
+}

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -22,13 +25,16 @@ public final class UnseenRecords {
   private final TransactionLedger ledger;
   private final List<ReplicaRange> ranges;
   private final RecordGaps gaps;
+  private final TransactionUse use;
   private final Map<ProducerEvent.Kind, List<List<MissedEnd>>> missedEnds =
       new EnumMap<>(ProducerEvent.Kind.class);
 
   /** By kind and replica. */
   private final Map<List<Object>, Map<Long, List<MissedEnd>>> byProducer = new HashMap<>();
 
-  UnseenRecords(TransactionLedger ledger, List<ReplicaRange> ranges, RecordGaps gaps) {
+  UnseenRecords(
+      TransactionLedger ledger, List<ReplicaRange> ranges, RecordGaps gaps, TransactionUse use) {
+    this.use = use;
     this.ledger = ledger;
     this.ranges = ranges;
     this.gaps = gaps;
@@ -55,6 +61,19 @@ public final class UnseenRecords {
   }
 
   /**
+   * The lowest offset above another at which the ABORT of a transaction can have been of which
+   * nobody has anything left; empty if a replica's log has no room for a tombstone, that ABORT and
+   * a later COMMIT.
+   */
+  public OptionalLong placeOfUnseenAbort(long offset, int replica) {
+    long[] first =
+        gaps.within(offset + 1, ranges.get(replica).end() - 1, 3).ranges().stream()
+            .flatMapToLong(gap -> LongStream.rangeClosed(gap.first(), gap.last()).limit(3))
+            .toArray();
+    return first.length < 3 ? OptionalLong.empty() : OptionalLong.of(first[1]);
+  }
+
+  /**
    * Whether a tombstone above an offset must have lain within a replica's log: there is a gap for
    * it, and none past the log's end, where a replica that is behind has only not received it yet.
    */
@@ -67,13 +86,21 @@ public final class UnseenRecords {
 
   /**
    * Ends of a kind that a replica may have missed, one for each producer, of transactions that can
-   * have had a record above an offset: one that is listed, or one that no replica has any more.
+   * have had a tombstone above an offset: one that is listed, or one that no replica has any more.
    *
    * @param records that others still have; their ends come first, since they take less for granted
    * @param most that are looked for
    */
   List<MissedEnd> missedEnds(
-      ProducerEvent.Kind kind, int replica, long offset, List<KeyRecord> records, int most) {
+      ProducerEvent.Kind kind,
+      int replica,
+      long offset,
+      List<KeyRecord> records,
+      Predicate<MissedEnd> isPossible,
+      int most) {
+    if (use == TransactionUse.NO_TOMBSTONES) {
+      return List.of();
+    }
     Map<Long, List<MissedEnd>> all =
         byProducer.computeIfAbsent(
             List.of(kind, replica),
@@ -86,6 +113,7 @@ public final class UnseenRecords {
     for (KeyRecord record : records) {
       if (record.offset() > offset && found.size() < most) {
         endAround(all.getOrDefault(record.producerId(), List.of()), record)
+            .filter(isPossible)
             .ifPresent(missed -> found.put(missed.producerId(), missed));
       }
     }
@@ -94,7 +122,7 @@ public final class UnseenRecords {
         break;
       }
       MissedEnd.above(ofProducer, offset + 1).stream()
-          .filter(missed -> hasRoom(missed, offset))
+          .filter(missed -> hasRoom(missed, offset) && isPossible.test(missed))
           .findFirst()
           .ifPresent(missed -> found.putIfAbsent(missed.producerId(), missed.withRecordGone()));
     }
@@ -102,7 +130,7 @@ public final class UnseenRecords {
   }
 
   /** All ends of a kind that a replica may have missed, the highest first. */
-  public List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
+  private List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
     return missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica);
   }
 
@@ -117,7 +145,7 @@ public final class UnseenRecords {
    * Whether a record above an offset that nobody has any more can have been in an end's
    * transaction.
    */
-  boolean hasRoom(MissedEnd missed, long offset) {
+  private boolean hasRoom(MissedEnd missed, long offset) {
     long after = Math.max(offset, missed.after());
     // For a record, and the end of its transaction.
     if (missed.isEndGone() && !ledger.gapsBetween(after, missed.before(), 2).haveRoomFor(2)) {

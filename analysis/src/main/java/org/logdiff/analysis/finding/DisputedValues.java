@@ -14,7 +14,6 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
-import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.scan.KeyRecord;
@@ -40,10 +39,6 @@ final class DisputedValues {
     long offset = value.offset();
     int holders = value.value().mask();
     Sides sides = value.judgement().row() == KeyCase.C ? ofTombstone(value) : ofValue(value);
-    boolean mayBeCutOff =
-        readings.stream()
-            .flatMap(reading -> reading.faults().stream())
-            .anyMatch(fault -> fault.event() == LifeEvent.TAIL_CUT_OFF);
     return new FindingBuilder(
             FindingKind.DISPUTED_VALUE,
             Fingerprint.of(FindingKind.DISPUTED_VALUE, context, null, key.history.hash, offset),
@@ -65,10 +60,7 @@ final class DisputedValues {
             List.of(
                 "Keep full copies of all replicas as they are before you change anything.",
                 "Rebuild no replica from another, and write no deletion again, until it is decided.",
-                "Ask the application that wrote the key whether it was deleted."
-                    + (mayBeCutOff
-                        ? " __cluster_metadata-0, or the controller's log, tells whether an election was unclean."
-                        : "")))
+                "The advice for the whole partition ends with the question that decides."))
         .exhibits(sides.exhibits)
         .readings(readings)
         .picture(

@@ -60,7 +60,7 @@ public final class MarkerFindings {
     transactions = evidence.transactions();
     decisions = diagnosis.outcomes();
     ends = diagnosis.ends();
-    kinds = new MarkerKinds(context, decisions, details.keysOfParts());
+    kinds = new MarkerKinds(context, decisions, details.keysOfParts(), details.outages());
     seen = new MarkerSteps(context, transactions, details.deletedSegments());
     effects = new MarkerEffects(context, transactions, decisions, details.keysOfParts());
     bugs =

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.KeyEvaluation;
 import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.Offsets;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.key.KeyCase;
@@ -40,8 +41,11 @@ final class MarkerKinds {
   private final OutcomeDecisions decisions;
   private final MissedEndReadings missedEnds;
   private final KeysOfParts keys;
+  private final Outages outages;
 
-  MarkerKinds(PartitionContext context, OutcomeDecisions decisions, KeysOfParts keys) {
+  MarkerKinds(
+      PartitionContext context, OutcomeDecisions decisions, KeysOfParts keys, Outages outages) {
+    this.outages = outages;
 
     this.context = context;
     this.decisions = decisions;
@@ -252,11 +256,12 @@ final class MarkerKinds {
     SortedMap<Integer, SortedSet<Long>> alive = new TreeMap<>();
     for (KeyEvaluation key : keys.touchedBy(part)) {
       List<KeyJudgement> asTaken = key.judge(decisions.reading());
-      for (KeyJudgement judgement : key.judge(decisions.reading().with(part, isCommit))) {
+      List<KeyJudgement> otherwise = key.judge(decisions.reading().with(part, isCommit));
+      for (KeyJudgement judgement : otherwise) {
         boolean isTombstone = judgement.row() == KeyCase.C || judgement.row() == KeyCase.D;
         // A record of the part that nobody has any more may have excused it.
         boolean isOfPart = key.unprovenParts().contains(part) || !asTaken.contains(judgement);
-        if (isTombstone && isOfPart) {
+        if (isTombstone && isOfPart && !isRuledOut(judgement, otherwise, replica)) {
           alive.computeIfAbsent(judgement.replica(), r -> new TreeSet<>()).add(judgement.offset());
         }
       }
@@ -276,6 +281,19 @@ final class MarkerKinds {
         .ifPresent(commits -> readings.add(MissedEndReadings.deletedByMissed(commits)));
     readings.addAll(missedEnds.ofOtherOutcome(keys, part, isCommit));
     return readings;
+  }
+
+  /**
+   * Whether the outages rule out that those with a value, which the accused lacks, kept it wrongly.
+   */
+  private boolean isRuledOut(KeyJudgement judgement, List<KeyJudgement> ofKey, int accused) {
+    List<Integer> holders =
+        ofKey.stream()
+            .filter(other -> other.offset() == judgement.offset())
+            .map(KeyJudgement::replica)
+            .toList();
+    return !holders.contains(accused)
+        && outages.above(judgement.offset()).rulesOut(holders, List.of(accused));
   }
 
   /**

@@ -5,21 +5,26 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.diagnosis.Diagnosis;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.KeptData;
 import org.logdiff.analysis.evidence.MissingSegments;
 import org.logdiff.analysis.evidence.Offsets;
+import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -27,6 +32,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.scan.Survey;
 import org.logdiff.analysis.scan.Suspects;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -70,7 +76,7 @@ public final class PartitionFindings {
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       for (Finding loss : losses) {
-        findings.add(absences.addedTo(loss));
+        findings.add(withAssumption(absences.addedTo(loss)));
       }
     }
     for (MissingSegments.Found missing : evidence.missing().found()) {
@@ -95,6 +101,28 @@ public final class PartitionFindings {
             compared(),
             notes.stream().distinct().toList())
         .with(new TransactionSummaries(context, evidence.transactions()).summaries());
+  }
+
+  /** Where it is only traces or a default that clear the other replicas, the finding says so. */
+  private Finding withAssumption(Finding finding) {
+    Outages.Miss miss =
+        evidence.details().orElseThrow().outages().above(FindingOffsets.of(finding));
+    Map<Boolean, List<Integer>> isBlamed =
+        IntStream.range(0, replicas.size())
+            .boxed()
+            .collect(Collectors.partitioningBy(r -> context.name(r).equals(finding.replica())));
+    List<Integer> others = isBlamed.get(false);
+    if (finding.confidence() != Confidence.INFERRED
+        || !miss.isUnlikelyFor(others, isBlamed.get(true))) {
+      return finding;
+    }
+    String assumption =
+        Words.and(others.stream().map(context::name).toList())
+            + " were not all away as well: nothing shows that, and "
+            + finding.replica()
+            + " was away";
+    return finding.inferredFrom(
+        Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
   }
 
   /** What the logs show without any key. */

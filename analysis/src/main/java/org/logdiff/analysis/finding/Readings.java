@@ -62,10 +62,20 @@ record Readings(PartitionContext context) {
         .flatMap(
             each ->
                 each.stories().stream()
-                    .sorted(Comparator.comparing(story -> !(story.cause() instanceof Story.Loss)))
+                    .sorted(Comparator.comparingInt(this::rank))
                     .map(story -> words(each.difference(), story).reading))
         .distinct()
         .toList();
+  }
+
+  /** A lost value first, unless it takes an unclean election that the settings do not allow. */
+  private int rank(Story story) {
+    if (story.cause() instanceof Story.TailCutOff
+        && context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
+        && context.isUncleanElectionSetTo(false)) {
+      return 2;
+    }
+    return story.cause() instanceof Story.Loss ? 0 : 1;
   }
 
   private List<Reading> own(Difference difference, Story told, List<String> assumptions) {

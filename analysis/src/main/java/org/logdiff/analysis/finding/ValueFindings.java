@@ -156,6 +156,11 @@ final class ValueFindings {
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 
+  /** Whether a note says that a replica is in doubt by the outcome of a transaction. */
+  static boolean isOfOpenOutcome(NotExamined note) {
+    return note.why().equals(LEFT_OPEN.get(Story.Harmless.OUTCOME_OPEN));
+  }
+
   private void note(Explanation explanation, Story story) {
     if (story.cause() instanceof Story.Harmless why && LEFT_OPEN.containsKey(why)) {
       notes.add(

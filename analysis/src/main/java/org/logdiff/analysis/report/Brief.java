@@ -46,11 +46,16 @@ public record Brief(
         new Brief(
             trust.wrong(),
             trust.right(),
-            who(trust),
+            withPremises(who(trust), partition.background().premises()),
             since,
             steps(partition).stream()
                 .map(step -> step.of(partition.partition()))
                 .collect(Collectors.joining("; "))));
+  }
+
+  private static String withPremises(String who, Premises premises) {
+    String words = premises.inWords();
+    return words.isEmpty() ? who : who + (who.endsWith(".") ? " " : ". ") + words;
   }
 
   private static String who(Trust trust) {
@@ -109,7 +114,7 @@ public record Brief(
               true));
     }
     Map<Boolean, List<String>> byIsAway =
-        trust.wrong().stream()
+        trust.lacking().stream()
             .collect(
                 Collectors.partitioningBy(
                     replica ->
@@ -122,10 +127,15 @@ public record Brief(
       steps.add(
           new Urgent("do not start " + Words.or(byIsAway.get(true)) + " with its ", true, true));
     }
-    if (!byIsAway.get(false).isEmpty() && trust.wrong().size() < partition.replicas().size()) {
+    if (!byIsAway.get(false).isEmpty() && trust.lacking().size() < partition.replicas().size()) {
       steps.add(new Urgent("do not let " + Words.or(byIsAway.get(false)) + " lead ", true, true));
     }
     steps.add(new Urgent("keep full copies of all replicas", false, false));
+    Premises.Question question = partition.background().premises().question();
+    if (question != null && !question.options().isEmpty()) {
+      steps.add(
+          new Urgent("if you can, decide it with " + Words.and(question.options()), false, false));
+    }
     return steps;
   }
 }

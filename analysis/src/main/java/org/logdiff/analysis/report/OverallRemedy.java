@@ -62,7 +62,9 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
     }
     Trust trust = Trust.of(partition);
     return new OverallRemedy(
-        trust.right(), trust.inWords(), new RemedyPlan(partition, trust).actions());
+        trust.right(),
+        (trust.inWords() + " " + partition.background().premises().inWords()).strip(),
+        new RemedyPlan(partition, trust).actions());
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param impacts what the losses do to coordinators, Streams or Connect; by replica, the gravest
  *     first
  * @param coverage what there was to be compared
+ * @param premises what the answer takes from the operator, and what it would still need
  */
 public record PartitionBackground(
     List<Finding> knownFindings,
@@ -24,7 +25,8 @@ public record PartitionBackground(
     String clusterId,
     List<TimelineEntry> leaders,
     List<Impact> impacts,
-    Coverage coverage) {
+    Coverage coverage,
+    Premises premises) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
@@ -39,25 +41,32 @@ public record PartitionBackground(
       List<GroupStanding> readers,
       String clusterId,
       List<TimelineEntry> leaders) {
-    this(knownFindings, readers, clusterId, leaders, List.of(), Coverage.NONE);
+    this(knownFindings, readers, clusterId, leaders, List.of(), Coverage.NONE, Premises.NONE);
   }
 
   public PartitionBackground withImpacts(List<Impact> others) {
-    return new PartitionBackground(knownFindings, readers, clusterId, leaders, others, coverage);
+    return new PartitionBackground(
+        knownFindings, readers, clusterId, leaders, others, coverage, premises);
   }
 
   public PartitionBackground withCoverage(Coverage other) {
-    return new PartitionBackground(knownFindings, readers, clusterId, leaders, impacts, other);
+    return new PartitionBackground(
+        knownFindings, readers, clusterId, leaders, impacts, other, premises);
+  }
+
+  public PartitionBackground withPremises(Premises others) {
+    return new PartitionBackground(
+        knownFindings, readers, clusterId, leaders, impacts, coverage, others);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
     return new PartitionBackground(
-        knownFindings, List.copyOf(others), clusterId, leaders, impacts, coverage);
+        knownFindings, List.copyOf(others), clusterId, leaders, impacts, coverage, premises);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
     return new PartitionBackground(
-        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage);
+        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage, premises);
   }
 
   /** Readers and impacts of nothing but known findings are left out with them. */
@@ -76,6 +85,7 @@ public record PartitionBackground(
         impacts.stream()
             .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
             .toList(),
-        coverage);
+        coverage,
+        premises);
   }
 }

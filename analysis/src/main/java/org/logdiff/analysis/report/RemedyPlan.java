@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.OverallRemedy.Action;
 import org.logdiff.analysis.report.OverallRemedy.Step;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -66,6 +68,9 @@ final class RemedyPlan {
     if (hasAny(WORSENED_BY_COMPACTION)) {
       actions.add(resumeCompaction());
     }
+    Optional.ofNullable(partition.background().premises().question())
+        .map(RemedyPlan::ask)
+        .ifPresent(actions::add);
     return actions;
   }
 
@@ -104,10 +109,23 @@ final class RemedyPlan {
                 "Copy "
                     + partition.partition()
                     + " from all brokers, from a stopped one before it starts."),
-            new Step("Rebuild no replica from another yet: the better data may be lost with it."),
-            new Step(
-                "Compare again with what may decide: all replicas, and __cluster_metadata-0 and __transaction_state-* of all log dirs. If you have given these, ask the producers' owners what these keys should hold.")),
+            new Step("Rebuild no replica from another yet: the better data may be lost with it.")),
         "None.");
+  }
+
+  private static Action ask(Premises.Question question) {
+    return new Action(
+        "The question that decides: " + question.text(),
+        Stream.concat(
+                question.howToFindOut().stream(),
+                question.options().isEmpty()
+                    ? Stream.empty()
+                    : Stream.of("Then compare again, with " + Words.and(question.options()) + "."))
+            .map(Step::new)
+            .toList(),
+        question.options().isEmpty()
+            ? "None."
+            : "An answer that is not true can make a wrong replica look right.");
   }
 
   private Action pauseCompaction() {

@@ -99,7 +99,7 @@ public final class Trust {
   }
 
   /** Whether a finding raises the question who is right. */
-  static boolean isShakenBy(Finding finding) {
+  public static boolean isShakenBy(Finding finding) {
     return needsHealing(finding)
         || WAITING.contains(finding.kind())
         || CONTRADICTORY.contains(finding.kind())

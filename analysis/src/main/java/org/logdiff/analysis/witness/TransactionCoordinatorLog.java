@@ -141,6 +141,13 @@ public final class TransactionCoordinatorLog {
     return histories.isEmpty();
   }
 
+  /** Whether an entry that is left has a partition among those of its transaction. */
+  public boolean names(TopicPartition partition) {
+    return histories.values().stream()
+        .flatMap(history -> history.entries().stream())
+        .anyMatch(entry -> entry.partitions().contains(partition));
+  }
+
   /** All entries about a producer id, in order; empty if none is left. */
   public List<CoordinatorEntry> of(long producerId) {
     ProducerHistory history = histories.get(producerId);

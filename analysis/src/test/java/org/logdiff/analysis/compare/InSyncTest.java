@@ -77,7 +77,8 @@ class InSyncTest {
         .setPartitionId(0)
         .setReplicas(List.of(1, 2, 3))
         .setIsr(List.of(1, 2, 3))
-        .setLeader(1);
+        .setLeader(1)
+        .setLeaderEpoch(0);
   }
 
   private static PartitionChangeRecord inSync(Integer... nodes) {

@@ -29,7 +29,7 @@ class UndeletedValuesTest {
   @Test
   void withoutMetadataTheTombstoneMayHaveBeenLostOnTheOthers() {
     assertEquals(
-        List.of("lost-tombstone on kafka1 at [1-2]", "lost-tombstone on kafka3 at [1-2]"),
+        List.of("disputed-value on null at 0"),
         ComparedHistory.findings(ComparedHistory.report(VANISHED_ABORT)));
   }
 
@@ -68,19 +68,19 @@ class UndeletedValuesTest {
         + VANISHED_ABORT;
   }
 
-  /** Its producer's clock may have been ahead: the value may be older than the absence. */
+  /** No broker's clock dates the value, and its producer's may have been ahead. */
   @Test
   void oneThatWasAwayShortlyBeforeMayHaveMissedTheTombstone() {
     assertEquals(List.of("disputed-value on null at 2"), found(afterAbsences(1000, 3_500_000)));
   }
 
   /**
-   * No tombstone goes before delete.retention.ms is over, which is a second here; but who was away
-   * for less may have been made anew from another.
+   * No tombstone goes before delete.retention.ms is over, which is a second here; and no leader had
+   * missed one, from which they could have been made anew.
    */
   @Test
-  void whoWasAwayForAShortTimeMayStillBeWrong() {
-    assertEquals(List.of("disputed-value on null at 2"), found(afterAbsences(900, 0)));
+  void whoWasAwayForAShortTimeHasMissedNothing() {
+    assertEquals(List.of("lost-abort-marker on kafka2 at 4"), found(afterAbsences(900, 0)));
   }
 
   /**

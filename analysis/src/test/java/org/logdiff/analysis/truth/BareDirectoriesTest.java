@@ -54,12 +54,16 @@ class BareDirectoriesTest {
         SampleTruth.read(sample.truthJson()).stream()
             .filter(expected -> expected.partition().equals(PARTITION))
             .toList();
-    assertEquals(
-        replicas(truth.stream().map(ExpectedFinding::replica)),
-        replicas(
-            sample.name().startsWith(TOLD_BY_METADATA_ALONE)
-                ? findings.stream().flatMap(BareDirectoriesTest::otherwiseAtFault)
-                : findings.stream().map(Finding::replica)));
+    Set<String> wrong = replicas(truth.stream().map(ExpectedFinding::replica));
+    Set<String> blamed = replicas(findings.stream().map(Finding::replica).filter(Objects::nonNull));
+    if (sample.name().startsWith(TOLD_BY_METADATA_ALONE)) {
+      assertEquals(Set.of(), blamed);
+      assertTrue(
+          replicas(findings.stream().flatMap(BareDirectoriesTest::otherwiseAtFault))
+              .containsAll(wrong));
+    } else {
+      assertEquals(wrong, blamed);
+    }
     Set<String> kinds = new HashSet<>();
     for (Finding finding : findings) {
       kinds.add(finding.kind().id());

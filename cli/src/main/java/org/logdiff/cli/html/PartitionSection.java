@@ -414,7 +414,10 @@ final class PartitionSection {
     if (brief == null) {
       return;
     }
-    boolean isPlain = !brief.wrong().isEmpty() && !brief.right().isEmpty();
+    boolean isPlain =
+        !brief.wrong().isEmpty()
+            && !brief.right().isEmpty()
+            && partition.background().premises().inWords().isEmpty();
     html.begin("dl", "class", "brief")
         .element("dt", "Wrong")
         .element("dd", isPlain ? Words.and(brief.wrong()) : brief.who());

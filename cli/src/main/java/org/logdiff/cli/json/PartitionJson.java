@@ -28,6 +28,7 @@ import org.logdiff.cli.key.KeyDisclosure;
   "findingsKnown",
   "readers",
   "remedy",
+  "premises",
   "notExamined",
   "clusterId",
   "topic",
@@ -54,6 +55,7 @@ record PartitionJson(
     int findingsKnown,
     List<ReaderJson> readers,
     OverallRemedyJson remedy,
+    PremisesJson premises,
     List<NotExaminedJson> notExamined,
     String clusterId,
     String topic,
@@ -107,6 +109,7 @@ record PartitionJson(
             ? null
             : report.background().readers().stream().map(ReaderJson::of).toList(),
         OverallRemedyJson.of(OverallRemedy.of(report)),
+        PremisesJson.of(report.background().premises()),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.background().clusterId(),
         report.topic(),

@@ -1,8 +1,10 @@
 package org.logdiff.cli.redact;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -16,6 +18,7 @@ import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
+import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -36,6 +39,10 @@ public final class Redaction {
   public static final Redaction NONE = new Redaction();
 
   private static final int FINGERPRINT_DIGITS = 24;
+
+  /** Node ids and times are in the report anyway, and verify-evidence needs them. */
+  private static final Pattern OUTAGES = Pattern.compile("--away=(none|[0-9][0-9TZ:.,=+-]*)");
+
   private static final String HIDDEN = "*";
 
   private final Salt salt;
@@ -65,7 +72,18 @@ public final class Redaction {
 
   /** The options alone, without what they were given. */
   public List<String> ofArguments(List<String> arguments) {
-    return salt == null ? arguments : arguments.stream().map(Redaction::ofArgument).toList();
+    if (salt == null) {
+      return arguments;
+    }
+    List<String> shown = new ArrayList<>();
+    String before = "";
+    for (String argument : arguments) {
+      boolean isOutage =
+          OUTAGES.matcher(argument).matches() || OUTAGES.matcher(before + "=" + argument).matches();
+      shown.add(isOutage ? argument : ofArgument(argument));
+      before = argument;
+    }
+    return shown;
   }
 
   private static String ofArgument(String argument) {
@@ -114,7 +132,11 @@ public final class Redaction {
         null,
         background.leaders(),
         background.impacts().stream().map(this::of).toList(),
-        background.coverage().renamed(this::of));
+        background.coverage().renamed(this::of),
+        new Premises(
+            texts(background.premises().stated()),
+            texts(background.premises().contradictions()),
+            background.premises().question()));
   }
 
   /** Its names are hidden as keys are: by the renderers, with the salt. */

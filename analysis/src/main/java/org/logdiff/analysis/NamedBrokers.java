@@ -1,0 +1,73 @@
+package org.logdiff.analysis;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.OperatorStatement.Outage;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.RequestResolver;
+
+/**
+ * Holds the brokers in the operator's list of outages against those that were given. A mistyped
+ * name would say that the broker it stands for was never away.
+ */
+final class NamedBrokers {
+  private final OperatorStatement statement;
+  private final Set<String> names = new TreeSet<>();
+  private final Set<Integer> nodeIds;
+
+  NamedBrokers(
+      OperatorStatement statement,
+      RequestResolver resolver,
+      Collection<List<ReplicaSource>> sources) {
+    this.statement = statement;
+    nodeIds = resolver.given().nodeIds();
+    sources.forEach(some -> some.forEach(source -> names.add(source.name())));
+  }
+
+  /** Without the list, if it has a name that is nobody's. */
+  OperatorStatement usable() {
+    return failures().isEmpty()
+        ? statement
+        : new OperatorStatement(statement.hadNoUncleanElection(), Optional.empty());
+  }
+
+  List<String> failures() {
+    return brokers(false).stream()
+        .filter(name -> !names.contains(name))
+        .map(
+            name ->
+                "--away "
+                    + name
+                    + ": no broker has this name, so the list of outages was not used; give a node id, or one of "
+                    + String.join(", ", names))
+        .toList();
+  }
+
+  /** A node id may be that of a broker which has left the cluster. */
+  List<NotExamined> notes() {
+    return brokers(true).stream()
+        .filter(id -> !nodeIds.contains(Integer.valueOf(id)))
+        .map(
+            id ->
+                new NotExamined(
+                    null,
+                    "--away " + id,
+                    "no meta.properties that was given has this node id; a directory without that file is named as in this report",
+                    false,
+                    true))
+        .toList();
+  }
+
+  private List<String> brokers(boolean areNodeIds) {
+    return statement.outages().orElse(List.of()).stream()
+        .filter(outage -> outage.isByNodeId() == areNodeIds)
+        .map(Outage::broker)
+        .distinct()
+        .toList();
+  }
+}

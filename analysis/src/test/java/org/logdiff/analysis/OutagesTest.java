@@ -1,0 +1,153 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.OperatorStatement.Outage;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.report.OverallRemedy;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Trust;
+
+/** Who was away, by the metadata, the files and the operator (docs/semantics.md, 5.7). */
+class OutagesTest {
+  /** With this seed a life without metadata has no metadata log at all. */
+  private static final long SEED = 0;
+
+  /** Broker 2 misses the tombstone of k, in a partition with transactions. */
+  private static final String MISSED_TOMBSTONE =
+      "p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit | p1: begin a=3 commit | clean 1 3 | back 2";
+
+  /** A restart of each broker erases the snapshots of earlier ones. */
+  private static final String RESTARTS =
+      " | z=1 | away 1 | back 1 | away 2 | back 2 | away 3 | back 3 | z=2 | z=3 | clean";
+
+  /** Broker 3 misses the ABORT of a tombstone, and nothing is left of that transaction. */
+  private static final String MISSED_ABORT =
+      "brokers 4 | k=1 | p1: begin k=- | kill 3 | p1: abort | x=1 | clean 1 2 | back 3 | p1: begin a=1 commit | a=2 | clean";
+
+  @Test
+  void oneOutageIsDecidedByTheFiles() {
+    PartitionReport report = compare("brokers 4 | " + MISSED_TOMBSTONE, Knowledge.NO_METADATA);
+    assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
+    assertTrue(
+        report
+            .findings()
+            .get(0)
+            .assumptions()
+            .toString()
+            .contains("kafka1 and kafka3 were not all away"));
+  }
+
+  @Test
+  void shortRestartsInTheMetadataRaiseNoDoubt() {
+    PartitionReport report =
+        compare("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, Knowledge.METADATA);
+    assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
+  }
+
+  @Test
+  void anAbsenceBeforeTheValueRaisesNoDoubt() {
+    String earlier =
+        "brokers 4 | leader 2 | x=1 | away 1 | away 3 | wait 900000 | back 1 | back 3 | wait 1000 | leader 1 | ";
+    assertEquals(
+        List.of("kafka1", "kafka3"),
+        Trust.of(compare(earlier + MISSED_TOMBSTONE, Knowledge.METADATA)).right());
+  }
+
+  @Test
+  void eachOfTwoOutagesNamesItsReplica() {
+    PartitionReport report =
+        compare(
+            "brokers 4 | p1: begin j=1 commit | "
+                + MISSED_TOMBSTONE
+                + " | kill 3 | p1: begin j=- a=4 commit | p1: begin a=5 commit | clean 1 2 | back 3 from 1",
+            Knowledge.METADATA);
+    assertEquals(List.of("kafka2", "kafka3"), Trust.of(report).wrong());
+    assertEquals(List.of("kafka1"), Trust.of(report).right());
+  }
+
+  @Test
+  void whatStaysOpenEndsWithItsQuestion() {
+    PartitionReport report =
+        compare("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, Knowledge.NO_METADATA);
+    assertEquals(List.of(), Trust.of(report).right());
+    assertEquals(List.of("--away", "--no-unclean-election"), premises(report).question().options());
+    List<OverallRemedy.Action> actions = OverallRemedy.of(report).actions();
+    assertTrue(actions.get(actions.size() - 1).title().endsWith("?"));
+  }
+
+  @Test
+  void theAnswerDecidesAndIsNamed() {
+    PartitionReport report = stating("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, true, "2");
+    assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
+    assertTrue(premises(report).inWords().contains("only broker 2 was away"));
+    assertNull(premises(report).question());
+  }
+
+  @Test
+  void halfAnAnswerLeavesTheOtherHalf() {
+    PartitionReport report = stating("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, false, "kafka2");
+    assertEquals(List.of("--no-unclean-election"), premises(report).question().options());
+  }
+
+  @Test
+  void aStatementThatIsNotNeededIsNotReliedOn() {
+    assertEquals(Premises.NONE, premises(stating("brokers 4 | " + MISSED_TOMBSTONE, true, "2")));
+  }
+
+  @Test
+  void aStatementThatTheFilesContradictDecidesNothing() {
+    for (String history : List.of(MISSED_TOMBSTONE, MISSED_TOMBSTONE + RESTARTS)) {
+      PartitionReport report = stating("brokers 4 | " + history, true, "1");
+      assertFalse(premises(report).contradictions().isEmpty());
+      assertFalse(Trust.of(report).right().contains("kafka2"));
+      assertEquals(List.of(), premises(report).stated());
+    }
+  }
+
+  @Test
+  void aMissedAbortWithoutATraceBlamesNobodyUntilItIsKnownWhoWasAway() {
+    PartitionReport unaided = compare(MISSED_ABORT, Knowledge.NO_METADATA);
+    assertEquals(List.of(), Trust.of(unaided).wrong());
+    assertEquals(List.of(), Trust.of(unaided).right());
+    assertEquals(List.of(), OverallRemedy.lostDeletions(unaided));
+    PartitionReport aided = stating(MISSED_ABORT, true, "3");
+    assertEquals(List.of("kafka3"), Trust.of(aided).wrong());
+    assertEquals(List.of("kafka1", "kafka2"), Trust.of(aided).right());
+  }
+
+  private static Premises premises(PartitionReport report) {
+    return report.background().premises();
+  }
+
+  private static PartitionReport compare(String history, Knowledge knowledge) {
+    return new RealLife(History.history(history), SEED).compare(knowledge).partitions().get(0);
+  }
+
+  private static PartitionReport stating(
+      String history, boolean wereElectionsClean, String... away) {
+    try (RamDirectory directory = new RamDirectory()) {
+      return ComparedHistory.compare(
+              new RealLife(History.history(history), SEED)
+                  .write(directory.path(), Knowledge.NO_METADATA),
+              new OperatorStatement(
+                  wereElectionsClean, Optional.of(Stream.of(away).map(Outage::new).toList())))
+          .partitions()
+          .get(0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
