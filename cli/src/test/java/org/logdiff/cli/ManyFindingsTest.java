@@ -87,7 +87,8 @@ class ManyFindingsTest {
     Golden.check("text/fleet-markdown.txt", Files.readString(results.resolve("md")));
     assertTrue(
         Files.readAllLines(results.resolve("prom"))
-            .contains("logdiff_partitions{cluster_id=\"c\",verdict=\"inconsistent\"} 75"));
+            .contains(
+                "logdiff_partitions{cluster_id=\"c\",run=\"prom\",verdict=\"inconsistent\"} 75"));
     Element suite =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
