@@ -26,6 +26,7 @@ final class BrokerSegment {
   private boolean isTakenForIntact;
   private long maxTimestamp = -1;
   private long highestOffset = -1;
+  private long refusedOffset = -1;
 
   /**
    * @param index null if there is none, as the time index
@@ -74,6 +75,7 @@ final class BrokerSegment {
     isRecovered = true;
     index = new BrokerIndex(null);
     maxTimestamp = -1;
+    refusedOffset = -1;
     highestOffset = -1; // one without an index is recovered twice after a crash
     long offsetOfMax = baseOffset;
     long lastTimed = baseOffset;
@@ -96,12 +98,21 @@ final class BrokerSegment {
         }
         valid = batch.end();
         if (!producers.append(batch, batches)) {
+          refusedOffset = batch.header().baseOffset();
           break;
         }
       }
     }
     sizeBytes = valid;
     return offsetOfMax >= lastTimed;
+  }
+
+  /**
+   * Where the producers' state stands after recovery. An end marker that cannot be read stays in
+   * the log, and is met again when the state is rebuilt from there.
+   */
+  long producersEndOffset() throws IOException, LoadFailure {
+    return refusedOffset < 0 ? readNextOffset() : refusedOffset;
   }
 
   /** {@code LocalLog.splitOverflowedSegment} takes only a segment whose end overflows. */

@@ -163,7 +163,7 @@ final class LogLoading {
     BrokerProducers producers = snapshots.rebuild(given.logStartOffset(), segment.baseOffset);
     boolean isInOrder = segment.recover(given.indexIntervalBytes(), producers);
     if (isInOrder) {
-      snapshots.take(segment.readNextOffset(), producers);
+      snapshots.take(segment.producersEndOffset(), producers);
     }
     return isInOrder;
   }

@@ -60,7 +60,7 @@ final class RaftRecords {
   /**
    * Reads a snapshot. A node stops without complaint where no further batch fits into the file.
    *
-   * @return whether it ends with its footer
+   * @return whether it has a footer, and no batch behind that
    */
   boolean readSnapshot(Path file, long endOffset, Hazard.Cause cause)
       throws IOException, LoadFailure {
@@ -70,6 +70,9 @@ final class RaftRecords {
       for (Batch batch = next(batches, 0, cause);
           batch != null;
           batch = next(batches, batch.end(), cause)) {
+        if (lastType == ControlRecord.Type.SNAPSHOT_FOOTER) {
+          return false;
+        }
         if (batches.validAt(batch.position()) == null) {
           throw new LoadFailure(
               cause, file, "the checksum of the batch at position " + batch.position() + " fails");
@@ -106,6 +109,12 @@ final class RaftRecords {
         }
         records.read(batch, batches, cause);
       }
+    }
+    if (!records.voters.isEmpty()) {
+      throw new LoadFailure(
+          Hazard.Cause.DOUBTFUL_BOOTSTRAP_CHECKPOINT,
+          file,
+          "it names voters, as only a snapshot of the metadata log does");
     }
     if (records.metadataVersion == 0) {
       throw new LoadFailure(cause, file, "it has no record of metadata.version");

@@ -142,7 +142,7 @@ final class RaftStart {
           new Hazard(
               isSpare ? Hazard.Cause.CUT_SPARE_SNAPSHOT : Hazard.Cause.CUT_SNAPSHOT,
               snapshot.file(),
-              "it ends before its footer"));
+              "it does not end with its footer"));
     }
   }
 

@@ -54,7 +54,7 @@ public final class KafkaRaftStart {
             new TopicPartition("__cluster_metadata", 0),
             Time.SYSTEM,
             new Metrics(),
-            scala.Option.empty(),
+            scala.Option.apply(logDir),
             CompletableFuture.completedFuture(voters),
             voters,
             List.of(),
@@ -67,7 +67,8 @@ public final class KafkaRaftStart {
    * @return "ends" and the exception; or log start and end, last epoch, and the voters of a dynamic
    *     quorum
    */
-  public static String run(String logDir, int nodeId) throws ReflectiveOperationException {
+  public static String run(String logDir, int nodeId)
+      throws ReflectiveOperationException, InterruptedException {
     KafkaRaftStart start = new KafkaRaftStart(logDir, nodeId);
     try {
       return start.load();
@@ -76,8 +77,26 @@ public final class KafkaRaftStart {
     } finally {
       if (start.manager != null) {
         start.call(start.manager, "shutdown");
+      } else {
+        awaitIdle(logDir);
       }
     }
+  }
+
+  /** A manager that fails leaves its scheduler behind, which may still write the leader epochs. */
+  private static void awaitIdle(String threadPrefix) throws InterruptedException {
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      while (thread.getName().startsWith(threadPrefix) && thread.isAlive() && !isIdle(thread)) {
+        Thread.sleep(1);
+      }
+    }
+  }
+
+  private static boolean isIdle(Thread thread) {
+    return (thread.getState() == Thread.State.WAITING
+            || thread.getState() == Thread.State.TIMED_WAITING)
+        && Arrays.stream(thread.getStackTrace())
+            .anyMatch(frame -> frame.getMethodName().equals("getTask"));
   }
 
   private String load() throws ReflectiveOperationException {
