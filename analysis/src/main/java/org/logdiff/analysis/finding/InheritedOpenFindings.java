@@ -65,6 +65,12 @@ public final class InheritedOpenFindings {
               notOpen
                   + ", but nothing shows that it has ended: a replica forgets a transaction if it is copied or restarted after the log start has passed the data."
                   + " If it is still open in 15 minutes, compare again";
+          case BEGINS_LATER_ELSEWHERE ->
+              "on another replica the producer's open transaction begins later. Its next marker ends it on all of them; if it is still open in 15 minutes, compare again";
+          case JOINED_TO_NEXT ->
+              "it has ended on another replica, and "
+                  + name
+                  + " lacks that marker. The producer has begun another transaction, whose marker will release both; compare again after that";
           case HANGS ->
               notOpen
                   + ", and it should have ended by now, but nothing shows a lost marker. If kafka-transactions.sh find-hanging lists it, rebuild the replica of "
@@ -79,7 +85,9 @@ public final class InheritedOpenFindings {
           case OUTDATED_SNAPSHOT ->
               "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. A broker that starts with these files takes the transaction for open";
         };
-    boolean isHarmless = stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING;
+    boolean isHarmless =
+        stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING
+            || stuck.reason() == UnexplainedOpen.Reason.BEGINS_LATER_ELSEWHERE;
     return new NotExamined(
         name,
         "the transaction of producer %d from offset %d, which holds the last stable offset at %d"

@@ -176,7 +176,37 @@ public final class InheritedLosses {
                   ? Reason.HANGS
                   : Reason.MAY_BE_RUNNING;
       unexplained.add(new UnexplainedOpen(r, transaction, notOpen, reason));
+    } else if (beginsLaterElsewhere(transaction)
+        && !isEndStillToCome(r, transaction.producerId())) {
+      Reason reason =
+          hasBeginningEnded(r, transaction) ? Reason.JOINED_TO_NEXT : Reason.BEGINS_LATER_ELSEWHERE;
+      unexplained.add(new UnexplainedOpen(r, transaction, notOpen, reason));
     }
+  }
+
+  /**
+   * Whether another replica has seen the end of what was open at the transaction's first offset.
+   */
+  private boolean hasBeginningEnded(int r, OpenAtLogEnd transaction) {
+    OpenAtLogEnd beginning =
+        new OpenAtLogEnd(
+            transaction.producerId(),
+            transaction.producerEpoch(),
+            transaction.firstOffset(),
+            transaction.firstOffset(),
+            transaction.lastTimestampMs(),
+            false);
+    return witness(r, beginning, next(beginning)).isPresent();
+  }
+
+  private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {
+    return open.stream()
+        .flatMap(List::stream)
+        .filter(other -> other.producerId() == transaction.producerId())
+        .anyMatch(
+            other ->
+                other.firstOffset() > transaction.firstOffset()
+                    && other.firstOffset() <= transaction.lastOffset());
   }
 
   /**

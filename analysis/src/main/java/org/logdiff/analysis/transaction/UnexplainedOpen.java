@@ -11,6 +11,12 @@ public record UnexplainedOpen(int replica, OpenAtLogEnd open, int notOpenMask, R
   public enum Reason {
     /** Nothing shows an end, and it is young enough to be running. */
     MAY_BE_RUNNING,
+    /**
+     * Others have the producer's transaction open from a later offset; its next marker ends both.
+     */
+    BEGINS_LATER_ELSEWHERE,
+    /** Likewise, and it lacks the marker of the producer's transaction before. */
+    JOINED_TO_NEXT,
     /** It has ended or is overdue, and either never got a marker or lost it without a trace. */
     HANGS,
     /** The replica's cleaner has passed it, so it had ended there. */

@@ -127,6 +127,28 @@ class StuckReplicaTest {
   }
 
   @Test
+  void aProducerThatHasBegunAgainWillReleaseIt() {
+    PartitionReport report =
+        compare(DELETED + "| p1: begin k=1", dirs -> reopenAndStop(dirs.get(1)));
+    assertEquals(List.of(), ComparedHistory.findings(report));
+    assertEquals(
+        List.of("kafka2"), report.notExamined().stream().map(NotExamined::replica).toList());
+    assertTrue(report.notExamined().get(0).why().contains("next marker ends it"));
+  }
+
+  @Test
+  void aMarkerThatItLacksBeforeTheRunningTransactionLeavesTheVerdictOpen() {
+    assertOpen(
+        compare(
+            DELETED + "| p1: begin k=1",
+            dirs -> {
+              reopenAndStop(dirs.get(1));
+              Files.write(snapshots(dirs.get(0)).get(0), SHOWS_OPEN);
+            }),
+        "whose marker will release both");
+  }
+
+  @Test
   void aReplicaThatWillBeCopiedAnewIsOnlyBehind() {
     PartitionReport report =
         compare(
