@@ -27,6 +27,9 @@ public final class WholeQuorums {
   private static final String LOSES_METADATA = "quorum-loses-metadata";
   private static final String DOES_NOT_START = "broker-does-not-start";
 
+  /** Text in place of a snapshot reads as a batch that is cut. */
+  private static final String CUT = "start-loses-records";
+
   private final Path work;
   private final String classPath;
   private final List<String> wrong;
@@ -125,12 +128,12 @@ public final class WholeQuorums {
             controller.logDir.resolve("bootstrap.checkpoint"),
             latestSnapshot(controller))) {
       Files.writeString(file, "not what Kafka has written");
-      expect(null, controller, DOES_NOT_START);
+      expect(null, controller, file.equals(latestSnapshot(controller)) ? CUT : DOES_NOT_START);
       seeEnd(controller);
       Files.delete(file);
     }
     Files.writeString(latestSnapshot(broker), "not what Kafka has written");
-    expect(null, broker, DOES_NOT_START);
+    expect(null, broker, CUT);
     seeEnd(broker, controller);
     copyMetadata(controller, broker);
     seeAllRecords();
