@@ -20,6 +20,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.analysis.slim.SpanMap;
+import org.logdiff.analysis.start.MetadataVersions;
 import org.logdiff.analysis.start.StartRequest;
 import org.logdiff.analysis.start.Starts;
 
@@ -86,7 +87,9 @@ public final class Slim {
       Checkup.run(CheckRequest.builder().broker(copy).threads(1).build(), Progress.NONE);
     }
     if (!name.equals(SlimCopy.CHECK)) {
-      new Starts(new StartRequest(List.of(List.of(copy)), List.of(), GivenConfig.NONE, 0))
+      new Starts(
+              new StartRequest(
+                  List.of(List.of(copy)), List.of(), GivenConfig.NONE, 0, MetadataVersions.any()))
           .replay(() -> null);
     }
   }
