@@ -34,7 +34,7 @@ record ProducerHistory(
         entries,
         builder.transactions,
         log.readable(),
-        log.isEndKnown(),
+        !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
         builder.isConsistent);
   }
 

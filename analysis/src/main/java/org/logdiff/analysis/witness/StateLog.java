@@ -1,9 +1,12 @@
 package org.logdiff.analysis.witness;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
@@ -12,10 +15,9 @@ import org.logdiff.analysis.report.OffsetRange;
  *
  * @param entries by offset
  * @param readable offsets at which some copy has a record that was read
- * @param isEndKnown whether two copies, read without trouble, end at the same offset and none goes
- *     further
+ * @param whole the log dirs whose copies were read without trouble and go as far as any
  */
-record StateLog(List<CoordinatorEntry> entries, ReadableOffsets readable, boolean isEndKnown) {
+record StateLog(List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Path> whole) {
   StateLog {
     entries = List.copyOf(entries);
   }
@@ -38,18 +40,27 @@ record StateLog(List<CoordinatorEntry> entries, ReadableOffsets readable, boolea
       ranges.addAll(copy.readable().within(0, end - 1, Integer.MAX_VALUE));
     }
     return new StateLog(
-        List.copyOf(merged.values()), ReadableOffsets.of(ranges), isEndKnown(copies, authority));
+        List.copyOf(merged.values()), ReadableOffsets.of(ranges), whole(copies, authority));
   }
 
-  private static boolean isEndKnown(List<StateLogCopy> copies, LogLineage authority) {
+  /**
+   * Whether nothing about its transactional id follows an entry. That takes two whole copies, and
+   * one of them must have the entry: else it was compacted away for later ones, or for a tombstone.
+   */
+  boolean endsWith(CoordinatorEntry last) {
+    return whole.size() >= 2
+        && last.sightings().stream().map(Sighting::logDir).anyMatch(whole::contains);
+  }
+
+  private static Set<Path> whole(List<StateLogCopy> copies, LogLineage authority) {
     long end =
         copies.stream().mapToLong(copy -> copy.lineage().agreesUpTo(authority)).max().orElse(0);
     return copies.stream()
-            .filter(StateLogCopy::isIntact)
-            .filter(copy -> copy.lineage().logEndOffset() == end)
-            .filter(copy -> copy.lineage().agreesUpTo(authority) == end)
-            .count()
-        >= 2;
+        .filter(StateLogCopy::isIntact)
+        .filter(copy -> copy.lineage().logEndOffset() == end)
+        .filter(copy -> copy.lineage().agreesUpTo(authority) == end)
+        .map(StateLogCopy::logDir)
+        .collect(Collectors.toSet());
   }
 
   private static CoordinatorEntry replicated(CoordinatorEntry entry, long highWatermark) {

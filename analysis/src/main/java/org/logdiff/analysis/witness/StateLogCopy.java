@@ -185,4 +185,8 @@ final class StateLogCopy implements RecordVisitor {
   OptionalLong highWatermark() {
     return highWatermark;
   }
+
+  Path logDir() {
+    return logDir;
+  }
 }

@@ -1,7 +1,9 @@
 package org.logdiff.analysis.witness;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -12,6 +14,8 @@ import org.logdiff.format.internal.TransactionStatus;
  * states it writes, and knows the truth about each transaction.
  */
 final class Coordinator {
+  private static final Path LOG_DIR = Path.of("kafka1");
+
   static final long FIRST_PRODUCER_ID = 1_000;
 
   /** A state that was written. */
@@ -191,7 +195,11 @@ final class Coordinator {
                         || record.state().previousProducerId() == producerId)
             .map(Coordinator::entry)
             .toList();
-    return ProducerHistory.of(producerId, entries, new StateLog(entries, readable, isEndKnown));
+    return ProducerHistory.of(
+        producerId,
+        entries,
+        new StateLog(
+            entries, readable, isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of()));
   }
 
   private static CoordinatorEntry entry(Written record) {
@@ -202,6 +210,6 @@ final class Coordinator {
         record.timestampMs(),
         record.state(),
         true,
-        List.of());
+        List.of(new Sighting(LOG_DIR, LOG_DIR.resolve("0.log"), 0, 0)));
   }
 }
