@@ -162,6 +162,16 @@ final class RemedyPlan {
   }
 
   private Action rebuild(String replica) {
+    if (topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
+      return new Action(
+          "Replace the metadata log of " + replica,
+          List.of(
+              new Step(
+                  "See that a majority of the controllers runs without this node:",
+                  "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --replication"),
+              new Step("Then " + Rebuild.steps(partition.partition()))),
+          "While a controller is stopped, the quorum has one voter fewer.");
+    }
     String sources = Words.or(trust.right().stream().map(this::broker).toList());
     return new Action(
         "Rebuild " + replica + " from " + Words.or(trust.right()),

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -192,6 +193,16 @@ class OverallRemedyTest {
     assertEquals(
         List.of("Pause compaction first", "Rebuild k2 from k1 or k3", "Resume compaction last"),
         remedy.actions().stream().map(OverallRemedy.Action::title).toList());
+  }
+
+  @Test
+  void theMetadataLogIsNeverMovedAway() {
+    String actions =
+        OverallRemedy.of(partition("__cluster_metadata-0", "DAMAGED_BATCH k2"))
+            .actions()
+            .toString();
+    assertTrue(actions.contains("kafka-metadata-quorum.sh"), actions);
+    assertFalse(actions.contains("mv ") || actions.contains("kafka-topics.sh"), actions);
   }
 
   private static PartitionReport partition(String found) {
