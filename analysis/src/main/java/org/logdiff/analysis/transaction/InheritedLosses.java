@@ -339,7 +339,9 @@ public final class InheritedLosses {
       return Optional.of(new Witness(holder, Proof.MARKER, next.get().firstOffset()));
     }
     for (int s = 0; s < ranges.size(); s++) {
-      if (s == r) {
+      // What the logs of both have open, though a snapshot has it ended, is no difference.
+      if (open.get(s).stream()
+          .anyMatch(other -> other.firstOffset() == transaction.firstOffset())) {
         continue;
       }
       if (hasLetDataGo(s, transaction)) {
