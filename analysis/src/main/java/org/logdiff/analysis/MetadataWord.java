@@ -45,9 +45,8 @@ final class MetadataWord implements ClusterWord {
     if (wasCompacted) {
       return Policy.COMPACTED;
     }
-    return topic.created().isSnapshot() && policies.isEmpty()
-        ? Policy.UNKNOWN
-        : Policy.NEVER_COMPACTED;
+    // A snapshot does not show what the policy was before.
+    return topic.created().isSnapshot() ? Policy.UNKNOWN : Policy.NEVER_COMPACTED;
   }
 
   @Override
