@@ -76,7 +76,7 @@ class HarmlessHistoriesTest {
   @CsvSource({"1, 2, 3", "2, 3, 1", "3, 1, 2"})
   void aTailHidesNoLostTombstoneOfTheOthers(int withTail, int late, int sound) {
     String text =
-        "leader %1$d | k=1 | kill %2$d | k=- j=1 | clean | back %2$d | kill %2$d | kill %3$d | k=2 | unclean %3$d | i=1 | back %2$d"
+        "leader %1$d | k=1 | kill %2$d | k=- j=1 | clean | back %2$d | kill %2$d | kill %3$d | k=2 | unclean %3$d | i=1 | back %2$d | away %2$d | back %2$d"
             .formatted(withTail, late, sound);
     assertEquals(
         Set.of(

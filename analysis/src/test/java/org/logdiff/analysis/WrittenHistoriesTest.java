@@ -683,9 +683,9 @@ class WrittenHistoriesTest {
             p1: [k0=- k3=- k1=v34] | back 2 from 1 | p2: begin | p2: k0=- | p1: commit | p2: commit
             roll 2 | pass 2 | fullpass 2 | wait 1000 | fullpass 2
             """,
-            "lost-tombstone on kafka2 at 4-5,7",
-            "lost-commit-marker on kafka1 at 5");
-    assertTrue(hasReading(findings.get(0), FindingKind.LOST_COMMIT_MARKER));
+            "disputed-value on null at 0");
+    assertTrue(
+        findings.stream().allMatch(each -> hasReading(each, FindingKind.LOST_COMMIT_MARKER)));
   }
 
   /** Either both committed, or the first lost an ABORT besides: the first explains as much. */

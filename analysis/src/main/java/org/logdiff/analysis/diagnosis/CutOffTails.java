@@ -2,10 +2,12 @@ package org.logdiff.analysis.diagnosis;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
@@ -110,11 +112,19 @@ public final class CutOffTails {
         context.cluster().leadership().uncleanElectionsAfter(epoch).stream()
             .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
             .toList();
-    if (elections.isEmpty()) {
-      return context.knowsElectionsAfter(epoch) || context.statement().hadNoUncleanElection()
-          ? Sign.NONE
-          : withoutMetadata(value, losers, epoch);
-    }
+    Sign ofUnknown =
+        context.knowsElectionsAfter(epoch) || context.statement().hadNoUncleanElection()
+            ? Sign.NONE
+            : withoutMetadata(value, losers, epoch);
+    // A trimmed metadata log can have one unclean election, and lack an earlier one.
+    return elections.isEmpty()
+        ? ofUnknown
+        : Collections.max(List.of(ofUnknown, after(elections, value, losers)));
+  }
+
+  private Sign after(List<PartitionEvent> elections, KeyRecord value, List<Integer> losers)
+      throws IOException {
+    long offset = value.offset();
     int first = elections.get(0).leaderEpoch();
     long cut = context.startOfEpoch(first);
     if (losers.stream().anyMatch(loser -> context.receivedAllSinceEpoch(loser, first))
@@ -155,7 +165,9 @@ public final class CutOffTails {
   }
 
   /**
-   * Any election may have been unclean. Message formats before magic 2 show no elections at all.
+   * Any election may have been unclean. Message formats before magic 2 show no elections at all. It
+   * is as likely as a missed tombstone if the setting allows it, if it blames fewer replicas, if a
+   * holder stopped just where its next epoch begins, or if the losers show a truncation.
    */
   private Sign withoutMetadata(KeyRecord value, List<Integer> losers, int epoch)
       throws IOException {
@@ -166,9 +178,13 @@ public final class CutOffTails {
     }
     boolean isAsLikely =
         (epoch >= 0 && context.isUncleanElectionSetTo(true))
-            || (losers.size() < holders(value).count()
-                && holders(value)
-                    .noneMatch(r -> outages.above(offset).presence(r) == Presence.AWAY))
+            || losers.size() < holders(value).filter(r -> !context.isBehind(r)).count()
+            || holders(value)
+                .anyMatch(
+                    r ->
+                        outages.lastStopOffset(r).equals(OptionalLong.of(cut))
+                            && context.replicas().get(r).leaderEpochs().nextStartAbove(cut - 1)
+                                == cut)
             || losers.stream()
                 .allMatch(loser -> seemsTruncated(context.replicas().get(loser), offset));
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;

@@ -381,7 +381,9 @@ public final class OutcomeDecisions {
             && !isContradictory
             && !isOutweighed;
     boolean isByCoordinator =
-        !isByKeys && part.decision().isPresent() && (committed > 0 || isCertainlyLost(part));
+        !isByKeys
+            && part.decision().filter(hint -> !isAgainstIsr(part, hint.isCommit())).isPresent()
+            && (committed > 0 || isCertainlyLost(part));
     // What has not gone wrong yet decides nothing. But where there is no marker to go by, the
     // outcome is taken that leaves less to be said.
     boolean isLikelierCommit =

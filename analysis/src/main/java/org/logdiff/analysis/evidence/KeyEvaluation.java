@@ -208,9 +208,10 @@ public final class KeyEvaluation {
                     && !ranges.get(r).mayHideAtOrAbove(offset)
                     && !ranges.get(r).partsAtEnd()
                     && lastOffsetOn(r) < offset);
-    return !marker.rulesOut(
-        lacking.contains(replica) ? lacking : List.of(replica),
-        replicas(r -> lastOffsetOn(r) == offset));
+    List<Integer> suspects = lacking.contains(replica) ? lacking : List.of(replica);
+    KeyRecord value = history.at(offset);
+    return !marker.rulesOut(suspects, replicas(r -> value != null && value.isOn(r)))
+        && marker.mayBeLackedBy(suspects, replicas(r -> lastOffsetOn(r) == offset));
   }
 
   private long lastOffsetOn(int replica) {

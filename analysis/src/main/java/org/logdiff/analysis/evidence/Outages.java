@@ -130,11 +130,18 @@ public final class Outages {
     /**
      * Whether it is ruled out that some replicas have all missed it.
      *
-     * @param others that have not, if so; otherwise it would be these that have missed something
+     * @param others otherwise it would be these that have missed something
      */
     public boolean rulesOut(List<Integer> suspects, List<Integer> others) {
-      return Outages.rulesOut(suspects, this::presence, others, above(offset)::presence)
-          || (isKnown() && !isr.allows(possible(), nodes(suspects), nodes(others)));
+      return Outages.rulesOut(suspects, this::presence, others, above(offset)::presence);
+    }
+
+    /**
+     * Whether the metadata has an order of absences and copies after which some replicas lack it
+     * and others do not. True where it does not cover all the time.
+     */
+    public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
+      return !isKnown() || isr.allows(possible(), nodes(suspects), nodes(notBy));
     }
 
     /** Whether that is ruled out, though none of the suspects is known to have been in sync. */

@@ -98,13 +98,6 @@ public final class PartingFindings {
                   + " begins anew at 0: an empty replica has led, as after a disk was replaced",
               "5.4"));
     }
-    if (!parting.isUncommitted() && context.statement().hadNoUncleanElection()) {
-      steps.add(
-          new Step(
-              Confidence.DERIVED,
-              "the files contradict --no-unclean-election, so it is not relied on here",
-              "5.4"));
-    }
     FindingKind kind = kind(parting.fate());
     Finding finding =
         builder(

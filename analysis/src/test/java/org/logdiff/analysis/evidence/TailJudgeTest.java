@@ -148,7 +148,12 @@ class TailJudgeTest {
     assertEquals(
         verdict == Verdict.UNDETERMINED,
         String.join(" ", finding.remedy()).endsWith("--no-unclean-election."));
-    assertEquals(isStated, ComparedHistory.words(finding).contains("--no-unclean-election"));
+    assertEquals(
+        isStated && verdict == Verdict.CONSISTENT,
+        ComparedHistory.words(finding).contains("--no-unclean-election"));
+    assertEquals(
+        isStated && verdict == Verdict.INCONSISTENT,
+        !report.background().premises().contradictions().isEmpty());
   }
 
   @Test
