@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
@@ -32,6 +36,9 @@ class OutagesTest {
   /** A restart of each broker erases the snapshots of earlier ones. */
   private static final String RESTARTS =
       " | z=1 | away 1 | back 1 | away 2 | back 2 | away 3 | back 3 | z=2 | z=3 | clean";
+
+  private static final String WITHOUT_TRANSACTIONS =
+      "k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | y=1 | away 3 | back 3 | x=1 | leader 3 | x=2 | clean";
 
   /** Broker 3 misses the ABORT of a tombstone, and nothing is left of that transaction. */
   private static final String MISSED_ABORT =
@@ -114,6 +121,31 @@ class OutagesTest {
       assertFalse(premises(report).contradictions().isEmpty());
       assertFalse(Trust.of(report).right().contains("kafka2"));
       assertEquals(List.of(), premises(report).stated());
+    }
+  }
+
+  @Test
+  void aStatementThatLeavesNoCauseDecidesNothing() {
+    PartitionReport report = stating(WITHOUT_TRANSACTIONS, true, "1", "3");
+    assertFalse(premises(report).contradictions().isEmpty());
+    assertEquals(List.of(), Trust.of(report).right());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, LOST_TOMBSTONE", "true, DISPUTED_VALUE"})
+  void theSettingForUncleanElectionsOnlyRanks(boolean isEnabled, FindingKind kind)
+      throws Exception {
+    try (RamDirectory directory = new RamDirectory()) {
+      ComparisonRequest.Builder request =
+          ComparisonRequest.builder()
+              .memoryBytes(1 << 20)
+              .config(GivenConfig.of(List.of("unclean.leader.election.enable=" + isEnabled)));
+      new RealLife(History.history(WITHOUT_TRANSACTIONS), SEED)
+          .write(directory.path(), Knowledge.NO_METADATA)
+          .forEach(request::broker);
+      PartitionReport report = Comparison.run(request.build(), Progress.NONE).partitions().get(0);
+      assertEquals(kind, report.findings().get(0).kind());
+      assertEquals(List.of(), Trust.of(report).right());
     }
   }
 

@@ -85,6 +85,18 @@ class StatementOptionsTest {
     assertTrue(run(0, command).out().contains("The evidence holds."));
   }
 
+  @Test
+  void aClusterOnZooKeeperIsNotAskedForAMetadataLog() {
+    Sample sample = Samples.named("lost-tombstone-and-abort-zookeeper");
+    String first = sample.broker("kafka1").toString();
+    String second = sample.broker("kafka2").toString();
+    String decided = run(1, List.of(first, second, sample.broker("kafka3").toString())).out();
+    assertTrue(decided.contains("Right: kafka1 and kafka3"), decided);
+    String open = run(1, List.of(first, second)).out();
+    assertTrue(open.contains("state-change.log"), open);
+    assertFalse(open.contains("__cluster_metadata"), open);
+  }
+
   private JsonNode partition(int status, String... options) throws IOException {
     List<String> all = new ArrayList<>(List.of(options));
     all.addAll(List.of("--json", "-"));

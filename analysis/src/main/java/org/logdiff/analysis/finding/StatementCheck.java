@@ -2,11 +2,11 @@ package org.logdiff.analysis.finding;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.evidence.Outages;
@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Words;
 
@@ -69,14 +70,39 @@ public final class StatementCheck {
   public List<String> contradictions(PartitionReport unaided, PartitionReport aided) {
     long lowest = FindingOffsets.lowest(unaided);
     List<Finding> blamed = takingAnOutage(unaided, aided);
-    return Stream.concat(
-            context.statement().hadNoUncleanElection()
-                ? ofElections(unaided, lowest).stream()
-                : Stream.empty(),
-            IntStream.range(0, context.replicas().size())
-                .boxed()
-                .flatMap(r -> ofOutages(r, lowest, blamed).stream()))
+    List<String> all = new ArrayList<>();
+    if (context.statement().hadNoUncleanElection()) {
+      ofElections(unaided, lowest).ifPresent(all::add);
+    }
+    for (int r = 0; r < context.replicas().size(); r++) {
+      ofOutages(r, lowest, blamed).ifPresent(all::add);
+    }
+    return all.isEmpty() ? withoutCause(unaided, aided) : all;
+  }
+
+  /** A statement may choose among the causes that the files allow, and not leave none at all. */
+  private List<String> withoutCause(PartitionReport unaided, PartitionReport aided) {
+    Set<String> suspected = new HashSet<>();
+    for (Finding finding : unaided.findings()) {
+      suspected.add(finding.replica());
+      finding.readings().stream()
+          .filter(this::isLeft)
+          .map(Reading::replica)
+          .forEach(suspected::add);
+    }
+    unaided.notExamined().forEach(note -> suspected.add(note.replica()));
+    return aided.findings().stream()
+        .filter(finding -> finding.kind() == FindingKind.UNEXPLAINED_LOSS)
+        .map(Finding::replica)
+        .filter(replica -> !suspected.contains(replica))
+        .distinct()
+        .map(replica -> "by it, nothing could explain what " + replica + " lacks")
         .toList();
+  }
+
+  private boolean isLeft(Reading reading) {
+    return !context.statement().hadNoUncleanElection()
+        || reading.faults().stream().noneMatch(fault -> fault.event() == LifeEvent.TAIL_CUT_OFF);
   }
 
   /** What the files alone leave no doubt of, and what follows from the statement. */

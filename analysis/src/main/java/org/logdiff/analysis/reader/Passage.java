@@ -75,7 +75,7 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
         before,
         after,
         possible.isEmpty()
-            ? "__cluster_metadata does not tell who led"
+            ? "no metadata log tells who was the leader"
             : before == null
                 ? "no earlier commit is left, and " + replica + " had led by then"
                 : replica + " led at about that time");

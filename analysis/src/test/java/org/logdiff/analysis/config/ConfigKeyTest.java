@@ -38,6 +38,8 @@ class ConfigKeyTest {
           "compact,delete",
           "delete, compact",
           "compact,x",
+          "true",
+          "false",
           "abc");
 
   /** What is refused here though Kafka takes it, since it means nothing. */
@@ -57,6 +59,9 @@ class ConfigKeyTest {
                   "9223372036854775807",
                   "9223372036854775808"));
 
+  /** Kafka 4 does not have it. */
+  private static final String GONE_WITH_ZOOKEEPER = "ZOOKEEPER_METADATA_MIGRATION_ENABLE";
+
   /** What earlier releases took. */
   private static final Map<ConfigKey, List<String>> TAKEN =
       Map.of(ConfigKey.SEGMENT_BYTES, List.of("14"));
@@ -70,7 +75,7 @@ class ConfigKeyTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = GONE_WITH_ZOOKEEPER)
   void defaults(ConfigKey key) throws Exception {
     Object ours = ConfigDef.parseType(key.kafkaName(), key.defaultText(), kafkaKey(key).type);
     assertEquals(kafkaKey(key).defaultValue, ours);
@@ -78,7 +83,7 @@ class ConfigKeyTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = GONE_WITH_ZOOKEEPER)
   void bounds(ConfigKey key) {
     for (String text : TEXTS) {
       boolean isTaken = isTaken(key, text) && !REFUSED.getOrDefault(key, List.of()).contains(text);
@@ -123,9 +128,14 @@ class ConfigKeyTest {
     assertTrue(
         LogConfig.configDefCopy().configKeys().keySet().containsAll(key.topicNames()),
         key.topicNames()::toString);
-    for (var synonym : ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.get(key.kafkaName())) {
+    for (var synonym :
+        ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.getOrDefault(
+            key.kafkaName(), List.of())) {
       assertTrue(key.brokerNames().contains(synonym.name()));
-      String text = key == ConfigKey.MIN_CLEANABLE_DIRTY_RATIO ? "1" : "14";
+      String text =
+          key == ConfigKey.MIN_CLEANABLE_DIRTY_RATIO
+              ? "1"
+              : key.defaultText().equals("false") ? "true" : "14";
       if (key != ConfigKey.CLEANUP_POLICY) {
         assertEquals(synonym.converter().apply(text), key.read(synonym.name(), text));
       }
