@@ -121,7 +121,10 @@ final class FleetCommand extends ConsoleCommand {
       }
       FleetSummary summary = results.merge();
       if (merges) {
-        new ShardStates(files).merge(summary);
+        if (!new ShardStates(files).merge(summary)) {
+          console.complain(
+              "no shard has run since the last merge, so these are the same results again");
+        }
       }
       FleetRenderer.publish(summary, files, console);
       return ExitStatus.of(summary).code();

@@ -138,7 +138,7 @@ class CoverageTest {
     Path out = folder.resolve("out");
     run("fleet", evidence, "--out", out, "--shard", "0/1");
     assertRun(0, "Verdict: consistent", run("fleet", "--merge", "--out", out));
-    assertRun(2, "none has run since the last merge", run("fleet", "--merge", "--out", out));
+    assertRun(0, "no shard has run since the last merge", run("fleet", "--merge", "--out", out));
     assertEquals(
         2, run("fleet", folder.resolve("unmounted"), "--out", out, "--shard", "0/1").status());
     assertRun(2, "shard 0/1: it failed", run("fleet", "--merge", "--out", out));

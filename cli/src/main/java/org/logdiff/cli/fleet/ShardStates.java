@@ -36,8 +36,10 @@ public final class ShardStates {
   /**
    * Tells the summary of shards whose results may be those of an earlier run. A shard that has not
    * run at all is no failure if another has: that one has seen that the files are the same.
+   *
+   * @return whether any has run since the last merge
    */
-  public void merge(FleetSummary summary) throws IOException {
+  public boolean merge(FleetSummary summary) throws IOException {
     int count =
         read(COUNT).filter(text -> text.matches("\\d{1,6}")).map(Integer::valueOf).orElse(0);
     boolean hasAnyRun = count == 0;
@@ -52,11 +54,7 @@ public final class ShardStates {
             "it failed or is still running, so its rows may be those of an earlier run; run it again");
       }
     }
-    if (!hasAnyRun) {
-      summary.fail(
-          "all shards",
-          "none has run since the last merge, so these are its results again; run the shards first");
-    }
+    return hasAnyRun;
   }
 
   private static String nameOf(int index, int count) {
