@@ -271,7 +271,14 @@ public final class InheritedLosses {
     Candidates gaps = isProven ? Candidates.NONE : gapsBetween(transaction.lastOffset(), before);
     List<OffsetRange> places = new ArrayList<>(gaps.ranges());
     end.ifPresent(e -> places.add(new OffsetRange(e.firstOffset(), e.firstOffset())));
-    if (places.isEmpty()) {
+    // An end that a replica has not fetched yet may lie in what is damaged or was not copied.
+    boolean mayStillCome =
+        places.stream()
+            .filter(place -> place.last() >= ranges.get(r).end())
+            .anyMatch(
+                place ->
+                    ranges.stream().anyMatch(range -> range.mayHide(place.first(), place.last())));
+    if (places.isEmpty() || mayStillCome) {
       return false;
     }
     fate(r, transaction.producerId(), places.get(0).first(), places.get(places.size() - 1).last())
