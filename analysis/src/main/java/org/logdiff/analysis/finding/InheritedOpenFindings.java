@@ -83,7 +83,7 @@ public final class InheritedOpenFindings {
                   + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. See what would release it: "
                   + list;
           case OUTDATED_SNAPSHOT ->
-              "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. A broker that starts with these files takes the transaction for open";
+              "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. Otherwise logdiff start tells what the broker does with them";
         };
     boolean isHarmless =
         stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING
