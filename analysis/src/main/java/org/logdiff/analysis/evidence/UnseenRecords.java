@@ -22,6 +22,12 @@ import org.logdiff.analysis.transaction.TransactionLedger;
 public final class UnseenRecords {
   private static final int CANDIDATES = 1000;
 
+  /**
+   * So many ends of one producer are held against the outages for a key. Any further one counts as
+   * possible, so that the work does not grow with keys times transactions.
+   */
+  private static final int ENDS_TRIED = 32;
+
   private final TransactionLedger ledger;
   private final List<ReplicaRange> ranges;
   private final RecordGaps gaps;
@@ -121,9 +127,15 @@ public final class UnseenRecords {
       if (ofProducer.get(0).before() <= offset + 1 || found.size() == most) {
         break;
       }
-      MissedEnd.above(ofProducer, offset + 1).stream()
-          .filter(missed -> hasRoom(missed, offset) && isPossible.test(missed))
+      List<MissedEnd> withRoom =
+          MissedEnd.above(ofProducer, offset + 1).stream()
+              .filter(missed -> hasRoom(missed, offset))
+              .limit(ENDS_TRIED + 1L)
+              .toList();
+      withRoom.stream()
+          .filter(isPossible)
           .findFirst()
+          .or(() -> withRoom.stream().skip(ENDS_TRIED).findFirst())
           .ifPresent(missed -> found.putIfAbsent(missed.producerId(), missed.withRecordGone()));
     }
     return List.copyOf(found.values());
