@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.align.ParallelWalk;
-import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.diagnosis.Diagnosis;
 import org.logdiff.analysis.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.evidence.EvidenceScan;
@@ -50,8 +49,7 @@ public final class PartitionComparison implements AutoCloseable {
   public PartitionReport run() throws IOException {
     PartitionReport unaided = judge(request.withoutStatement());
     Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
-    if (request.statement().equals(OperatorStatement.NONE)
-        || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
+    if (request.statement().isEmpty() || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
       return with(unaided, new Premises(List.of(), List.of(), question));
     }
     List<OutcomeDecisions.Decision> settledUnaided = settled;

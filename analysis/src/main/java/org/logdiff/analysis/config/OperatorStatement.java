@@ -17,6 +17,11 @@ public record OperatorStatement(boolean hadNoUncleanElection, Optional<List<Outa
     outages = outages.map(List::copyOf);
   }
 
+  /** Whether nothing is stated. */
+  public boolean isEmpty() {
+    return !hadNoUncleanElection && outages.isEmpty();
+  }
+
   /**
    * A broker was away: out of the ISR for {@code delete.retention.ms} or longer, or it copied its
    * replica anew, as after a reassignment or on a new disk.

@@ -21,7 +21,7 @@ final class IsrHistory {
 
   private final List<PartitionEvent> events;
   private final List<Integer> nodes;
-  private final Map<Absences, Set<Integer>> answers = new HashMap<>();
+  private final Map<List<Long>, Set<Integer>> answers = new HashMap<>();
 
   /**
    * The absences in which it can have been missed.
@@ -43,7 +43,11 @@ final class IsrHistory {
     }
     int lack = mask(lacking);
     int have = mask(having);
-    return answers.computeIfAbsent(absences, this::follow).stream()
+    // No record as the key: the methods that the JVM makes for one cost a short run time (decision
+    // 18).
+    List<Long> key =
+        List.of((long) absences.firstEvent, (long) absences.lastEvent, absences.shortestMs);
+    return answers.computeIfAbsent(key, any -> follow(absences)).stream()
         .anyMatch(state -> (state & lack) == lack && (state & have) == 0);
   }
 
