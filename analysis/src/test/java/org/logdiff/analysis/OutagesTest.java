@@ -149,6 +149,25 @@ class OutagesTest {
     }
   }
 
+  /** Replica 1 lacks k1 for its tail; by the keys alone, the transaction was aborted. */
+  @Test
+  void keysMakeNobodyRightWhoMayHaveLostThemInAnUncleanElection() {
+    PartitionReport report =
+        stating(
+            """
+        replicas 3 | brokers 3 | copy 2 below 0 | p2: begin | p3: commit | p2: fence | back 2 | p3: begin
+        p3: [=v13 k1=v14] | p2: commit | p3: commit | cut 2 | [k0=- k1=- k0=-]gzip | roll 1 | pass 1
+        unclean 2 at once | back 1 | p2: begin | p2: k2=v23 | copy 3 below 3 | p2: commit | p3: begin
+        p3: [k1=- k2=-] | k0=- | p3: abort | roll 1 | fullpass 1 | roll 2 | fullpass 2 | fullpass 1
+        fullpass 2 | wait 1000 | fullpass 1 | fullpass 2
+        """,
+            false,
+            "2",
+            "3");
+    assertEquals(List.of(), Trust.of(report).right());
+    assertEquals(List.of("--no-unclean-election"), premises(report).question().options());
+  }
+
   @Test
   void aMissedAbortWithoutATraceBlamesNobodyUntilItIsKnownWhoWasAway() {
     PartitionReport unaided = compare(MISSED_ABORT, Knowledge.NO_METADATA);

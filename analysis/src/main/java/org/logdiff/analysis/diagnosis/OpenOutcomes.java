@@ -3,7 +3,9 @@ package org.logdiff.analysis.diagnosis;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
@@ -51,19 +53,17 @@ final class OpenOutcomes {
       for (KeyEvaluation key : keys.touchedBy(tried.part)) {
         for (KeyJudgement judgement : key.judge(tried.reading)) {
           Difference difference = Difference.of(key, judgement, tried.reading);
-          atFault(difference, tried).stream()
-              .filter(named::add)
+          atFault(difference, tried)
               .forEach(
-                  replica ->
+                  (replica, why) -> {
+                    if (named.add(replica)) {
                       doubts.add(
                           new Explanation(
                               difference,
-                              List.of(
-                                  new Story(
-                                      replica,
-                                      Story.Support.ORDINARY,
-                                      Story.Harmless.OUTCOME_OPEN)),
-                              -1)));
+                              List.of(new Story(replica, Story.Support.ORDINARY, why)),
+                              -1));
+                    }
+                  });
         }
       }
     }
@@ -100,14 +100,32 @@ final class OpenOutcomes {
    * An outcome that needs more faults counts only against those whose own lives can have cost them
    * the value.
    */
-  private List<Integer> atFault(Difference difference, Tried tried) throws IOException {
-    List<Integer> replicas = new ArrayList<>(tails.likelyAmong(difference));
-    if (difference.judgement().row() == KeyCase.D && aborts.isAsLikely(difference)) {
-      replicas.addAll(difference.losers());
+  private Map<Integer, Story.Harmless> atFault(Difference difference, Tried tried)
+      throws IOException {
+    Map<Integer, Story.Harmless> replicas = new LinkedHashMap<>();
+    tails.likelyAmong(difference).forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
+    if (difference.judgement().row() == KeyCase.D) {
+      if (aborts.isAsLikely(difference)) {
+        difference.losers().forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
+      } else if (isEndTold(tried.part) && tails.sign(difference) != CutOffTails.Sign.NONE) {
+        difference.losers().forEach(r -> replicas.putIfAbsent(r, Story.Harmless.MAY_BE_CUT_OFF));
+      }
     }
     if (tried.isAsLikely) {
-      replicas.add(difference.judgement().replica());
+      replicas.put(difference.judgement().replica(), Story.Harmless.OUTCOME_OPEN);
     }
     return replicas;
+  }
+
+  /** Whether the outcome that was taken blames a replica for the end of a part. */
+  private boolean isEndTold(TransactionPart part) {
+    boolean isCommit = decisions.reading().isCommitted(part);
+    return IntStream.range(0, Integer.SIZE)
+        .anyMatch(
+            r ->
+                transactions
+                    .loss(part, r)
+                    .map(loss -> LostEnds.counts(loss, decisions))
+                    .orElseGet(() -> transactions.endsOtherwise(r, part, isCommit)));
   }
 }

@@ -46,7 +46,7 @@ public final class InheritedOpenFindings {
   }
 
   List<Finding> of(InheritedLosses open) throws IOException {
-    open.unexplained().forEach(each -> notes.add(note(each)));
+
     List<Finding> findings = new ArrayList<>();
     for (InheritedLoss loss : open.losses()) {
       findings.add(finding(loss));
@@ -54,7 +54,14 @@ public final class InheritedOpenFindings {
     return findings;
   }
 
-  private NotExamined note(UnexplainedOpen stuck) {
+  /**
+   * @param needsSource whether a replica is to be rebuilt: then none that may be stuck is a source
+   */
+  void noteUnexplained(InheritedLosses open, boolean needsSource) {
+    open.unexplained().forEach(each -> notes.add(note(each, needsSource)));
+  }
+
+  private NotExamined note(UnexplainedOpen stuck, boolean needsSource) {
     String name = context.name(stuck.replica());
     OpenAtLogEnd open = stuck.open();
     String notOpen = "it is not open on " + context.names(stuck.notOpenMask());
@@ -86,8 +93,9 @@ public final class InheritedOpenFindings {
               "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. Otherwise logdiff start tells what the broker does with them";
         };
     boolean isHarmless =
-        stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING
-            || stuck.reason() == UnexplainedOpen.Reason.BEGINS_LATER_ELSEWHERE;
+        !needsSource
+            && (stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING
+                || stuck.reason() == UnexplainedOpen.Reason.BEGINS_LATER_ELSEWHERE);
     return new NotExamined(
         name,
         "the transaction of producer %d from offset %d, which holds the last stable offset at %d"

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.Story;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Finding;
@@ -63,6 +64,8 @@ public final class OpenQuestion {
             .toList();
     mayBeOfElection =
         has(FindingKind.POSSIBLY_COMMITTED_TAIL)
+            || report.notExamined().stream()
+                .anyMatch(note -> ValueFindings.isFor(note, Story.Harmless.MAY_BE_CUT_OFF))
             || alternatives.stream().anyMatch(each -> isBy(each, LifeEvent.TAIL_CUT_OFF));
   }
 
@@ -139,7 +142,7 @@ public final class OpenQuestion {
                                 || (isBy(each, LifeEvent.AWAY) && !mayBeOfElection))
                     .map(Reading::replica),
                 report.notExamined().stream()
-                    .filter(ValueFindings::isOfOpenOutcome)
+                    .filter(note -> ValueFindings.isFor(note, Story.Harmless.OUTCOME_OPEN))
                     .map(note -> note.replica()))
             .collect(Collectors.toSet());
     return context.statement().outages().isEmpty()

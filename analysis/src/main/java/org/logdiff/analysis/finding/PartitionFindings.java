@@ -31,6 +31,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.scan.Survey;
@@ -68,7 +69,16 @@ public final class PartitionFindings {
    * @param diagnosis empty if nothing is suspicious
    */
   public PartitionReport report(Optional<Diagnosis> diagnosis) throws IOException {
-    List<Finding> findings = ofLogs();
+    InheritedLosses open =
+        new InheritedLosses(
+            replicas,
+            ranges,
+            context.lastStableOffsets(),
+            survey.events,
+            evidence.transactions().ledger(),
+            evidence.transactions().losses(),
+            coordinator);
+    List<Finding> findings = ofLogs(open);
     if (diagnosis.isPresent()) {
       AbsencesOfLoss absences = new AbsencesOfLoss(context);
       List<Finding> losses =
@@ -85,6 +95,8 @@ public final class PartitionFindings {
               context.partition(), context.topicId(), missing.replica(), missing.segment()));
     }
     new GapLaw(replicas, ranges).enforce(findings, notes);
+    new InheritedOpenFindings(context, notes)
+        .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
     noteKeysLeftOut(evidence.suspects());
     noteLostWitnesses(findings);
     noteKeptData();
@@ -126,22 +138,13 @@ public final class PartitionFindings {
   }
 
   /** What the logs show without any key. */
-  private List<Finding> ofLogs() throws IOException {
+  private List<Finding> ofLogs(InheritedLosses open) throws IOException {
     PartitionTransactions transactions = evidence.transactions();
     LogFindings logFindings = new LogFindings(context, survey, notes);
     List<Finding> findings = new ArrayList<>(logFindings.findings());
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    InheritedLosses open =
-        new InheritedLosses(
-            replicas,
-            ranges,
-            context.lastStableOffsets(),
-            survey.events,
-            transactions.ledger(),
-            transactions.losses(),
-            coordinator);
     new OpenOnAll(context, transactions, open, survey.events).finding().ifPresent(findings::add);
     findings.addAll(new InheritedOpenFindings(context, notes).of(open));
     findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));

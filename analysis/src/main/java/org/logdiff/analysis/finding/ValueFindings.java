@@ -156,9 +156,9 @@ final class ValueFindings {
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 
-  /** Whether a note says that a replica is in doubt by the outcome of a transaction. */
-  static boolean isOfOpenOutcome(NotExamined note) {
-    return note.why().equals(LEFT_OPEN.get(Story.Harmless.OUTCOME_OPEN));
+  /** Whether a note says that a replica is in doubt for a reason. */
+  static boolean isFor(NotExamined note, Story.Harmless why) {
+    return note.why().equals(LEFT_OPEN.get(why));
   }
 
   private void note(Explanation explanation, Story story) {
