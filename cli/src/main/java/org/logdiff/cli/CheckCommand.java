@@ -13,6 +13,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.CheckJson;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -68,6 +69,8 @@ final class CheckCommand extends ConsoleCommand {
 
   @Mixin private ConfigOption config;
 
+  @Mixin private DetailOptions details;
+
   @Mixin private FormOptions form;
 
   @Mixin private ReadingOptions reading;
@@ -80,6 +83,7 @@ final class CheckCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     CheckRequest request = request();
     String objection = form.objection(examined(request));
     if (objection != null) {

@@ -18,6 +18,7 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.CleaningJson;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.PartitionName;
@@ -130,6 +131,8 @@ final class CleanCommand extends ConsoleCommand {
               + " under examination.")
   private String write;
 
+  @Mixin private DetailOptions details;
+
   @Mixin private FormOptions output;
 
   @Mixin private ReadingOptions reading;
@@ -140,6 +143,7 @@ final class CleanCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     CleaningRequest request = request();
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));

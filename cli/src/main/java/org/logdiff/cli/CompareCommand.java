@@ -20,6 +20,7 @@ import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PageOptions;
@@ -115,6 +116,8 @@ final class CompareCommand extends ConsoleCommand {
 
   @Mixin private StatementOptions statement;
 
+  @Mixin private DetailOptions details;
+
   @Mixin private OutputOptions output;
 
   @Mixin private PageOptions pages;
@@ -142,6 +145,7 @@ final class CompareCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     ComparisonRequest request = request();
     String objection = output.objection(request.directories());
     if (objection == null) {

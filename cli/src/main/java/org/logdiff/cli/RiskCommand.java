@@ -23,6 +23,7 @@ import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.KnownFindings;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
@@ -100,6 +101,8 @@ final class RiskCommand extends ConsoleCommand {
 
   @Mixin private StatementOptions statement;
 
+  @Mixin private DetailOptions details;
+
   @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
@@ -119,6 +122,7 @@ final class RiskCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     RiskRequest request = request();
     String objection = output.objection(request.comparison().directories());
     if (objection != null) {

@@ -20,6 +20,7 @@ import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.StartJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.cli.option.Moment;
@@ -85,6 +86,8 @@ final class StartCommand extends ConsoleCommand {
   private String release;
 
   @Mixin private ConfigOption config;
+  @Mixin private DetailOptions details;
+
   @Mixin private FormOptions form;
   @Mixin private ReadingOptions reading;
 
@@ -94,6 +97,7 @@ final class StartCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     Optional<MetadataVersions> readable =
         release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
     if (readable.isEmpty()) {

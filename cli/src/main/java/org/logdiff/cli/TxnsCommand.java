@@ -14,6 +14,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.PartitionName;
 import org.logdiff.cli.option.ReadingOptions;
@@ -101,6 +102,8 @@ final class TxnsCommand extends ConsoleCommand {
           "How many ended transactions to list, the last ones; open ones always are. Default: 100.")
   private int limit;
 
+  @Mixin private DetailOptions details;
+
   @Mixin private FormOptions output;
 
   @Mixin private ReadingOptions reading;
@@ -111,6 +114,7 @@ final class TxnsCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    details.given(spec.commandLine(), console);
     TransactionsRequest request = request();
     if (directories.size() > 1 || transactionalId != null) {
       return acrossPartitions(request.filter()).code();

@@ -12,8 +12,19 @@ public final class TestConsole {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   public final Console console;
 
+  /** One that shows all the proof, wrapped as on a terminal. */
   public TestConsole() {
-    this(false, Map.of());
+    this(false, Map.of("LOGDIFF_WIDTH", "80", "LOGDIFF_VERBOSE", "1"));
+  }
+
+  /** One that shows what the options ask for and no more, wrapped as on a terminal. */
+  public static TestConsole screen() {
+    return new TestConsole(false, Map.of("LOGDIFF_WIDTH", "80"));
+  }
+
+  /** What a pipe gets. */
+  public static TestConsole pipe() {
+    return new TestConsole(false, Map.of());
   }
 
   public TestConsole(boolean terminal, Map<String, String> environment) {

@@ -34,7 +34,7 @@ class TranscriptTest {
   private static void replay(Path file) throws IOException {
     String command = Files.readString(file).lines().findFirst().orElse("");
     assertTrue(command.startsWith(PROMPT), file + " does not begin with a command");
-    TestConsole test = new TestConsole();
+    TestConsole test = TestConsole.screen();
     int status = Program.run(test.console, command.substring(PROMPT.length()).split(" +"));
     String actual = command + "\n" + test.out() + complaints(test) + "[exit " + status + "]\n";
     Golden.check("transcripts/" + file.getFileName(), actual);

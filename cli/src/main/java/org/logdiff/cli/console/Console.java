@@ -23,6 +23,8 @@ public final class Console {
   /** A listing of a log is long: the encoder alone would write every 8 KiB. */
   private static final int WRITE_BYTES = 64 << 10;
 
+  private static final int NARROWEST_COLUMNS = 60;
+
   private final ResultStream results;
   private final Utf8Writer lines;
   private final PrintWriter out;
@@ -76,11 +78,20 @@ public final class Console {
             unicode,
             outIsTerminal && environment.getOrDefault("COLUMNS", "").matches("\\d{1,4}")
                 ? Integer.parseInt(environment.get("COLUMNS"))
-                : 0),
+                : 0,
+            lineColumns(outIsTerminal, environment.getOrDefault("LOGDIFF_WIDTH", ""))),
         Map.copyOf(environment),
         in,
         inIsTerminal,
         new Interruption());
+  }
+
+  /** What is piped is not wrapped, so that grep finds whole sentences and paths. */
+  private static int lineColumns(boolean outIsTerminal, String wanted) {
+    if (wanted.matches("\\d{1,4}")) {
+      return Math.max(NARROWEST_COLUMNS, Integer.parseInt(wanted));
+    }
+    return outIsTerminal ? Printable.USUAL_LINE_COLUMNS : Printable.UNWRAPPED;
   }
 
   private Console(

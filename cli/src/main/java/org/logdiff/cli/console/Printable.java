@@ -8,18 +8,26 @@ import org.jline.utils.WCWidth;
  * {@code \\u{N}} from there on; so do all but ASCII if the reader does not understand UTF-8.
  */
 public final class Printable {
-  private final boolean unicode;
+  /** Of text on a terminal. */
+  static final int USUAL_LINE_COLUMNS = 80;
 
+  /** Longer than any line, and with room to add an indent. */
+  static final int UNWRAPPED = Integer.MAX_VALUE / 2;
+
+  private final boolean unicode;
   private final int screenColumns;
+  private final int lineColumns;
 
   public Printable(boolean unicode) {
-    this(unicode, 0);
+    this(unicode, 0, USUAL_LINE_COLUMNS);
   }
 
   /**
    * @param screenColumns of the terminal; 0 if there is none
+   * @param lineColumns after which text is wrapped
    */
-  Printable(boolean unicode, int screenColumns) {
+  Printable(boolean unicode, int screenColumns, int lineColumns) {
+    this.lineColumns = lineColumns;
     this.screenColumns = screenColumns;
     this.unicode = unicode;
   }
@@ -101,6 +109,16 @@ public final class Printable {
 
   private static boolean isCombining(int c) {
     return Character.getType(c) == Character.NON_SPACING_MARK;
+  }
+
+  /** After which text is wrapped; more than any line has if it goes into a pipe or a file. */
+  public int lineColumns() {
+    return lineColumns;
+  }
+
+  /** Whether long lines are broken. */
+  public boolean wraps() {
+    return lineColumns != UNWRAPPED;
   }
 
   /** Of the terminal; 0 if there is none. */

@@ -142,7 +142,7 @@ public final class InspectionText implements ItemRenderer {
 
   /** A name and what it is, on two lines if they are long. */
   private void listed(String name, String what) throws IOException {
-    if (Printable.columns(page.shown(name)) + what.length() + 2 <= Page.WIDTH) {
+    if (Printable.columns(page.shown(name)) + what.length() + 2 <= page.width()) {
       page.item(0, name + ": ", what);
     } else {
       page.path(0, "", name + ":");
@@ -176,7 +176,7 @@ public final class InspectionText implements ItemRenderer {
                     + damage.stored()
                     + ", expected "
                     + damage.expected()),
-            Page.WIDTH - ENTRY_INDENT)) {
+            page.width() - ENTRY_INDENT)) {
       page.row(List.of(Page.Piece.plain("  "), new Page.Piece(Style.BAD, line)));
     }
   }

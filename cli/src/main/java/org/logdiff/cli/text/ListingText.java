@@ -58,7 +58,7 @@ public final class ListingText {
           .append(BETWEEN);
     }
     String last = row.get(row.size() - 1);
-    if (Page.WIDTH - Printable.columns(lead) >= NARROWEST_LAST) {
+    if (page.width() - Printable.columns(lead) >= NARROWEST_LAST) {
       page.item(0, lead.toString(), last);
     } else {
       page.path(0, "", lead.toString().stripTrailing());

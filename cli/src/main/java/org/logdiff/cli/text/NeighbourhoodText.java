@@ -36,7 +36,7 @@ public final class NeighbourhoodText {
     this.printable = printable;
     this.bytes = new ShownBytes(printable, LONGEST_KEY);
     this.showsKeys = showsKeys;
-    this.width = Math.min(Page.WIDTH, columns);
+    this.width = Math.min(page.width(), columns);
   }
 
   public void render(Neighbourhood found) throws IOException {

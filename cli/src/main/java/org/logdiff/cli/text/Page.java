@@ -8,15 +8,15 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 
 /**
- * Lines of at most 80 columns. All text passes through here on its way out and is made printable,
- * so nothing from the evidence can command a terminal.
+ * Lines as wide as the reader wants them. All text passes through here on its way out and is made
+ * printable, so nothing from the evidence can command a terminal.
  */
 final class Page {
-  static final int WIDTH = 80;
   private static final String CONTINUED = " \\";
 
   /** A line may not be broken within quotes. */
-  private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\\\\.|[^ ])++");
+  private static final Pattern SHELL_WORD =
+      Pattern.compile("(?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.|[^ ])++");
 
   /** A part of a line in one style. */
   record Piece(Style style, String text) {
@@ -57,7 +57,7 @@ final class Page {
     String shownLead = printable.text(lead);
     String before = " ".repeat(indent) + shownLead;
     int from = Printable.columns(before);
-    for (String line : Wrapping.of(printable.text(text), WIDTH - from)) {
+    for (String line : Wrapping.of(printable.text(text), width() - from)) {
       emit(before + line);
       before = " ".repeat(from);
     }
@@ -65,7 +65,7 @@ final class Page {
 
   /** Wrapped text in one style. */
   void heading(int indent, Style style, String text) throws IOException {
-    for (String line : Wrapping.of(printable.text(text), WIDTH - indent)) {
+    for (String line : Wrapping.of(printable.text(text), width() - indent)) {
       emit(" ".repeat(indent) + paint.apply(style, line));
     }
   }
@@ -74,7 +74,7 @@ final class Page {
   void path(int indent, String lead, String text) throws IOException {
     String before = " ".repeat(indent) + printable.text(lead);
     int from = Printable.columns(before);
-    for (String line : Wrapping.ofOneWord(printable.text(text), WIDTH - from)) {
+    for (String line : Wrapping.ofOneWord(printable.text(text), width() - from)) {
       emit(before + line);
       before = " ".repeat(from);
     }
@@ -84,7 +84,7 @@ final class Page {
   void spaced(int indent, String lead, String text) throws IOException {
     String before = " ".repeat(indent) + printable.text(lead);
     int from = Printable.columns(before);
-    for (String line : Wrapping.keepingSpaces(printable.text(text), WIDTH - from)) {
+    for (String line : Wrapping.keepingSpaces(printable.text(text), width() - from)) {
       emit(before + line);
       before = " ".repeat(from);
     }
@@ -103,7 +103,7 @@ final class Page {
             .toArray(String[]::new);
     StringBuilder line = new StringBuilder(words[0]);
     for (int i = 1; i < words.length; i++) {
-      int room = WIDTH - indent - (i + 1 < words.length ? CONTINUED.length() : 0);
+      int room = width() - indent - (i + 1 < words.length ? CONTINUED.length() : 0);
       if (Printable.columns(line) + 1 + Printable.columns(words[i]) > room) {
         emit(" ".repeat(indent) + line + CONTINUED);
         line.setLength(0);
@@ -133,8 +133,13 @@ final class Page {
     begun = true;
   }
 
+  /** After which text is wrapped. */
+  int width() {
+    return printable.lineColumns();
+  }
+
   /** Tables may use a wider terminal; prose reads better in short lines. */
   int tableWidth() {
-    return Math.max(WIDTH, printable.screenColumns());
+    return Math.max(width(), printable.screenColumns());
   }
 }

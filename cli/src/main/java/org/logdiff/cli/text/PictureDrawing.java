@@ -39,7 +39,7 @@ final class PictureDrawing {
         (row.isSubject() ? "> " : "  ") + " ".repeat(offsetColumns - offsets.length()) + offsets;
     String marks = marks(row.cells());
     int from = INDENT + before.length() + 2 + marks.length() + 2;
-    List<String> what = Wrapping.of(page.shown(row.what()), Math.max(20, Page.WIDTH - from));
+    List<String> what = Wrapping.of(page.shown(row.what()), Math.max(20, page.width() - from));
     page.row(
         List.of(
             Piece.plain(" ".repeat(INDENT) + before + "  "),

@@ -12,7 +12,11 @@ public final class Wrapping {
   public static List<String> of(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    for (String word : text.trim().split(" +")) {
+    String[] words = text.trim().split(" +");
+    if (Printable.columns(text) <= width) {
+      return List.of(String.join(" ", words));
+    }
+    for (String word : words) {
       if (!line.isEmpty() && Printable.columns(line) + 1 + Printable.columns(word) > width) {
         lines.add(line.toString());
         line.setLength(0);
@@ -30,6 +34,9 @@ public final class Wrapping {
 
   /** Breaks after spaces, all of which count, and within words that are longer than a line. */
   static List<String> keepingSpaces(String text, int width) {
+    if (Printable.columns(text) <= width) {
+      return List.of(text);
+    }
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     for (String word : text.split("(?<= )")) {

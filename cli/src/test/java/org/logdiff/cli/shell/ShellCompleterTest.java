@@ -66,7 +66,7 @@ class ShellCompleterTest {
     "cd k, kafka1/ kafka2/",
     "cd kafka2/f, kafka2/foo-0",
     "cd kafka2/foo-0/00000000000000000024.l, kafka2/foo-0/00000000000000000024.log",
-    "check --qui, --quick",
+    "check --quic, --quick",
     "inspect --kind t, tombstone",
     "diff --partition f, foo-0",
     "diff --color a, always auto",

@@ -45,7 +45,9 @@ class ShellTranscriptTest {
     arguments.add("--echo");
     lines.subList(1, lines.size()).forEach(line -> arguments.addAll(List.of("-c", line)));
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
-    Console console = new Console(screen, new Complaints(screen), false, false, true, Map.of());
+    Console console =
+        new Console(
+            screen, new Complaints(screen), false, false, true, Map.of("LOGDIFF_WIDTH", "80"));
     int status = Program.run(console, arguments.toArray(String[]::new));
     String shown = screen.toString(StandardCharsets.UTF_8);
     String name = script.getFileName().toString().replace(".script", ".txt");

@@ -1,0 +1,13 @@
+package org.logdiff.cli.console;
+
+/** How much of a result the text shows. */
+public enum Detail {
+  /** The verdict alone. */
+  QUIET,
+  /** One screen. */
+  SUMMARY,
+  /** One screen, but with the plan's checks and commands. */
+  PLAN,
+  /** The plan's commands, and all the proof. */
+  VERBOSE
+}

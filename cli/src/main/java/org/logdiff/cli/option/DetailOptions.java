@@ -1,0 +1,39 @@
+package org.logdiff.cli.option;
+
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** How much the text shows: the same for every command that gives a verdict. */
+public final class DetailOptions {
+  @Option(names = "--plan", description = "Show the plan in full, with its checks and commands.")
+  private boolean plan;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Show the proof and the full plan, not just one screen.")
+  private boolean verbose;
+
+  @Option(
+      names = {"-q", "--quiet"},
+      description = "Show only the verdict.")
+  private boolean quiet;
+
+  /** An option overrides {@code LOGDIFF_VERBOSE}. */
+  public Detail given(CommandLine command, Console console) {
+    if (quiet && (verbose || plan)) {
+      throw new ParameterException(
+          command, "--quiet cannot be combined with " + (verbose ? "--verbose" : "--plan"));
+    }
+    if (verbose) {
+      return Detail.VERBOSE;
+    } else if (plan) {
+      return Detail.PLAN;
+    } else if (quiet) {
+      return Detail.QUIET;
+    }
+    return console.variable("LOGDIFF_VERBOSE").equals("1") ? Detail.VERBOSE : Detail.SUMMARY;
+  }
+}
