@@ -21,7 +21,7 @@ import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.Moment;
-import org.logdiff.cli.option.PartitionName;
+import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.CleaningRenderer;
 import picocli.CommandLine.Command;
@@ -73,12 +73,7 @@ final class CleanCommand extends ConsoleCommand {
       })
   private String directory;
 
-  @Option(
-      names = {"-p", "--partition"},
-      paramLabel = "T-P",
-      description =
-          "The partition, as in foo-0. Needed if DIR holds several that are not internal.")
-  private String partition;
+  @Mixin private OnePartitionOptions partition;
 
   @Option(
       names = "--at",
@@ -180,11 +175,7 @@ final class CleanCommand extends ConsoleCommand {
   }
 
   private CleaningRequest request() {
-    if (partition != null && !PartitionName.isOne(partition)) {
-      throw problem(
-          "--partition: '%s' is no partition; write the topic and the number, as in foo-0"
-              .formatted(partition));
-    }
+
     if (explained != null && explained < 0) {
       throw problem("--explain: " + explained + " is no offset; they begin at 0");
     }
@@ -197,7 +188,7 @@ final class CleanCommand extends ConsoleCommand {
     try {
       return new CleaningRequest(
           BrokerArgument.paths(directory),
-          Optional.ofNullable(partition),
+          partition.given(spec.commandLine()),
           (at == null ? Instant.now() : at).toEpochMilli(),
           passes,
           profile(),

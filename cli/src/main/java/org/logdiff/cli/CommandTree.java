@@ -1,6 +1,8 @@
 package org.logdiff.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,25 +25,48 @@ import picocli.CommandLine.RunLast;
 final class CommandTree {
   private static final int HELP_WIDTH = 80;
 
+  /** The comparison is the program itself, and has these names for those who expect a command. */
+  static final List<String> COMPARISON = List.of("compare", "diff");
+
   /** Subcommands in the order of the help page. */
-  private static final Map<String, Function<Console, Object>> COMMANDS = new LinkedHashMap<>();
+  private static final Map<String, Entry> COMMANDS = new LinkedHashMap<>();
 
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
 
   static {
-    COMMANDS.put("check", CheckCommand::new);
-    COMMANDS.put("start", StartCommand::new);
-    COMMANDS.put("inspect", InspectCommand::new);
-    COMMANDS.put("txns", TxnsCommand::new);
-    COMMANDS.put("clean", CleanCommand::new);
-    COMMANDS.put("risk", RiskCommand::new);
-    COMMANDS.put("collect", CollectCommand::new);
-    COMMANDS.put("fleet", FleetCommand::new);
-    COMMANDS.put("verify-evidence", VerifyEvidenceCommand::new);
-    COMMANDS.put("schema", SchemaCommand::new);
-    COMMANDS.put("explain", ExplainCommand::new);
-    COMMANDS.put("shell", ShellCommand::new);
-    COMMANDS.put("help", console -> new HelpCommand());
+    add(
+        "compare",
+        "Do the replicas agree? Which one is wrong? (also: diff)",
+        CommandTree::comparison);
+    add("risk", "Is compaction about to remove what a replica still needs?", RiskCommand::new);
+    add("start", "Is it safe to start this broker?", StartCommand::new);
+    add("check", "Are this broker's files intact?", CheckCommand::new);
+    add("txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
+    add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);
+    add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
+    add("shell", "Can I browse the logs interactively?", ShellCommand::new);
+    add("explain", "What does this finding mean?", ExplainCommand::new);
+    add(
+        "collect",
+        "How do I get a small copy of a broker to compare elsewhere?",
+        CollectCommand::new);
+    add("fleet", "Are all of our clusters consistent?", FleetCommand::new);
+    add("verify-evidence", "Does this JSON report match the files?", VerifyEvidenceCommand::new);
+    add("schema", "Which fields does the JSON have?", SchemaCommand::new);
+    add("help", "Which options does a command have?", console -> new HelpCommand());
+  }
+
+  private record Entry(String question, Function<Console, Object> command) {}
+
+  /**
+   * @param question what a user asks who needs the command; at most 61 characters, to fit its line
+   */
+  private static void add(String name, String question, Function<Console, Object> command) {
+    COMMANDS.put(name, new Entry(question, command));
+  }
+
+  private static Object comparison(Console console) {
+    return new CompareCommand(console, Comparison::run);
   }
 
   private CommandTree() {}
@@ -51,21 +76,35 @@ final class CommandTree {
   }
 
   static CommandLine of(Console console, String... arguments) {
-    CommandLine tree = settled(new CompareCommand(console, Comparison::run), console);
+    CommandLine tree = settled(comparison(console), console);
     List<String> words = List.of(arguments);
     boolean asksForHelp = HELP_WORDS.stream().anyMatch(words::contains);
-    COMMANDS.forEach(
-        (name, command) -> {
-          if (asksForHelp || words.contains(name)) {
-            tree.addSubcommand(name, settled(command.apply(console), console));
-          }
-        });
-    return tree;
+    for (String name : COMMANDS.keySet()) {
+      if (asksForHelp || isNamed(name, words)) {
+        tree.addSubcommand(name, command(name, console));
+      }
+    }
+    if (isNamed(COMPARISON.get(1), words)) {
+      tree.addSubcommand(COMPARISON.get(1), command(COMPARISON.get(0), console));
+    }
+    if (asksForHelp) {
+      Map<String, String> questions = new LinkedHashMap<>();
+      COMMANDS.forEach((name, entry) -> questions.put(name, entry.question()));
+      new ProgramHelp(questions).replaceHelpOf(tree);
+    }
+    // A topic may be called like a command.
+    return tree.setAllowSubcommandsAsOptionParameters(true);
+  }
+
+  /** After the first word, a directory that is called like a command is that directory. */
+  private static boolean isNamed(String command, List<String> words) {
+    int place = words.indexOf(command);
+    return place == 0 || (place > 0 && !Files.exists(Path.of(command)));
   }
 
   /** One of the commands. */
   static CommandLine command(String name, Console console) {
-    return settled(COMMANDS.get(name).apply(console), console);
+    return settled(COMMANDS.get(name).command().apply(console), console).setCommandName(name);
   }
 
   /** A command with the settings that hold for all of them. */

@@ -16,8 +16,6 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** What the command line lends the shell. */
 final class CommandsForShell implements CommandLineCommands {
-  /** In the shell, the main job needs a name. */
-  private static final String MAIN_JOB = "diff";
 
   private final CommandSpec shell;
 
@@ -30,8 +28,8 @@ final class CommandsForShell implements CommandLineCommands {
 
   @Override
   public Collection<String> names() {
-    List<String> names = new ArrayList<>(List.of(MAIN_JOB));
-    names.addAll(CommandTree.names());
+    List<String> names = new ArrayList<>(CommandTree.names());
+    names.add(1, CommandTree.COMPARISON.get(1));
     names.removeAll(List.of(shell.name(), "collect", "fleet"));
     return names;
   }
@@ -41,8 +39,8 @@ final class CommandsForShell implements CommandLineCommands {
       String name,
       Console console,
       BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison) {
-    return name.equals(MAIN_JOB)
-        ? CommandTree.settled(new CompareCommand(console, comparison), console)
+    return CommandTree.COMPARISON.contains(name)
+        ? CommandTree.settled(new CompareCommand(console, comparison), console).setCommandName(name)
         : CommandTree.command(name, console);
   }
 

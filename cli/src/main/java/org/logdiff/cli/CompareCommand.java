@@ -1,11 +1,11 @@
 package org.logdiff.cli;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -22,10 +22,13 @@ import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PageOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.remedy.RemedyScript;
@@ -43,24 +46,10 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     versionProvider = VersionText.class,
     synopsisHeading = "Usage: ",
-    customSynopsis = {
-      "logdiff DIR DIR [DIR...] [--partition T-P]... [--topic GLOB]...",
-      "               [--config K=V]... [--ignore-ids] [--all] [--max-keys N]",
-      "               [--no-unclean-election] [--away BROKER]...",
-      "               [--metrics FILE] [--markdown FILE] [--junit FILE]",
-      "               [--json FILE] [--report FILE] [--color WHEN] [--show-keys]",
-      "               [--show-values] [--manifest] [--known FILE] [--reveal HASH]",
-      "               [--remedy-script FILE] [--redact FILE [--redact-topics]]",
-      "               [--require-all-replicas] [--run-name NAME]",
-      "               [--threads N] [--memory SIZE] [--io-nice RATE]",
-      "       logdiff COMMAND ..."
-    },
-    header = {
+    customSynopsis = "logdiff [compare] DIR DIR... [OPTION...]",
+    description = {
       "Compares the replicas of Kafka partitions.",
-      "Reads the brokers' data directories, offline, and tells which tombstone or",
-      "transaction marker is missing, on which replica, why, what consumers see because",
-      "of it, and what to do.",
-      ""
+      "Reports which tombstone or transaction marker is missing on which broker, why, what consumers see, and what to do."
     },
     parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
@@ -122,6 +111,12 @@ final class CompareCommand extends ConsoleCommand {
 
   @Mixin private PageOptions pages;
 
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
   @Mixin private EvidenceOptions evidence;
 
   @Mixin private ReadingOptions reading;
@@ -148,31 +143,24 @@ final class CompareCommand extends ConsoleCommand {
     details.given(spec.commandLine(), console);
     ComparisonRequest request = request();
     String objection = output.objection(request.directories());
-    if (objection == null) {
-      objection = pages.objection(request.directories(), output.json());
-    }
     if (objection != null) {
       return refuse(objection);
     }
-    EvidenceOptions.Settings settings;
-    try {
-      settings = evidence.settings(output.showsKeys(), console::complain);
-    } catch (IOException e) {
-      console.complain(e.getMessage());
-      return ExitStatus.NOT_DONE.code();
-    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Instant start = Instant.now();
     ComparisonReport report;
     try (ProgressLine progress = console.progress()) {
       report = comparison.apply(request, progress);
     }
     report.failures().forEach(console::complain);
-    ComparisonReport unknown =
-        settings.unknownOf(requiresAllReplicas ? report.requiringAllReplicas() : report);
-    settings.unrevealed(unknown).ifPresent(console::complain);
-    return ExitStatus.of(unknown)
-        .and(write(settings.redaction(request), unknown, settings.keys(), start))
-        .code();
+    report = requiresAllReplicas ? report.requiringAllReplicas() : report;
+    ComparisonReport unknown = fingerprints.isEmpty() ? report : report.without(fingerprints);
+    evidence.unrevealed(unknown, keys).ifPresent(console::complain);
+    Redaction redaction =
+        privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
+    return ExitStatus.of(unknown).and(write(redaction, unknown, keys, start)).code();
   }
 
   private ExitStatus write(
@@ -193,7 +181,7 @@ final class CompareCommand extends ConsoleCommand {
                 page -> new HtmlReport(tool, run, keys).render(shown, page),
                 script -> new RemedyScript(tool, run).render(shown, script))
             && written;
-    return pages.export(console, shown, ExitStatus.of(report).code()) && allWritten
+    return monitoring.write(console, shown, ExitStatus.of(report).code()) && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
   }
@@ -213,13 +201,7 @@ final class CompareCommand extends ConsoleCommand {
       throw problem("--max-keys: " + maxKeys + " is not at least 1");
     }
     int threads = capacity.threads(spec.commandLine());
-    String contradiction = evidence.contradiction(output.showsKeys());
-    if (contradiction == null) {
-      contradiction = pages.contradiction(evidence.redacts());
-    }
-    if (contradiction != null) {
-      throw problem(contradiction);
-    }
+
     PartitionSelection selection = partitions.given(spec.commandLine());
     return new ComparisonRequest(
         brokers(directories),
@@ -231,7 +213,7 @@ final class CompareCommand extends ConsoleCommand {
         evidence.showsValues(),
         evidence.wantsManifest(),
         pages.wantsReport(),
-        evidence.redacts(),
+        redact.redacts(),
         config.given(spec.commandLine()),
         ignoresIds,
         statement.given(spec.commandLine()));

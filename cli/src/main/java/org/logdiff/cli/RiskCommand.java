@@ -1,13 +1,8 @@
 package org.logdiff.cli;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -18,13 +13,12 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
-import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
-import org.logdiff.cli.option.KnownFindings;
+import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -91,11 +85,7 @@ final class RiskCommand extends ConsoleCommand {
       description = "Compare partitions of one name although cluster or topic ids differ.")
   private boolean ignoresIds;
 
-  @Option(
-      names = "--known",
-      paramLabel = "FILE",
-      description = "Leave out the comparison's errors whose fingerprints are in FILE.")
-  private Path known;
+  @Mixin private KnownOption known;
 
   @Mixin private ConfigOption config;
 
@@ -173,16 +163,6 @@ final class RiskCommand extends ConsoleCommand {
         comparison.with(given, ignoresIds).withStatement(statement.given(spec.commandLine())),
         atMs,
         given,
-        knownFingerprints());
-  }
-
-  private Set<String> knownFingerprints() {
-    try {
-      return known == null
-          ? Set.of()
-          : KnownFindings.read(known, LocalDate.now(ZoneOffset.UTC), console::complain);
-    } catch (IOException e) {
-      throw problem("--known " + known + ": " + OutputFile.reason(e));
-    }
+        known.given(spec.commandLine(), console::complain));
   }
 }

@@ -16,7 +16,7 @@ import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
-import org.logdiff.cli.option.PartitionName;
+import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.TransactionsRenderer;
 import org.logdiff.cli.text.WholeTransactionsRenderer;
@@ -67,12 +67,7 @@ final class TxnsCommand extends ConsoleCommand {
       })
   private List<String> directories;
 
-  @Option(
-      names = {"-p", "--partition"},
-      paramLabel = "T-P",
-      description =
-          "The partition, as in foo-0. Needed if DIR holds several that are not internal.")
-  private String partition;
+  @Mixin private OnePartitionOptions partition;
 
   @Option(names = "--open", description = "Only transactions that are open.")
   private boolean open;
@@ -138,7 +133,7 @@ final class TxnsCommand extends ConsoleCommand {
     if (transactionalId == null && producerId == null) {
       throw problem("several directories need --transactional-id ID or --producer N");
     }
-    if (partition != null) {
+    if (partition.given(spec.commandLine()).isPresent()) {
       throw problem("--partition goes with one DIR, and without --transactional-id");
     }
     List<List<Path>> brokers = brokers(directories);
@@ -172,11 +167,7 @@ final class TxnsCommand extends ConsoleCommand {
   }
 
   private TransactionsRequest request() {
-    if (partition != null && !PartitionName.isOne(partition)) {
-      throw problem(
-          "--partition: '%s' is no partition; write the topic and the number, as in foo-0"
-              .formatted(partition));
-    }
+
     if (producerId != null && producerId < 0) {
       throw problem("--producer: " + producerId + " is no producer id; they begin at 0");
     }
@@ -185,7 +176,7 @@ final class TxnsCommand extends ConsoleCommand {
     }
     return new TransactionsRequest(
         paths(directories.get(0)),
-        Optional.ofNullable(partition),
+        partition.given(spec.commandLine()),
         new TransactionFilter(
             open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId)),
         limit);

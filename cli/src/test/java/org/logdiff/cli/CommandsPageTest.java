@@ -27,7 +27,7 @@ class CommandsPageTest {
     return Stream.concat(
         Stream.of("logdiff"),
         PROGRAM.getSubcommands().keySet().stream()
-            .filter(name -> !name.equals("help"))
+            .filter(name -> !name.equals("help") && !name.equals("compare"))
             .map(name -> "logdiff " + name));
   }
 

@@ -228,7 +228,7 @@ class EvidenceOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--redact-topics, --redact-topics goes with --redact FILE",
+    "--redact-topics, --redact-topics needs --redact FILE",
     "--redact x --show-keys, --redact hides what --show-keys shows",
     "--redact x --show-values, --redact hides what --show-values shows"
   })

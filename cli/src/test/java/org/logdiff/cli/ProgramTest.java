@@ -54,6 +54,7 @@ class ProgramTest {
     assertEquals(0, Program.run(test.console, word));
     assertEquals("", test.err());
     test.out().lines().forEach(line -> assertTrue(Printable.columns(line) <= 80, line));
+    assertTrue(test.out().lines().count() <= 30, "more than a screen");
     Golden.check("transcripts/help.txt", "$ logdiff --help\n" + test.out() + "[exit 0]\n");
   }
 
@@ -75,7 +76,7 @@ class ProgramTest {
         "--json x help | 'help' is a command and must come before its arguments, but follows --json x; a directory of that name is written ./help",
         "help nope | there is no command 'nope'; commands: COMMANDS",
         "/a /b --bogus | Unknown option: '--bogus'",
-        "/a /b --partition foo | --partition: 'foo' is no partition; write the topic and the number, as in foo-0, or use --topic",
+        "/a /b --partition foo | --partition: 'foo' is not a partition; write foo-0, foo:0 or --topic foo --partition 0",
         "/a /b --partition | Missing required parameter for option '--partition' (T-P)",
         "/a /b --json x --json y | option '--json' (FILE) should be specified only once",
         "/a /b --threads 0 | --threads: 0 is not at least 1",

@@ -95,7 +95,7 @@ class TxnsCommandTest {
     "--limit, -1, --limit: -1 is not between 0 and 100000",
     "--limit, 100001, --limit: 100001 is not between 0 and 100000",
     "--producer, -1, --producer: -1 is no producer id; they begin at 0",
-    "--partition, foo, --partition: 'foo' is no partition"
+    "--partition, foo, --partition: 'foo' is not a partition"
   })
   void badOptions(String option, String value, String complaint) {
     assertEquals(2, run(CAPTURED.resolve("healthy/kafka1").toString(), option, value));

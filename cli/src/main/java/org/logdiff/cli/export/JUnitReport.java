@@ -86,13 +86,17 @@ public final class JUnitReport {
             ? "failure"
             : partition.verdict() == Verdict.CONSISTENT ? "" : "error",
         Stream.of(
-                FindingGroup.of(partition.findings()).stream()
-                    .map(group -> group.first().kind().id() + ": " + group.summary()),
+                FindingGroup.of(partition.findings()).stream().map(JUnitReport::line),
                 Brief.of(partition).stream()
                     .flatMap(brief -> Stream.of("Wrong: " + brief.who(), "Now: " + brief.now())),
                 open(partition.notExamined()))
             .flatMap(lines -> lines)
             .toList());
+  }
+
+  private static String line(FindingGroup group) {
+    return "%s: %s (fingerprint %s)"
+        .formatted(group.first().kind().id(), group.summary(), group.fingerprint());
   }
 
   private static Stream<String> open(List<NotExamined> gaps) {

@@ -2,9 +2,11 @@ package org.logdiff.cli.export;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
@@ -62,7 +64,18 @@ public final class MarkdownSummary {
             .findFirst()
             .map(group -> Phrases.tally(partition.findings()) + ". " + group.summary())
             .orElse(Phrases.name(partition.verdict()))
-        + Brief.of(partition).map(brief -> ". Wrong: " + brief.who()).orElse("");
+        + Brief.of(partition).map(brief -> ". Wrong: " + brief.who()).orElse("")
+        + fingerprints(partition.findings());
+  }
+
+  /** So that the summary can be given to {@code --known}. */
+  static String fingerprints(List<Finding> findings) {
+    List<FindingGroup> groups = FindingGroup.of(findings);
+    return groups.isEmpty()
+        ? ""
+        : groups.stream()
+            .map(FindingGroup::fingerprint)
+            .collect(Collectors.joining(", ", " (fingerprint ", ")"));
   }
 
   private static void list(String title, List<String> lines, Appendable out) throws IOException {

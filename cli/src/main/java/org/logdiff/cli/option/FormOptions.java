@@ -4,18 +4,32 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Where results go and in which form: the same for every command. */
 public class FormOptions {
   private static final String STANDARD_OUTPUT = "-";
+
+  /** All options that name a file to write, whichever of them a command has. */
+  public static final List<String> OUTPUTS =
+      List.of(
+          "--json", "--report", "--remedy-script", "--metrics", "--markdown", "--junit", "--keys");
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
 
   /** Something that writes the results in one form. */
   @FunctionalInterface
@@ -26,10 +40,7 @@ public class FormOptions {
   @Option(
       names = {"-j", "--json"},
       paramLabel = "FILE",
-      description = {
-        "Write the results as JSON too; with - only that, to standard output. FILE must not lie"
-            + " below a directory under examination."
-      })
+      description = "Also write the results as JSON. With -, write only that, to standard output.")
   private String json;
 
   @Option(
@@ -44,14 +55,35 @@ public class FormOptions {
     return console.paint(color);
   }
 
-  /** What {@code --json} names; null without it. */
-  public String json() {
-    return json;
+  /** Says why a result cannot go where it should, before any work is done; null if all can. */
+  public String objection(List<List<Path>> examined) {
+    Map<String, String> optionsByFile = new HashMap<>();
+    for (Map.Entry<String, String> output : outputs().entrySet()) {
+      String file = output.getValue();
+      String other = optionsByFile.put(file, output.getKey());
+      boolean isFile = !file.equals(STANDARD_OUTPUT);
+      if (other != null) {
+        return "will not write both %s and %s to %s"
+            .formatted(other, output.getKey(), isFile ? file : "standard output");
+      }
+      String objection = isFile ? OutputFile.at(file).objection(EvidenceGuard.of(examined)) : null;
+      if (objection != null) {
+        return objection;
+      }
+    }
+    return null;
   }
 
-  /** Says why the JSON cannot go where it should, before any work is done; null if it can. */
-  public String objection(List<List<Path>> examined) {
-    return wantsFile() ? OutputFile.at(json).objection(EvidenceGuard.of(examined)) : null;
+  /** The files that were named, by option. */
+  private Map<String, String> outputs() {
+    Map<String, String> files = new LinkedHashMap<>();
+    for (String name : OUTPUTS) {
+      OptionSpec option = command.findOption(name);
+      if (option != null && option.<Object>getValue() instanceof String file) {
+        files.put(name, file);
+      }
+    }
+    return files;
   }
 
   /**
@@ -60,12 +92,10 @@ public class FormOptions {
    * @return false if a file could not be written; this has then been complained about
    */
   public boolean write(Console console, Rendering asJson, Rendering asText) {
-    if (STANDARD_OUTPUT.equals(json)) {
-      toConsole(console, asJson);
-      return true;
+    boolean written = writeTo(json, console, asJson);
+    if (!outputs().containsValue(STANDARD_OUTPUT)) {
+      toConsole(console, asText);
     }
-    boolean written = !wantsFile() || toFile(console, asJson);
-    toConsole(console, asText);
     return written;
   }
 
@@ -107,12 +137,22 @@ public class FormOptions {
     return json != null && !json.equals(STANDARD_OUTPUT);
   }
 
-  private boolean toFile(Console console, Rendering rendering) {
+  /**
+   * Writes one form of the results.
+   *
+   * @param file as an option names it; null if this form is not wanted
+   * @return false if it could not be written; this has then been complained about
+   */
+  static boolean writeTo(String file, Console console, Rendering rendering) {
     try {
-      OutputFile.at(json).write(rendering::to);
+      if (STANDARD_OUTPUT.equals(file)) {
+        toConsole(console, rendering);
+      } else if (file != null) {
+        OutputFile.at(file).write(rendering::to);
+      }
       return true;
     } catch (IOException e) {
-      console.complain("cannot write " + json + ": " + OutputFile.reason(e));
+      console.complain("cannot write " + file + ": " + OutputFile.reason(e));
       return false;
     }
   }

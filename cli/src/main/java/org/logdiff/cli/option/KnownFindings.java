@@ -16,19 +16,25 @@ import org.logdiff.cli.file.InputText;
 /**
  * A file of fingerprints of findings that are known and dealt with: one on each line, as it is or
  * as a report shows it; what follows a {@code #} is a remark, and {@code until 2027-01-31} before
- * it names its last day. Or an earlier report itself, as text or as a JSON document: then all of
- * its findings are known.
+ * it names its last day. Or an earlier report in any of its forms: then all findings are known that
+ * it gives a fingerprint for.
  */
 public final class KnownFindings {
   private static final int LONGEST_FILE_BYTES = 64 << 20;
   private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{24}");
   private static final Pattern IN_DOCUMENT =
       Pattern.compile("\"fingerprint\"\\s*:\\s*\"([0-9a-f]{24})\"");
-  private static final Pattern IN_REPORT =
-      Pattern.compile("(?m)^\\s*Fingerprint: ([0-9a-f]{24})\\s*$");
 
-  /** A report as text ends with its verdict. */
-  private static final Pattern REPORT = Pattern.compile("(?m)^Verdict: ");
+  /** No part of a longer hash. Whatever else looks like one matches no finding. */
+  private static final Pattern IN_REPORT =
+      Pattern.compile("(?<![0-9a-f])([0-9a-f]{24})(?![0-9a-f])");
+
+  /** A report is markup or states a verdict; a list may do so only in a remark. */
+  private static final Pattern REPORT =
+      Pattern.compile(
+          "(?im)\\A\\s*(<\\?xml|<!doctype|\\*\\*logdiff)"
+              + "|^[^#\\r\\n]*(verdict|consistent|undetermined|at risk|safe to start|no errors?\\b"
+              + "|\\d (errors?|warnings?)\\b|fingerprints? [0-9a-f]{24}[.,])");
 
   private static final Pattern UNTIL = Pattern.compile("(?i)\\s+until[\\s=:]+(\\S+).*");
 
@@ -44,16 +50,17 @@ public final class KnownFindings {
   }
 
   /**
-   * @param expired is told of each entry whose last day has passed
+   * @param remarks is told of each entry whose last day has passed, and of a report that adds
+   *     nothing
    */
-  public static Set<String> read(Path file, LocalDate today, Consumer<String> expired)
+  public static Set<String> read(Path file, LocalDate today, Consumer<String> remarks)
       throws IOException {
     String text = InputText.read(file, LONGEST_FILE_BYTES);
     if (text.stripLeading().startsWith("{")) {
-      return all(IN_DOCUMENT, text);
+      return ofReport(IN_DOCUMENT, text, remarks);
     }
     if (REPORT.matcher(text).find()) {
-      return all(IN_REPORT, text);
+      return ofReport(IN_REPORT, text, remarks);
     }
     Set<String> fingerprints = new LinkedHashSet<>();
     int number = 0;
@@ -73,11 +80,11 @@ public final class KnownFindings {
       }
       if (!FINGERPRINT.matcher(word).matches()) {
         throw new IOException(
-            "line %d: '%s' is no fingerprint of 24 hexadecimal digits"
+            "line %d: '%s' is not a fingerprint (24 hexadecimal digits)"
                 .formatted(number, given.strip()));
       }
       if (isExpired) {
-        expired.accept("--known: line " + number + " has expired: " + line.strip());
+        remarks.accept("--known: line " + number + " has expired: " + line.strip());
       } else {
         fingerprints.add(word);
       }
@@ -85,11 +92,14 @@ public final class KnownFindings {
     return fingerprints;
   }
 
-  private static Set<String> all(Pattern pattern, String text) {
+  private static Set<String> ofReport(Pattern pattern, String text, Consumer<String> remarks) {
     Set<String> fingerprints = new LinkedHashSet<>();
     Matcher found = pattern.matcher(text);
     while (found.find()) {
       fingerprints.add(found.group(1));
+    }
+    if (fingerprints.isEmpty()) {
+      remarks.accept("--known: the report has no fingerprints, so no finding is left out");
     }
     return fingerprints;
   }
@@ -98,7 +108,8 @@ public final class KnownFindings {
     try {
       return LocalDate.parse(text);
     } catch (DateTimeParseException e) {
-      throw new IOException("line %d: '%s' is no date as in 2027-01-31".formatted(line, text), e);
+      throw new IOException(
+          "line %d: '%s' is not a date such as 2027-01-31".formatted(line, text), e);
     }
   }
 }

@@ -13,24 +13,19 @@ public final class PartitionOptions {
       names = {"-p", "--partition"},
       paramLabel = "T-P",
       description =
-          "Only this partition, as in foo-0. May be repeated. Without this and --topic: all.")
+          "Only this partition: foo-0, foo:0, or 0 with --topic foo. May be repeated. Default: all.")
   private List<String> partitions = new ArrayList<>();
 
   @Option(
       names = {"-t", "--topic"},
       paramLabel = "GLOB",
-      description = "Only topics of such names; * and ? are wild. May be repeated.")
+      description = "Only this topic; * and ? are wildcards. May be repeated.")
   private List<String> topicGlobs = new ArrayList<>();
 
   /**
    * @throws ParameterException if a name is no partition's
    */
   public PartitionSelection given(CommandLine command) {
-    for (String name : partitions) {
-      if (!PartitionName.isOne(name)) {
-        throw new ParameterException(command, PartitionName.complaint(name));
-      }
-    }
-    return new PartitionSelection(partitions, topicGlobs);
+    return PartitionNames.read(partitions, topicGlobs, command);
   }
 }

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.intake.PartitionNames;
@@ -54,15 +53,16 @@ public final class HiddenNames {
   }
 
   /**
-   * Those that a comparison may speak of.
+   * Those that a report on these directories may speak of.
    *
    * @param hidesTopics whether the names of topics are among them; those of Kafka's own never are
    */
-  public static HiddenNames of(ComparisonRequest request, Salt salt, boolean hidesTopics) {
+  public static HiddenNames of(
+      List<List<Path>> directories, PartitionSelection selection, Salt salt, boolean hidesTopics) {
     HiddenNames names = new HiddenNames(salt);
     Set<Path> all = new LinkedHashSet<>();
-    request.directories().forEach(all::addAll);
-    Intake intake = Intake.of(request.directories());
+    directories.forEach(all::addAll);
+    Intake intake = Intake.of(directories);
     intake.brokers().forEach(all::addAll);
     List<Path> given = List.copyOf(all);
     Map<String, String> paths =
@@ -82,7 +82,7 @@ public final class HiddenNames {
     paths.forEach((path, name) -> names.hideDirectory(path, name));
     if (hidesTopics) {
       given.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
-      names.hide(new PartitionSelection(request.partitions(), request.topicGlobs()));
+      names.hide(selection);
       given.forEach(
           path ->
               SlimCopies.holding(path).ifPresent(copy -> names.hide(copy.manifest().selection())));

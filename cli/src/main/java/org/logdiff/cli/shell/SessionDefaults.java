@@ -10,6 +10,7 @@ import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.file.CleanedDirectories;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.FormOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -17,8 +18,6 @@ import picocli.CommandLine.ParseResult;
 /** Adds to a command of the command line what it leaves to the session. */
 final class SessionDefaults {
   private static final String PARTITION = "--partition";
-  private static final List<String> WRITING =
-      List.of("--json", "--report", "--remedy-script", "--metrics", "--markdown", "--junit");
 
   private final Session session;
   private final ShellTree tree;
@@ -61,7 +60,7 @@ final class SessionDefaults {
     EvidenceGuard guard = EvidenceGuard.of(session.examined());
     Optional<String> write = value(parsed, "--write");
     String objection = write.map(w -> new CleanedDirectories(write).objection(guard)).orElse(null);
-    for (String option : WRITING) {
+    for (String option : FormOptions.OUTPUTS) {
       Optional<String> file = value(parsed, option).filter(f -> !f.equals("-"));
       if (objection == null && file.isPresent()) {
         objection = OutputFile.at(file.get()).objection(guard);
@@ -102,10 +101,11 @@ final class SessionDefaults {
   private List<String> partition(String command, ParseResult parsed) {
     boolean isOpen =
         switch (command) {
-          case "diff", "risk" ->
+          case "compare", "diff", "risk" ->
               parsed.matchedPositionals().isEmpty() && !parsed.hasMatchedOption("--topic");
           case "txns", "clean" ->
               parsed.matchedPositionals().isEmpty()
+                  && !parsed.hasMatchedOption("--topic")
                   && !parsed.hasMatchedOption("--transactional-id");
           default -> false;
         };
@@ -120,7 +120,7 @@ final class SessionDefaults {
 
   private List<String> directories(String command, int given) throws NotHere {
     return switch (command) {
-      case "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
+      case "compare", "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
       case "verify-evidence" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
       case "txns", "clean", "start" ->

@@ -60,7 +60,7 @@ class KnownFindingsTest {
   @Test
   void whatIsNoFingerprint() {
     assertEquals(
-        "line 2: 'f05e' is no fingerprint of 24 hexadecimal digits",
+        "line 2: 'f05e' is not a fingerprint (24 hexadecimal digits)",
         assertThrows(IOException.class, () -> read(ONE + "\nf05e\n")).getMessage());
     assertEquals(
         "a document of an office program; save it as plain text",

@@ -1,0 +1,72 @@
+package org.logdiff.cli.option;
+
+import java.time.Instant;
+import java.util.List;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.export.JUnitReport;
+import org.logdiff.cli.export.MarkdownSummary;
+import org.logdiff.cli.export.Metrics;
+import picocli.CommandLine.Option;
+
+/** The result for other tools: Prometheus, a chat or ticket, a pipeline. */
+public final class MonitoringOptions {
+  @Option(
+      names = "--metrics",
+      paramLabel = "FILE",
+      description = "Write metrics for Prometheus' textfile collector; - is standard output.")
+  private String metrics;
+
+  @Option(
+      names = "--run-name",
+      paramLabel = "NAME",
+      description = "The value of the label 'run' in all metrics. Default: the name of their file.")
+  private String runName;
+
+  @Option(
+      names = "--markdown",
+      paramLabel = "FILE",
+      description = "Write a summary in Markdown, for a chat or a ticket; - is standard output.")
+  private String markdown;
+
+  @Option(
+      names = "--junit",
+      paramLabel = "FILE",
+      description = "Write JUnit XML, for a CI pipeline; - is standard output.")
+  private String junit;
+
+  /**
+   * Writes those that are wanted.
+   *
+   * @return false if one could not be written; this has then been complained about
+   */
+  public boolean write(Console console, ComparisonReport shown, int exitStatus) {
+    return write(
+        console,
+        out -> Metrics.write(shown, runName(), exitStatus, Instant.now(), out),
+        out -> MarkdownSummary.write(shown, out),
+        out -> JUnitReport.write(shown, out));
+  }
+
+  private boolean write(
+      Console console,
+      FormOptions.Rendering asMetrics,
+      FormOptions.Rendering asMarkdown,
+      FormOptions.Rendering asJUnit) {
+    return !List.of(
+            FormOptions.writeTo(metrics, console, asMetrics),
+            FormOptions.writeTo(markdown, console, asMarkdown),
+            FormOptions.writeTo(junit, console, asJUnit))
+        .contains(false);
+  }
+
+  /** The textfile collector reads one directory, in which no two files have the same name. */
+  private String runName() {
+    if (runName != null) {
+      return runName;
+    }
+    return metrics.equals("-")
+        ? "logdiff"
+        : metrics.replaceFirst(".*/", "").replaceFirst("\\.prom$", "");
+  }
+}
