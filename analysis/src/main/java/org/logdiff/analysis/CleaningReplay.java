@@ -20,6 +20,7 @@ import org.logdiff.analysis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.obstacle.CleanerObstacles;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
@@ -54,6 +55,7 @@ public final class CleaningReplay {
   private Optional<String> partition = Optional.empty();
   private Optional<CleaningReport.CleanedReplica> found = Optional.empty();
   private List<ConfigValue> values = List.of();
+  private List<CleaningReport.Reason> obstacles = List.of();
   private CleanerProfile profile;
   private boolean isProfileKnown;
   private CleaningPasses passes;
@@ -105,6 +107,9 @@ public final class CleaningReplay {
         boolean isPass =
             passes.replay(
                 log, config, profile, request.atMs(), outputs.of(i, isLast), progressOf(replica));
+        if (i == 0) {
+          obstacles = obstacles(replica, log, settings);
+        }
         if (!isPass) {
           return;
         }
@@ -117,6 +122,17 @@ public final class CleaningReplay {
         each.close();
       }
     }
+  }
+
+  private List<CleaningReport.Reason> obstacles(
+      Replica replica, LogState log, ReplicaConfig settings) throws IOException {
+    return new CleanerObstacles(replica, log, settings, request.atMs())
+        .all(Optional.of(passes.last())).stream()
+            .map(
+                each ->
+                    new CleaningReport.Reason(
+                        each.kind().id(), each.bytes(), each.why(), each.outlook()))
+            .toList();
   }
 
   private ReplicaConfig settings(ReplicaChoice choice, Replica replica) {
@@ -182,7 +198,8 @@ public final class CleaningReplay {
         passes.notListed(),
         passes.explanation(),
         failures,
-        notes);
+        notes,
+        obstacles);
   }
 
   /** A running broker can delete a segment between the listing and the reading of its indexes. */

@@ -37,7 +37,46 @@ public final class CleanerReplay {
    */
   public PassResult pass(LogState log, long nowMs, PassListener listener, CleanedOutput output)
       throws IOException {
-    CleaningRange range = CleaningRange.of(log, config, nowMs);
+    return pass(log, range(log, nowMs), nowMs, listener, output);
+  }
+
+  /**
+   * The range of the next pass, and whether there is one, without reading records.
+   *
+   * @throws IOException if the medium fails
+   */
+  public CleaningRange range(LogState log, long nowMs) throws IOException {
+    return CleaningRange.of(log, config, nowMs);
+  }
+
+  /**
+   * Replays a pass that no broker makes: over all below an offset, as if all of it were dirty and
+   * nothing held the cleaner back. It tells what is superseded.
+   *
+   * @param endOffset the base offset of a segment, or the log end
+   * @throws IOException if the medium fails
+   */
+  public PassResult passBelow(LogState log, long endOffset, long nowMs, PassListener listener)
+      throws IOException {
+    long start = log.logStartOffset();
+    long bytes = log.segments(start, endOffset).stream().mapToLong(LogSegment::sizeBytes).sum();
+    CleaningRange range =
+        new CleaningRange(
+            start,
+            CleaningRange.DirtyFrom.NO_CHECKPOINT,
+            endOffset,
+            CleaningRange.Stop.ACTIVE_SEGMENT,
+            endOffset,
+            0,
+            bytes,
+            0,
+            bytes == 0 ? CleaningRange.Choice.NOTHING_DIRTY : CleaningRange.Choice.DIRTY_ENOUGH);
+    return pass(log, range, nowMs, listener, CleanedOutput.NOWHERE);
+  }
+
+  private PassResult pass(
+      LogState log, CleaningRange range, long nowMs, PassListener listener, CleanedOutput output)
+      throws IOException {
     if (!range.choice().isPass()) {
       return none(range, Optional.empty());
     }

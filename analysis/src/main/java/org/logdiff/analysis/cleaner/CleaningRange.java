@@ -184,6 +184,10 @@ public record CleaningRange(
 
   private static long overdueMs(LogState log, CleanerConfig config, long firstDirty, long nowMs)
       throws IOException {
+    long cleanUntilMs = nowMs - Math.max(config.maxCompactionLagMs(), 0);
+    if (cleanUntilMs <= 0) {
+      return 0;
+    }
     long earliestMs = Long.MAX_VALUE;
     for (LogSegment segment : log.closedSegmentsFrom(firstDirty)) {
       long firstMs = firstBatchTimestampMs(segment);
@@ -191,7 +195,6 @@ public record CleaningRange(
         earliestMs = Math.min(earliestMs, firstMs);
       }
     }
-    long cleanUntilMs = nowMs - Math.max(config.maxCompactionLagMs(), 0);
     return earliestMs < cleanUntilMs ? cleanUntilMs - earliestMs : 0;
   }
 

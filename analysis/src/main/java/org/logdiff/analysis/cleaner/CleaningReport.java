@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.NotExamined;
  * @param listed decisions on batches and records of the first pass, if asked for
  * @param notListed records' decisions beyond the limit
  * @param explanation of the offset that was asked for
+ * @param obstacles what keeps the first pass from bytes, or keeps it from being made
  * @param failures what was asked for and could not be done
  */
 public record CleaningReport(
@@ -31,14 +32,55 @@ public record CleaningReport(
     long notListed,
     Optional<Explanation> explanation,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    List<Reason> obstacles) {
+  /** One without obstacles. */
+  public CleaningReport(
+      Optional<String> partition,
+      Optional<CleanedReplica> replica,
+      long atMs,
+      CleanerProfile profile,
+      boolean isProfileKnown,
+      List<ConfigValue> config,
+      List<PassResult> passes,
+      List<ListedBatch> listed,
+      long notListed,
+      Optional<Explanation> explanation,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(
+        partition,
+        replica,
+        atMs,
+        profile,
+        isProfileKnown,
+        config,
+        passes,
+        listed,
+        notListed,
+        explanation,
+        failures,
+        notExamined,
+        List.of());
+  }
+
   public CleaningReport {
+    obstacles = List.copyOf(obstacles);
     config = List.copyOf(config);
     passes = List.copyOf(passes);
     listed = List.copyOf(listed);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
   }
+
+  /**
+   * An obstacle, as {@code logdiff usage} names it.
+   *
+   * @param id as in {@code open-transaction}
+   * @param bytes that it keeps from being compacted
+   * @param outlook what ends it, and when
+   */
+  public record Reason(String id, long bytes, String why, String outlook) {}
 
   /**
    * The replica.

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -60,7 +59,7 @@ public final class LogStateReader {
         segments,
         replica.logStartOffset(),
         replica.logEndOffset(),
-        lastStableOffset(replica, producers.firstOpenOffset()),
+        lastStableOffset(replica, producers.firstOpen().map(ProducerStates.Open::firstOffset)),
         replica.logEndOffset(),
         replica.cleanedTo(),
         producers);
@@ -124,12 +123,13 @@ public final class LogStateReader {
   }
 
   /** Where a transaction that begins below the log start makes the log unstable: at its start. */
-  private static long lastStableOffset(Replica replica, OptionalLong firstOpen) throws IOException {
+  private static long lastStableOffset(Replica replica, Optional<Long> firstOpen)
+      throws IOException {
     if (firstOpen.isEmpty()) {
       return replica.logEndOffset();
     }
-    return firstOpen.getAsLong() >= replica.logStartOffset()
-        ? firstOpen.getAsLong()
+    return firstOpen.get() >= replica.logStartOffset()
+        ? firstOpen.get()
         : firstBatchAt(replica, replica.logStartOffset());
   }
 

@@ -1,10 +1,10 @@
 package org.logdiff.analysis.cleaner;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -67,12 +67,24 @@ public final class ProducerStates {
     return replay;
   }
 
-  /** First offset of the oldest open transaction; empty without one. */
-  OptionalLong firstOpenOffset() {
-    return entries.values().stream()
-        .filter(entry -> entry.openFirstOffset != NONE)
-        .mapToLong(entry -> entry.openFirstOffset)
-        .min();
+  /**
+   * An open transaction.
+   *
+   * @param lastTimestampMs of the producer's last batch
+   */
+  public record Open(long producerId, long firstOffset, long lastTimestampMs) {}
+
+  /** The oldest open transaction; empty without one. */
+  public Optional<Open> firstOpen() {
+    return entries.entrySet().stream()
+        .filter(entry -> entry.getValue().openFirstOffset != NONE)
+        .map(
+            entry ->
+                new Open(
+                    entry.getKey(),
+                    entry.getValue().openFirstOffset,
+                    entry.getValue().lastTimestampMs))
+        .min(Comparator.comparingLong(Open::firstOffset));
   }
 
   /**
@@ -108,7 +120,10 @@ public final class ProducerStates {
   }
 
   private void walk() throws IOException {
-    SegmentCursor batches = new SegmentCursor();
+    if (fromOffset >= replica.logEndOffset()) {
+      return;
+    }
+    SegmentCursor batches = SegmentCursor.ofHeaders();
     for (int s = replica.segmentOf(fromOffset); s < replica.segments().size(); s++) {
       Segment segment = replica.segments().get(s);
       batches.open(segment.log(), segment.baseOffset());

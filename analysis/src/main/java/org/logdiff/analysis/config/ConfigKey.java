@@ -50,7 +50,13 @@ public enum ConfigKey {
   REMOTE_STORAGE_ENABLE("remote.storage.enable", "false", ConfigDomain.trueOrFalse()),
   /** While it is on, a broker on ZooKeeper keeps its metadata log current (KIP-866). */
   ZOOKEEPER_METADATA_MIGRATION_ENABLE(
-      "zookeeper.metadata.migration.enable", "false", ConfigDomain.trueOrFalse());
+      "zookeeper.metadata.migration.enable", "false", ConfigDomain.trueOrFalse()),
+  /** -2 for as long as {@code retention.ms}. */
+  LOCAL_RETENTION_MS("local.retention.ms", "-2", ConfigDomain.wholeNumber(-2, Long.MAX_VALUE)),
+  /** -2 for as much as {@code retention.bytes}. */
+  LOCAL_RETENTION_BYTES(
+      "local.retention.bytes", "-2", ConfigDomain.wholeNumber(-2, Long.MAX_VALUE)),
+  REMOTE_LOG_COPY_DISABLE("remote.log.copy.disable", "false", ConfigDomain.trueOrFalse());
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);
@@ -120,7 +126,9 @@ public enum ConfigKey {
 
   /** The names at a broker, the strongest first. */
   public List<String> brokerNames() {
-    return this == REMOTE_STORAGE_ENABLE ? List.of() : TopicConfigSynonyms.of(kafkaName);
+    return this == REMOTE_STORAGE_ENABLE || this == REMOTE_LOG_COPY_DISABLE
+        ? List.of()
+        : TopicConfigSynonyms.of(kafkaName);
   }
 
   /** All names, none twice. */

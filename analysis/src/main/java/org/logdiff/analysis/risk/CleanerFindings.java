@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.obstacle.DuePass;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
@@ -78,7 +79,7 @@ final class CleanerFindings {
     long ageMs = traces.latestMs(r) - traces.unstampedMs(r);
     if (traces.unstamped(r) == 0
         || ageMs < retentionMs
-        || ageMs - retentionMs <= StalledCleaner.PATIENCE_MS) {
+        || ageMs - retentionMs <= DuePass.PATIENCE_MS) {
       return;
     }
     long offset = traces.firstUnstampedOffset(r);

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.obstacle.SegmentTimes;
 import org.logdiff.analysis.replica.Replica;
 
 /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.obstacle.FirstDirty;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
@@ -28,7 +29,7 @@ final class DirtySegmentAge {
         continue;
       }
       Replica replica = replicas.get(r);
-      Segment segment = replica.segments().get(RemovalTimes.firstDirtySegment(replica));
+      Segment segment = replica.segments().get(FirstDirty.segment(replica));
       SegmentCursor batches = new SegmentCursor();
       batches.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.Replica;
 
 /**
  * When at the earliest a replica's cleaner can remove what it has: what is stamped, with the first
@@ -61,17 +60,5 @@ final class RemovalTimes {
 
   private static long sum(long ms, long more) {
     return ms == NEVER || more >= MILLENNIUM_MS ? NEVER : ms + more;
-  }
-
-  /** The number of the first segment that a pass would find dirty. */
-  static int firstDirtySegment(Replica replica) {
-    return replica.segmentOf(firstDirtyOffset(replica));
-  }
-
-  /** The checkpoint, or the log start if there is none or if it lies outside the log. */
-  static long firstDirtyOffset(Replica replica) {
-    long cleanedTo = replica.cleanedTo().orElse(replica.logStartOffset());
-    boolean isWithin = replica.logStartOffset() <= cleanedTo && cleanedTo <= replica.logEndOffset();
-    return isWithin ? cleanedTo : replica.logStartOffset();
   }
 }

@@ -1,27 +1,27 @@
 package org.logdiff.analysis.risk;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.obstacle.DuePass;
+import org.logdiff.analysis.obstacle.FirstDirty;
+import org.logdiff.analysis.obstacle.SegmentTimes;
+import org.logdiff.analysis.obstacle.UncleanableBatch;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.batch.SegmentCursor;
 
 /**
  * A cleaner that stands still (docs/semantics.md, 8): the log went on for more than a day after a
  * pass was due.
  */
 final class StalledCleaner {
-  /** So long after a segment could have been cleaned, its cleaner does not only take its time. */
-  static final long PATIENCE_MS = Duration.ofDays(1).toMillis();
-
   private final ExaminedPartition partition;
   private final List<ReplicaConfig> configs;
   private final SegmentTimes times;
@@ -42,23 +42,20 @@ final class StalledCleaner {
    * @throws IOException if the medium fails
    */
   Optional<Finding> finding(int r, List<Step> further) throws IOException {
-    Replica replica = partition.replicas().get(r);
-    Optional<DuePass> due =
-        replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
-            ? DuePass.of(replica, r, configs.get(r), times)
-                .filter(pass -> times.latestMs(r) - pass.sinceMs() > PATIENCE_MS)
-            : Optional.empty();
+    Optional<DuePass> due = DuePass.missed(partition.replicas().get(r), r, configs.get(r), times);
     return due.isEmpty() ? Optional.empty() : Optional.of(finding(r, due.get(), further));
   }
 
   private Finding finding(int r, DuePass due, List<Step> further) throws IOException {
     Replica replica = partition.replicas().get(r);
-    int first = RemovalTimes.firstDirtySegment(replica);
+    int first = FirstDirty.segment(replica);
     long base = replica.segments().get(first).baseOffset();
     long stable = partition.lastStableOffsets()[r];
     boolean isPinned = stable < replica.segments().get(first + 1).baseOffset();
-    Optional<CleanerObstacle> obstacle =
-        isPinned ? Optional.empty() : CleanerObstacle.of(replica, configs.get(r));
+    Optional<UncleanableBatch> obstacle =
+        isPinned
+            ? Optional.empty()
+            : UncleanableBatch.of(replica, configs.get(r), new SegmentCursor());
     List<Step> steps = new ArrayList<>(traces(r, due));
     if (isPinned) {
       steps.add(
@@ -80,7 +77,17 @@ final class StalledCleaner {
         List.of(
             isPinned
                 ? "End the transaction that holds it: see logdiff txns."
-                : obstacle.map(CleanerObstacle::remedy).orElseGet(() -> lookAtBroker(replica))));
+                : obstacle
+                    .map(batch -> remedy(replica, batch))
+                    .orElseGet(() -> lookAtBroker(replica))));
+  }
+
+  private static String remedy(Replica replica, UncleanableBatch batch) {
+    return batch.isDamaged()
+        ? "Rebuild " + replica.name() + " from a replica without the damage."
+        : "If the broker is older than 2.0: raise max.message.bytes above "
+            + batch.sizeBytes()
+            + " for the topic, and restart it.";
   }
 
   private static String lookAtBroker(Replica replica) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.obstacle.SegmentTimes;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.index.TimeIndex;
 import org.logdiff.format.index.TimeIndexEntry;

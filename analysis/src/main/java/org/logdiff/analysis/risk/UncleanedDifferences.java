@@ -8,6 +8,7 @@ import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.obstacle.FirstDirty;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Step;
@@ -61,7 +62,7 @@ public final class UncleanedDifferences {
   /** What another replica lacks of what this one's cleaner has not cleaned. */
   private Optional<Step> lackedByOther(int r) {
     Replica replica = partition.replicas().get(r);
-    int dirty = RemovalTimes.firstDirtySegment(replica);
+    int dirty = FirstDirty.segment(replica);
     long from = replica.segments().get(dirty).baseOffset();
     long to = replica.segments().get(replica.segments().size() - 1).baseOffset() - 1;
     for (int q = 0; q < configs.size(); q++) {

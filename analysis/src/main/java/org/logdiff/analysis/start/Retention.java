@@ -1,7 +1,6 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,21 +10,15 @@ import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.obstacle.RetentionRule;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.layout.LogFileName;
 
-/**
- * What retention deletes of a log that was just loaded, once all of it is committed. Source: {@code
- * UnifiedLog.deleteOldSegments}, Kafka 4.4.0.
- */
-final class Retention {
-  /** No producer's clock is off by so much. */
-  private static final long FAR_AHEAD_MS = Duration.ofDays(365).toMillis();
-
+/** What retention deletes of a log that was just loaded, once all of it is committed. */
+final class Retention implements RetentionRule.Segments {
   private final LogLoading log;
   private final List<BrokerSegment> segments;
-  private final long retentionMs;
-  private final long retentionBytes;
+  private final RetentionRule rule;
   private final long atMs;
   private final ReplicaConfig config;
 
@@ -34,18 +27,17 @@ final class Retention {
     this.config = config;
     this.atMs = atMs;
     segments = log.kept();
-    retentionMs = config.isDeleted() ? config.longValue(ConfigKey.RETENTION_MS) : -1;
-    retentionBytes = config.isDeleted() ? config.longValue(ConfigKey.RETENTION_BYTES) : -1;
+    rule = RetentionRule.of(config);
   }
 
   /** The settings that retention goes by here and that are not known, in words. */
   Optional<String> assumed() {
     Map<String, List<String>> byOrigin = new LinkedHashMap<>();
-    if (retentionMs >= 0 || retentionBytes >= 0) {
+    if (rule.retentionMs() >= 0 || rule.retentionBytes() >= 0) {
       for (ConfigKey key :
           List.of(
               ConfigKey.CLEANUP_POLICY,
-              retentionMs >= 0 ? ConfigKey.RETENTION_MS : ConfigKey.RETENTION_BYTES)) {
+              rule.retentionMs() >= 0 ? ConfigKey.RETENTION_MS : ConfigKey.RETENTION_BYTES)) {
         ConfigValue value = config.value(key);
         if (!value.isKnown()) {
           byOrigin
@@ -61,20 +53,7 @@ final class Retention {
 
   /** How many of the first segments go: by the log start, then by size, then by time. */
   int expired() throws IOException {
-    int count = 0;
-    while (count + 1 < segments.size() && endOffset(count) <= log.logStartOffset()) {
-      count++;
-    }
-    long bytes = segments.stream().skip(count).mapToLong(BrokerSegment::sizeBytes).sum();
-    while (retentionBytes >= 0
-        && canGo(count)
-        && bytes - segments.get(count).sizeBytes() >= retentionBytes) {
-      bytes -= segments.get(count++).sizeBytes();
-    }
-    while (canGo(count) && isOld(segments.get(count).largestTimestamp(), atMs)) {
-      count++;
-    }
-    return count;
+    return rule.expired(this, log.logStartOffset(), log.logEndOffset(), atMs);
   }
 
   /**
@@ -83,10 +62,10 @@ final class Retention {
    */
   List<Hazard> hazards() throws IOException {
     List<Hazard> hazards = new ArrayList<>();
-    for (int i = 0; retentionMs >= 0 && i < segments.size(); i++) {
+    for (int i = 0; rule.retentionMs() >= 0 && i < segments.size(); i++) {
       BrokerSegment segment = segments.get(i);
       long indexedMs = segment.lastOfTimeIndex();
-      if (indexedMs > atMs + FAR_AHEAD_MS) {
+      if (rule.isFarAhead(indexedMs, Math.max(atMs, segment.log.lastModifiedMs()))) {
         hazards.add(
             new Hazard(
                 Hazard.Cause.FUTURE_TIMESTAMP,
@@ -95,10 +74,10 @@ final class Retention {
         break;
       }
       long recordMs =
-          indexedMs >= 0 && isOld(indexedMs, atMs) ? segment.timestampOfLastBatch() : -1;
+          indexedMs >= 0 && rule.isOld(indexedMs, atMs) ? segment.timestampOfLastBatch() : -1;
       // Judged at the time of the records too, so that old evidence gives the same answer.
       if (recordMs > indexedMs
-          && (isOld(indexedMs, recordMs) || !isOld(recordMs, atMs))
+          && (rule.isOld(indexedMs, recordMs) || !rule.isOld(recordMs, atMs))
           && segment.baseOffset < endOffset(i)) {
         hazards.add(
             new Hazard(
@@ -110,24 +89,30 @@ final class Retention {
                     + ", and the segment has records of "
                     + Instant.ofEpochMilli(recordMs)
                     + "; cleanup.policy has delete, with retention.ms="
-                    + retentionMs
+                    + rule.retentionMs()
                     + assumed().map(words -> ", assuming " + words).orElse("")));
       }
     }
     return hazards;
   }
 
-  private boolean isOld(long timestampMs, long nowMs) {
-    return retentionMs >= 0 && nowMs - timestampMs > retentionMs;
+  @Override
+  public int count() {
+    return segments.size();
   }
 
-  private boolean canGo(int i) {
-    return i < segments.size()
-        && endOffset(i) <= log.logEndOffset()
-        && (i + 1 < segments.size() || segments.get(i).sizeBytes() > 0);
+  @Override
+  public long sizeBytes(int i) {
+    return segments.get(i).sizeBytes();
   }
 
-  private long endOffset(int i) {
+  @Override
+  public long largestTimestampMs(int i) throws IOException {
+    return segments.get(i).largestTimestamp();
+  }
+
+  @Override
+  public long endOffset(int i) {
     return i + 1 < segments.size() ? segments.get(i + 1).baseOffset : log.logEndOffset();
   }
 }

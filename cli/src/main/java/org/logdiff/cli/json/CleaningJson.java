@@ -35,7 +35,8 @@ import org.logdiff.analysis.config.ConfigValue;
   "recordsNotListed",
   "explanation",
   "failures",
-  "notExamined"
+  "notExamined",
+  "obstacles"
 })
 public record CleaningJson(
     String schema,
@@ -50,7 +51,8 @@ public record CleaningJson(
     long recordsNotListed,
     ExplanationJson explanation,
     List<String> failures,
-    List<NotExaminedJson> notExamined) {
+    List<NotExaminedJson> notExamined,
+    List<ObstacleJson> obstacles) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-clean/1";
 
@@ -68,12 +70,17 @@ public record CleaningJson(
         report.notListed(),
         report.explanation().map(ExplanationJson::of).orElse(null),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        report.obstacles().stream()
+            .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook()))
+            .toList());
   }
 
   public void write(Writer out) throws IOException {
     JsonDocument.write(this, out);
   }
+
+  record ObstacleJson(String id, long bytes, String why, String outlook) {}
 
   /** The replica. */
   @JsonPropertyOrder({

@@ -33,6 +33,9 @@ public final class CleaningRenderer {
     Page page = new Page(out, paint, printable);
     if (report.replica().isPresent()) {
       title(report, page);
+      for (CleaningReport.Reason obstacle : report.obstacles()) {
+        page.paragraph(INDENT, obstacle.why() + " " + obstacle.outlook());
+      }
       replica(report, page);
       config(report.config(), page);
       for (int i = 0; i < report.passes().size(); i++) {
@@ -189,8 +192,7 @@ public final class CleaningRenderer {
           case NOT_DIRTY_ENOUGH ->
               ": not above min.cleanable.dirty.ratio, so there is no pass; with"
                   + " --config min.cleanable.dirty.ratio=0 there would be";
-          case NOTHING_DIRTY ->
-              ": there is nothing to clean, and no pass, until more segments are closed";
+          case NOTHING_DIRTY -> ": nothing can be compacted, so there is no pass";
           case NOT_COMPACTED ->
               ": with "
                   + policy.inWords()

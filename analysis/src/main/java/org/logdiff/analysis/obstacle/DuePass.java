@@ -1,10 +1,12 @@
-package org.logdiff.analysis.risk;
+package org.logdiff.analysis.obstacle;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
@@ -21,23 +23,34 @@ import org.logdiff.format.batch.SpanKind;
  * @param cleanBytes of the segments that begin below the first dirty offset
  * @param setting what makes it due
  */
-record DuePass(
+public record DuePass(
     int closedSegments, long sinceMs, long cleanBytes, long dirtyBytes, ConfigValue setting) {
 
-  double dirtyRatio() {
+  /** So long after a segment could have been cleaned, its cleaner does not only take its time. */
+  public static final long PATIENCE_MS = Duration.ofDays(1).toMillis();
+
+  public double dirtyRatio() {
     return (double) dirtyBytes / (cleanBytes + dirtyBytes);
   }
 
   /**
-   * The one that was due first; empty if none is, or if nothing tells the time.
+   * The one that was due first, if the log went on for more than a day after that.
    *
    * @param times of the replica's segments
    * @throws IOException if the medium fails
    */
-  static Optional<DuePass> of(Replica replica, int r, ReplicaConfig config, SegmentTimes times)
-      throws IOException {
-    int first = RemovalTimes.firstDirtySegment(replica);
-    long cleanBytes = bytesBelow(replica, RemovalTimes.firstDirtyOffset(replica));
+  public static Optional<DuePass> missed(
+      Replica replica, int r, ReplicaConfig config, SegmentTimes times) throws IOException {
+    return replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+        ? of(replica, r, config, times)
+            .filter(pass -> times.latestMs(r) - pass.sinceMs() > PATIENCE_MS)
+        : Optional.empty();
+  }
+
+  private static Optional<DuePass> of(
+      Replica replica, int r, ReplicaConfig config, SegmentTimes times) throws IOException {
+    int first = FirstDirty.segment(replica);
+    long cleanBytes = bytesBelow(replica, FirstDirty.offset(replica));
     long minLagMs = config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS);
     long maxLagMs = config.longValue(ConfigKey.MAX_COMPACTION_LAG_MS);
     double leastRatio = config.doubleValue(ConfigKey.MIN_CLEANABLE_DIRTY_RATIO);
@@ -85,8 +98,8 @@ record DuePass(
   }
 
   /** When a segment began; -1 if nothing says. */
-  private static long firstTimestampMs(Segment segment) throws IOException {
-    SegmentCursor batch = new SegmentCursor();
+  static long firstTimestampMs(Segment segment) throws IOException {
+    SegmentCursor batch = SegmentCursor.ofHeaders();
     batch.open(segment.log(), segment.baseOffset());
     return batch.next() == SpanKind.BATCH ? batch.maxTimestamp() : SegmentTimes.NO_TIMESTAMP;
   }

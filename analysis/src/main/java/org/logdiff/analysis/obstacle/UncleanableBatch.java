@@ -1,4 +1,4 @@
-package org.logdiff.analysis.risk;
+package org.logdiff.analysis.obstacle;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -17,36 +17,32 @@ import org.logdiff.format.batch.SpanKind;
  * max.message.bytes} did up to 1.1 (KAFKA-6834); from 2.0 on the cleaner lets its buffer grow:
  * {@code Cleaner.growBuffersOrFail}.
  *
+ * @param isDamaged else it is too large
  * @param observation what is there
- * @param remedy how to get rid of it
  */
-record CleanerObstacle(String observation, String remedy) {
+public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observation) {
   /**
    * The first damage, or else the first batch that is too large.
    *
+   * @param batches of headers only, or one that verifies checksums
    * @throws IOException if the medium fails
    */
-  static Optional<CleanerObstacle> of(Replica replica, ReplicaConfig config) throws IOException {
+  public static Optional<UncleanableBatch> of(
+      Replica replica, ReplicaConfig config, SegmentCursor batches) throws IOException {
     long largestBytes =
         Math.max(
             config.longValue(ConfigKey.MAX_MESSAGE_BYTES),
             config.longValue(ConfigKey.LOG_CLEANER_IO_BUFFER_SIZE)
                 / Math.max(1, config.longValue(ConfigKey.LOG_CLEANER_THREADS))
                 / 2);
-    Optional<CleanerObstacle> tooLarge = Optional.empty();
-    SegmentCursor batches = new SegmentCursor();
+    Optional<UncleanableBatch> tooLarge = Optional.empty();
     int active = replica.segments().size() - 1;
-    for (int s = RemovalTimes.firstDirtySegment(replica); s < active; s++) {
+    for (int s = FirstDirty.segment(replica); s < active; s++) {
       Segment segment = replica.segments().get(s);
       batches.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
         if (kind == SpanKind.DAMAGED) {
-          return Optional.of(
-              damaged(
-                  replica,
-                  segment,
-                  SlimCopies.originalPosition(segment.log().path(), batches.position())
-                      .orElse(batches.position())));
+          return Optional.of(damaged(segment, batches));
         }
         boolean isBatch = kind == SpanKind.BATCH || kind == SpanKind.OVERSIZED;
         if (isBatch && tooLarge.isEmpty() && batches.length() > largestBytes) {
@@ -57,26 +53,27 @@ record CleanerObstacle(String observation, String remedy) {
     return tooLarge;
   }
 
-  private static CleanerObstacle damaged(Replica replica, Segment segment, long position) {
-    return new CleanerObstacle(
+  private static UncleanableBatch damaged(Segment segment, SegmentCursor span) {
+    return new UncleanableBatch(
+        true,
+        span.length(),
         segment.log().path().getFileName()
             + " is damaged at position "
-            + position
-            + ": a cleaner that meets damage gives the partition up",
-        "Rebuild " + replica.name() + " from a replica without the damage.");
+            + SlimCopies.originalPosition(segment.log().path(), span.position())
+                .orElse(span.position())
+            + ": a cleaner that meets damage gives the partition up");
   }
 
-  private static CleanerObstacle tooLarge(long offset, long sizeBytes, long largestBytes) {
-    return new CleanerObstacle(
+  private static UncleanableBatch tooLarge(long offset, long sizeBytes, long largestBytes) {
+    return new UncleanableBatch(
+        false,
+        sizeBytes,
         "the batch at "
             + offset
             + " has "
             + sizeBytes
             + " bytes, more than the "
             + largestBytes
-            + " that a cleaner's buffer had up to Kafka 1.1: it stopped there (KAFKA-6834)",
-        "If the broker is older than 2.0: raise max.message.bytes above "
-            + sizeBytes
-            + " for the topic, and restart it.");
+            + " that a cleaner's buffer had up to Kafka 1.1: it stopped there (KAFKA-6834)");
   }
 }

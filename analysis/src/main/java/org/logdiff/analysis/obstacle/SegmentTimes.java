@@ -1,7 +1,7 @@
-package org.logdiff.analysis.risk;
+package org.logdiff.analysis.obstacle;
 
 /** The latest timestamps of segments; milliseconds since 1970. */
-interface SegmentTimes {
+public interface SegmentTimes {
   long NO_TIMESTAMP = -1;
 
   /** Of a segment; {@link #NO_TIMESTAMP} for none. */
