@@ -11,6 +11,7 @@ import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.CleanedDirectories;
 import org.logdiff.cli.file.EvidenceGuard;
@@ -102,7 +103,7 @@ final class CleanCommand extends ConsoleCommand {
   @Option(
       names = "--records",
       description =
-          "List the decision on each batch and record of the first pass, with its rule's letter.")
+          "List the decision on each batch and record of the first pass, with its reason.")
   private boolean records;
 
   @Option(
@@ -138,7 +139,7 @@ final class CleanCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     CleaningRequest request = request();
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
@@ -156,20 +157,20 @@ final class CleanCommand extends ConsoleCommand {
       if (report.failures().isEmpty() && report.isIncomplete()) {
         console.complain("not all could be replayed; what is shown may be wrong");
       }
-      return ExitStatus.of(report).and(write(report)).code();
+      return ExitStatus.of(report).and(write(report, detail)).code();
     } catch (IOException e) {
       console.complain("cannot write cleaned segments: " + OutputFile.reason(e));
       return ExitStatus.NOT_DONE.code();
     }
   }
 
-  private ExitStatus write(CleaningReport report) {
+  private ExitStatus write(CleaningReport report, Detail detail) {
     boolean written =
         output.write(
             console,
             json -> CleaningJson.of(report, tool()).write(json),
             text ->
-                new CleaningRenderer(output.paint(console), console.printable())
+                new CleaningRenderer(output.paint(console), console.printable(), detail)
                     .render(report, text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }

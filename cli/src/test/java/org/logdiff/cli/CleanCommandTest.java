@@ -142,13 +142,13 @@ class CleanCommandTest {
       delimiter = '|',
       textBlock =
           """
-          600 | Rule m, of the record: a later record has the same key. The latest record of its key is at 656.
-          5   | Rule n, of the record: the latest value of its key.
-          34  | Rule h, of the batch: none of its transaction is left, and its delete horizon is past
-          2   | The batch 2 to 2 covers it, but is empty: the end marker that it held went
-          20  | It is gone, with all from 7 to 33 and their batches. The replica's cleaner has been there
-          689 | It is there, a record with a value. No pass takes it now: it lies in the active segment, which begins at 686.
-          690 | The log ends at 690; this replica never had it
+          600 | Removed: a later record has the same key. The latest record of its key is at offset 656.
+          5   | Kept: the latest value of its key.
+          34  | Its batch (34-34): none of its transaction is left, and its delete horizon is past
+          2   | The batch 2-2 covers it, but is empty: its transaction marker was removed
+          20  | Offsets 7-33 were compacted away, here or on the leader.
+          689 | It holds a record with a value. It cannot be compacted now: it is in the active segment, which begins at offset 686.
+          690 | The log end offset is 690: this replica never had it
           """)
   void explainsEveryOffset(long offset, String words) {
     assertEquals(0, run(BROKER, "--explain", Long.toString(offset)), test::err);
@@ -162,14 +162,14 @@ class CleanCommandTest {
     Path broker = Path.of("samples/captured/last-surviving-tombstone/kafka3");
     String[] small = {"--config", "log.cleaner.dedupe.buffer.size=200", "--explain", "17"};
     assertEquals(0, run(broker, small), test::err);
-    assertTrue(words().contains("its key map fills, and it ends at "), test::out);
+    assertTrue(words().contains("the offset map is full at offset "), test::out);
     assertEquals(
         0,
         run(
             broker,
             Stream.concat(Stream.of(small), Stream.of("--passes", "4")).toArray(String[]::new)),
         test::err);
-    assertTrue(words().contains("in the batch 17 to 17, and pass 2 keeps it."), test::out);
+    assertTrue(words().contains("Kept by pass 2: "), test::out);
   }
 
   private String words() {

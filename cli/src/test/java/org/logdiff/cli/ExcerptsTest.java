@@ -23,7 +23,7 @@ class ExcerptsTest {
     "README.md, 'foo-0: INCONSISTENT, 1 error', lost-tombstone.txt",
     "docs/commands.md, 'foo-0: AT RISK, 1 record; 3 replicas', "
         + "risk-last-surviving-stamped-tombstone.txt",
-    "docs/commands.md, 'foo-0 on kafka2: the cleaner would make no pass', clean-explain.txt",
+    "docs/commands.md, 'foo-0 on kafka2: the cleaner would not compact it now', clean-explain.txt",
     "docs/commands.md, '  What stands out', txns-stuck-lso.txt",
   })
   void anExcerptIsInTheTranscript(Path document, String with, String transcript)

@@ -9,7 +9,7 @@ import org.jline.utils.WCWidth;
  */
 public final class Printable {
   /** Of text on a terminal. */
-  static final int USUAL_LINE_COLUMNS = 80;
+  public static final int USUAL_LINE_COLUMNS = 80;
 
   /** Longer than any line, and with room to add an indent. */
   static final int UNWRAPPED = Integer.MAX_VALUE / 2;

@@ -23,7 +23,7 @@ final class NotExaminedList {
   void write(String heading, List<NotExamined> all) throws IOException {
     List<NotExamined> remarks = all.stream().filter(NotExamined::isRemark).toList();
     if (!remarks.isEmpty()) {
-      html.element(heading, "Read in another form than given");
+      html.element(heading, "Notes on how the input was read");
       list(remarks);
     }
     List<NotExamined> gaps = all.stream().filter(gap -> !gap.isRemark()).toList();

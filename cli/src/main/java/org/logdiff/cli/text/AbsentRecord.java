@@ -16,10 +16,10 @@ final class AbsentRecord {
     Explanation explanation = report.explanation().orElseThrow();
     OffsetPlace place = explanation.place().orElseThrow();
     return switch (place.content()) {
-      case VALUE -> "It is there, a record with a value.";
-      case TOMBSTONE -> "It is there, a tombstone.";
-      case CONTROL_RECORD -> "It is there, a control record.";
-      case UNREADABLE -> "What is there cannot be read.";
+      case VALUE -> "It holds a record with a value.";
+      case TOMBSTONE -> "It holds a tombstone.";
+      case CONTROL_RECORD -> "It holds a control record.";
+      case UNREADABLE -> "The bytes at this offset cannot be read.";
       case NOTHING -> place.batch().isPresent() ? within(explanation) : withoutBatch(report);
     };
   }
@@ -28,23 +28,20 @@ final class AbsentRecord {
   static String within(Explanation explanation) {
     RecordBatchHeader batch = explanation.place().orElseThrow().batch().orElseThrow();
     String covered =
-        "The batch " + batch.baseOffset() + " to " + batch.lastOffset() + " covers it, but ";
+        "The batch " + batch.baseOffset() + "-" + batch.lastOffset() + " covers it, but ";
     if (batch.isControl()) {
       return covered
-          + "is empty: the end marker that it held went once none of its transaction was left and"
-          + " its delete horizon was past.";
+          + "is empty: its transaction marker was removed once no data of the transaction was left and its delete horizon had passed.";
     }
     if (batch.isTransactional() && isAborted(explanation, batch)) {
-      return covered + "is empty: its transaction was aborted, so that all its records went.";
+      return covered + "is empty: its transaction was aborted, so all its records were removed.";
     }
     if (batch.recordsCount() > 0 && !batch.isLegacy() && !batch.hasDeleteHorizon()) {
       return covered
-          + "its record has gone: a later one had the same key. It was no tombstone past its"
-          + " horizon, for the batch has none (brokers before 3.1 went by the file's time).";
+          + "the record was compacted away: a later one had the same key. It was not an expired tombstone, since the batch has no delete horizon (unless a broker before 3.1, which sets none, removed it).";
     }
     return covered
-        + "its record has gone: a later one had the same key, or it was a tombstone past its delete"
-        + " horizon.";
+        + "the record was compacted away: a later one had the same key, or it was an expired tombstone.";
   }
 
   private static boolean isAborted(Explanation explanation, RecordBatchHeader batch) {
@@ -57,40 +54,36 @@ final class AbsentRecord {
     Explanation explanation = report.explanation().orElseThrow();
     OffsetPlace place = explanation.place().orElseThrow();
     if (place.content() == OffsetPlace.Content.UNREADABLE) {
-      return "No batch that can be read covers it; it may lie in what is damaged.";
+      return "No readable batch covers it. It may be in the damaged part of the log.";
     }
     String missing =
         place.missingFrom() == place.missingTo()
-            ? "It is gone, with its batch. "
-            : "It is gone, with all from "
-                + place.missingFrom()
-                + " to "
-                + place.missingTo()
-                + " and their batches. ";
+            ? "Offset " + place.missingFrom() + " was compacted away"
+            : "Offsets " + place.missingFrom() + "-" + place.missingTo() + " were compacted away";
     return missing
         + by(report, explanation.offset())
-        + " What lay there was superseded, aborted, or a tombstone or marker past its delete"
-        + " horizon."
+        + " Compaction removes older values of a key, aborted records, and expired tombstones and transaction markers."
         + explanation.abortedAround().stream().findFirst().map(AbsentRecord::aborted).orElse("");
   }
 
   private static String by(CleaningReport report, long offset) {
     Optional<Long> checkpoint = report.replica().orElseThrow().checkpoint();
     if (checkpoint.isEmpty()) {
-      return "The replica's cleaner has no checkpoint: the log was copied so, or the checkpoint is"
-          + " not given.";
+      return ", probably on the leader before this replica fetched the log: no cleaner checkpoint was found here.";
     }
     return offset < checkpoint.get()
-        ? "The replica's cleaner has been there; or the log was copied so."
-        : "The replica's cleaner has only come to " + checkpoint.get() + ": the log was copied so.";
+        ? ", here or on the leader."
+        : " on the leader, before this replica fetched the log: the cleaner here has only reached offset "
+            + checkpoint.get()
+            + ".";
   }
 
   private static String aborted(AbortedTxn transaction) {
     return " Producer "
         + transaction.producerId()
-        + " had an aborted transaction there, from "
+        + " had an aborted transaction there, from offset "
         + transaction.firstOffset()
-        + " to its ABORT at "
+        + " to its ABORT marker at "
         + transaction.lastOffset()
         + ".";
   }

@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.BatchFate;
 import org.logdiff.analysis.cleaner.CleaningRange;
@@ -12,32 +13,39 @@ import org.logdiff.analysis.cleaner.SegmentTotals;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 
-/** What the cleaner would do, for people, at 80 columns. */
+/** What the cleaner would do, for people. */
 public final class CleaningRenderer {
   private static final int INDENT = 2;
   private static final double PERCENT = 100;
 
   private final Paint paint;
   private final Printable printable;
+  private final Detail detail;
 
-  public CleaningRenderer(Paint paint, Printable printable) {
+  public CleaningRenderer(Paint paint, Printable printable, Detail detail) {
     this.paint = paint;
     this.printable = printable;
+    this.detail = detail;
   }
 
   public void render(CleaningReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
     if (report.replica().isPresent()) {
       title(report, page);
+    }
+    if (report.replica().isPresent() && detail != Detail.QUIET) {
       for (CleaningReport.Reason obstacle : report.obstacles()) {
         page.paragraph(INDENT, obstacle.why() + " " + obstacle.outlook());
       }
-      replica(report, page);
-      config(report.config(), page);
+      if (detail == Detail.VERBOSE) {
+        replica(report, page);
+        assumptions(report, page);
+      }
       for (int i = 0; i < report.passes().size(); i++) {
         pass(report, i, page);
       }
@@ -45,8 +53,13 @@ public final class CleaningRenderer {
       if (report.explanation().isPresent()) {
         new ExplanationSection(page).render(report);
       }
+      if (detail != Detail.VERBOSE) {
+        page.blank();
+        assumptions(report, page);
+        page.heading(INDENT, Style.FAINT, "Settings and segments: --verbose.");
+      }
     }
-    new NotExaminedSection(page, "what is shown may be wrong").render(report.notExamined());
+    new NotExaminedSection(page, "what is shown may be wrong").render(report.notExamined(), detail);
   }
 
   private static void title(CleaningReport report, Page page) throws IOException {
@@ -74,7 +87,17 @@ public final class CleaningRenderer {
         && policy(report).certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
       return "it is not known whether the topic is compacted";
     }
-    return first.isPass() ? "the cleaner would make a pass" : "the cleaner would make no pass";
+    return first.isPass()
+        ? "the next cleaner pass would remove "
+            + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
+        : "the cleaner would not compact it now";
+  }
+
+  private static long sum(PassResult pass, ToLongFunction<SegmentTotals> number) {
+    return pass.groups().stream()
+        .flatMap(group -> group.segments().stream())
+        .mapToLong(number)
+        .sum();
   }
 
   private static void replica(CleaningReport report, Page page) throws IOException {
@@ -82,12 +105,12 @@ public final class CleaningRenderer {
     page.path(INDENT, "", replica.directory().toString());
     page.paragraph(
         INDENT,
-        replica.nodeId().map(id -> "node " + id + ", ").orElse("")
-            + "log start "
+        replica.nodeId().map(id -> "node.id " + id + ", ").orElse("")
+            + "log start offset "
             + replica.logStartOffset()
             + ", last stable offset "
             + replica.lastStableOffset()
-            + ", log end "
+            + ", log end offset "
             + replica.logEndOffset()
             + ", "
             + Phrases.count(replica.segments(), "segment", "segments")
@@ -95,44 +118,52 @@ public final class CleaningRenderer {
             + Phrases.count(replica.bytes(), "byte", "bytes")
             + ", "
             + Phrases.count(replica.activeProducers(), "active producer", "active producers"));
-    page.paragraph(
-        INDENT,
-        "at "
-            + Times.of(report.atMs())
-            + ", by the cleaner of Kafka "
-            + report.profile().versions()
-            + (report.isProfileKnown()
-                ? ""
-                : ", for nothing says which the broker has; --profile VERSION takes another"));
-  }
-
-  /** What was left at Kafka's default is said in one line, without the values. */
-  private static void config(List<ConfigValue> values, Page page) throws IOException {
-    for (ConfigValue value : values) {
+    for (ConfigValue value : report.config()) {
       if (value.origin() != ConfigOrigin.DEFAULT) {
         page.paragraph(
             INDENT, value.key().kafkaName() + " = " + value.text() + ", " + value.from());
       }
     }
-    page.paragraph(
-        INDENT,
-        values.stream().anyMatch(v -> v.certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)
-            ? "for everything else Kafka's defaults are assumed; give the topic's settings (kafka-topics.sh --describe) and server.properties with --config"
-            : values.stream().allMatch(ConfigValue::isKnown)
-                ? "everything else at Kafka's defaults"
-                : "for everything else Kafka's defaults are assumed; give the broker's server.properties with --config");
   }
 
-  private static void pass(CleaningReport report, int number, Page page) throws IOException {
+  /** What was left at Kafka's default is said in one line, without the values. */
+  private static void assumptions(CleaningReport report, Page page) throws IOException {
+    List<ConfigValue> values = report.config();
+    page.paragraph(
+        INDENT,
+        "Replayed as of "
+            + Times.readable(report.atMs())
+            + " with the cleaner of Kafka "
+            + report.profile().versions()
+            + (report.isProfileKnown()
+                ? "."
+                : " (the broker's version is unknown: --profile VERSION sets it)."));
+    if (values.stream()
+        .anyMatch(value -> value.certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)) {
+      page.paragraph(
+          INDENT,
+          "Kafka's defaults are assumed for unknown settings. Pass the topic's settings (kafka-topics.sh --describe) and server.properties with --config.");
+    } else if (!values.stream().allMatch(ConfigValue::isKnown)) {
+      page.paragraph(
+          INDENT,
+          "Kafka's defaults are assumed for unknown settings. Pass the broker's server.properties with --config.");
+    }
+  }
+
+  private void pass(CleaningReport report, int number, Page page) throws IOException {
     PassResult pass = report.passes().get(number);
     page.blank();
-    page.heading(0, Style.STRONG, "Pass " + (number + 1));
-    range(pass.range(), page);
+    if (report.passes().size() > 1) {
+      page.heading(0, Style.STRONG, "Pass " + (number + 1));
+    }
+    if (pass.range().choice() != CleaningRange.Choice.NOT_COMPACTED) {
+      range(pass.range(), report.replica().orElseThrow().lastStableOffset(), page);
+    }
     page.paragraph(INDENT, choice(pass.range(), policy(report)));
     if (pass.obstacle().isPresent()) {
       page.paragraph(
           INDENT,
-          "It cannot be replayed, and a broker may stop cleaning this partition here: "
+          "The pass cannot be replayed, and a broker may stop cleaning this partition here: "
               + pass.obstacle().get());
       return;
     }
@@ -141,63 +172,74 @@ public final class CleaningRenderer {
     }
     page.paragraph(
         INDENT,
-        "the key map takes "
-            + pass.keys()
-            + " of at most "
-            + Phrases.count(pass.keysPerPass(), "key", "keys")
-            + (pass.isMapFull() ? "; it fills, so the pass ends early" : "")
-            + "; new checkpoint "
-            + pass.cleanedTo());
-    for (PassResult.Group group : pass.groups()) {
-      group(group, page);
+        "The pass removes %s and keeps %d: %d bytes become %d. The cleaner checkpoint moves to offset %d."
+            .formatted(
+                Phrases.count(sum(pass, SegmentTotals::removedRecords), "record", "records"),
+                sum(pass, SegmentTotals::keptRecords),
+                sum(pass, SegmentTotals::sizeBytes),
+                pass.groups().stream().mapToLong(group -> group.after().sizeBytes()).sum(),
+                pass.cleanedTo()));
+    if (pass.isMapFull() || detail == Detail.VERBOSE) {
+      page.paragraph(
+          INDENT,
+          "The offset map holds "
+              + pass.keys()
+              + " of at most "
+              + Phrases.count(pass.keysPerPass(), "key", "keys")
+              + (pass.isMapFull() ? ". It is full, so the pass ends early." : "."));
+    }
+    if (detail == Detail.VERBOSE) {
+      for (PassResult.Group group : pass.groups()) {
+        group(group, page);
+      }
     }
   }
 
-  private static void range(CleaningRange range, Page page) throws IOException {
+  private static void range(CleaningRange range, long lastStableOffset, Page page)
+      throws IOException {
     String from =
         switch (range.dirtyFrom()) {
-          case CHECKPOINT -> "the cleaner's checkpoint";
-          case NO_CHECKPOINT -> "the log start; the checkpoint has no entry";
-          case CHECKPOINT_BELOW_LOG_START -> "the log start; the checkpoint is below it";
-          case CHECKPOINT_ABOVE_LOG_END -> "the log start; the checkpoint is above the log end";
+          case CHECKPOINT -> "the cleaner checkpoint";
+          case NO_CHECKPOINT -> "the log start offset, as there is no cleaner checkpoint";
+          case CHECKPOINT_BELOW_LOG_START ->
+              "the log start offset, as the cleaner checkpoint is below it";
+          case CHECKPOINT_ABOVE_LOG_END ->
+              "the log start offset, as the cleaner checkpoint is beyond the log end";
         };
     String stop =
         switch (range.stop()) {
-          case ACTIVE_SEGMENT -> "the active segment begins";
-          case LAST_STABLE_OFFSET -> "the last stable offset is";
-          case MIN_COMPACTION_LAG -> "a segment younger than min.compaction.lag.ms begins";
+          case ACTIVE_SEGMENT -> "the active segment is never compacted";
+          case LAST_STABLE_OFFSET -> "an open transaction holds the LSO at " + lastStableOffset;
+          case MIN_COMPACTION_LAG -> "later segments are younger than min.compaction.lag.ms";
         };
-    page.paragraph(INDENT, "dirty from offset " + range.firstDirtyOffset() + ": " + from);
     page.paragraph(
-        INDENT,
-        "cleanable up to offset "
-            + range.firstUncleanableOffset()
-            + ": there, or within that segment, "
-            + stop);
+        INDENT, "The log is dirty from offset " + range.firstDirtyOffset() + ": " + from + ".");
+    page.paragraph(
+        INDENT, "Compaction stops at offset " + range.firstUncleanableOffset() + ": " + stop + ".");
   }
 
   private static String choice(CleaningRange range, ConfigValue policy) {
     String ratio =
         String.format(
             Locale.ROOT,
-            "%d dirty and %d clean bytes, dirty ratio %.1f %%",
+            "The dirty ratio is %.1f%% (%d dirty and %d clean bytes)",
+            PERCENT * range.dirtyRatio(),
             range.dirtyBytes(),
-            range.cleanBytes(),
-            PERCENT * range.dirtyRatio());
-    return ratio
-        + switch (range.choice()) {
-          case DIRTY_ENOUGH -> ": above min.cleanable.dirty.ratio";
-          case OVERDUE ->
-              ": not above min.cleanable.dirty.ratio, but max.compaction.lag.ms is past";
-          case NOT_DIRTY_ENOUGH ->
-              ": not above min.cleanable.dirty.ratio, so there is no pass; with"
-                  + " --config min.cleanable.dirty.ratio=0 there would be";
-          case NOTHING_DIRTY -> ": nothing can be compacted, so there is no pass";
-          case NOT_COMPACTED ->
-              ": with "
-                  + policy.inWords()
-                  + " there is no pass; with --config cleanup.policy=compact there may be";
-        };
+            range.cleanBytes());
+    return switch (range.choice()) {
+      case DIRTY_ENOUGH -> ratio + ", above min.cleanable.dirty.ratio.";
+      case OVERDUE ->
+          ratio + ", not above min.cleanable.dirty.ratio, but max.compaction.lag.ms has passed.";
+      case NOT_DIRTY_ENOUGH ->
+          ratio
+              + ", not above min.cleanable.dirty.ratio. To see what a pass would do, add"
+              + " --config min.cleanable.dirty.ratio=0.";
+      case NOTHING_DIRTY -> "So there is nothing to compact.";
+      case NOT_COMPACTED ->
+          "The log is not compacted with "
+              + policy.inWords()
+              + ". To see what a pass would do, add --config cleanup.policy=compact.";
+    };
   }
 
   private static void group(PassResult.Group group, Page page) throws IOException {

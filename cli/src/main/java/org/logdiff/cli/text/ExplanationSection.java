@@ -1,6 +1,7 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import org.logdiff.analysis.cleaner.BatchCase;
 import org.logdiff.analysis.cleaner.BatchFate;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.Explanation;
@@ -33,14 +34,14 @@ final class ExplanationSection {
     switch (explanation.where()) {
       case BELOW_LOG_START ->
           say(
-              "It lies below the log start at "
+              "It is below the log start offset, "
                   + report.replica().orElseThrow().logStartOffset()
-                  + ": retention, or a deletion of records, took it. No cleaner did.");
+                  + ": it was deleted by retention or DeleteRecords, not by compaction.");
       case BEYOND_LOG_END ->
           say(
-              "The log ends at "
+              "The log end offset is "
                   + report.replica().orElseThrow().logEndOffset()
-                  + "; this replica never had it, or was truncated.");
+                  + ": this replica never had it, or was truncated.");
       case NO_PASS, BEYOND_PASS -> {
         say(AbsentRecord.orPresent(report));
         say(UntouchedOffset.reason(explanation, CleaningRenderer.policy(report)));
@@ -63,24 +64,25 @@ final class ExplanationSection {
     BatchDecision decision = holder.decision();
     ListedBatch.ListedRecord record = holder.records().get(0);
     if (explanation.isByFullPass()) {
-      say(
-          "The cleaner would make no such pass now. This is what one over the whole log would"
-              + " decide.");
+      say("No pass is due now. A pass over the whole log would decide as follows.");
     }
     say(
-        "It is there, in the batch "
-            + offsets(decision)
-            + ", and "
-            + (explanation.passNumber() > 1 ? "pass " + explanation.passNumber() : "the pass")
-            + " "
-            + (record.row().keeps() ? "keeps it." : "removes it."));
-    say("Rule " + decision.row().letter() + ", of the batch: " + decision.row().words() + ".");
-    say("Rule " + record.row().letter() + ", of the record: " + record.row().words() + ".");
+        (record.row().keeps() ? "Kept" : "Removed")
+            + (explanation.passNumber() > 1 ? " by pass " + explanation.passNumber() : "")
+            + ": "
+            + record.row().words()
+            + ".");
+    if (decision.row() != BatchCase.B) {
+      say("Its batch (" + offsets(decision) + "): " + decision.row().words() + ".");
+    }
     if (record.row() == RecordCase.SUPERSEDED) {
-      say("The latest record of its key is at " + record.latestOffset() + ".");
+      say("The latest record of its key is at offset " + record.latestOffset() + ".");
     }
     if (record.row() == RecordCase.BEYOND_MAP) {
-      say("The pass cleans by the keys below " + explanation.pass().cleanedTo() + ".");
+      say(
+          "The pass's offset map covers only the offsets below "
+              + explanation.pass().cleanedTo()
+              + ".");
     }
     if (!record.hasValue()) {
       horizon(report, decision);
@@ -95,32 +97,27 @@ final class ExplanationSection {
       long horizonMs = decision.header().baseTimestamp();
       say(
           "Delete horizon of the batch: "
-              + Times.of(horizonMs)
+              + Times.readable(horizonMs)
               + ", "
               + Times.until(horizonMs, report.atMs())
               + ".");
     } else if (decision.deleteHorizonMs().isPresent()) {
       say(
           "The pass sets the batch's delete horizon to "
-              + Times.of(decision.deleteHorizonMs().getAsLong())
-              + "; not before then may a pass remove it.");
+              + Times.readable(decision.deleteHorizonMs().getAsLong())
+              + ". A later pass can remove it after that time.");
     }
   }
 
   private void keptFor(BatchDecision decision) throws IOException {
     if (decision.keptFor() != KeptFor.NOTHING) {
-      say(
-          "Rule "
-              + decision.keptFor().letter()
-              + ": the batch stays, even without records: "
-              + decision.keptFor().words()
-              + ".");
+      say("The batch is kept even without records: " + decision.keptFor().words() + ".");
     } else if (decision.fate() == BatchFate.REMOVED) {
-      say("The pass leaves nothing of the batch.");
+      say("The whole batch is removed.");
     }
   }
 
   private static String offsets(BatchDecision decision) {
-    return decision.header().baseOffset() + " to " + decision.header().lastOffset();
+    return decision.header().baseOffset() + "-" + decision.header().lastOffset();
   }
 }

@@ -3,10 +3,16 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 
 /** What was not examined: silence never reads as health. */
 final class NotExaminedSection {
+  /** Reasons that leave the verdict open; any more are counted. */
+  private static final int MOST_OPEN = 8;
+
+  private static final int USUAL_LINES = 5;
+
   private final Page page;
   private final String consequence;
 
@@ -22,10 +28,45 @@ final class NotExaminedSection {
     this.consequence = consequence;
   }
 
+  /** As much as was asked for. */
+  void render(List<NotExamined> gaps, Detail detail) throws IOException {
+    if (detail == Detail.VERBOSE) {
+      render(gaps);
+    } else {
+      page.blank();
+      render(new NotExaminedLines().add(gaps), detail, USUAL_LINES);
+    }
+  }
+
+  /**
+   * For one screen.
+   *
+   * @param room lines for what does not affect the verdict
+   */
+  void render(NotExaminedLines gaps, Detail detail, int room) throws IOException {
+    List<String> open = gaps.open();
+    if (!open.isEmpty()) {
+      page.heading(2, Style.WARNING, "Not examined [" + consequence + "]:");
+    }
+    for (String line : open.subList(0, Math.min(open.size(), MOST_OPEN))) {
+      page.item(2, "- ", line);
+    }
+    if (open.size() > MOST_OPEN) {
+      page.item(2, "- ", "and " + (open.size() - MOST_OPEN) + " more: see --verbose");
+    }
+    if (detail == Detail.QUIET || gaps.others().isEmpty()) {
+      return;
+    }
+    boolean fits = gaps.others().stream().mapToInt(line -> page.lines(2, line)).sum() <= room;
+    for (String line : fits ? gaps.others() : List.of(gaps.othersInShort())) {
+      page.paragraph(2, line);
+    }
+  }
+
   /** As a section of its own; nothing if everything was examined as it was given. */
   void render(List<NotExamined> gaps) throws IOException {
     section(
-        "Read in another form than given", gaps.stream().filter(NotExamined::isRemark).toList());
+        "Notes on how the input was read", gaps.stream().filter(NotExamined::isRemark).toList());
     section("Not examined", gaps.stream().filter(gap -> !gap.isRemark()).toList());
   }
 
@@ -52,7 +93,7 @@ final class NotExaminedSection {
   }
 
   static String lead(NotExamined gap) {
-    return gap.isRemark() ? "read: " : "not examined: ";
+    return gap.isRemark() ? "note: " : "not examined: ";
   }
 
   static String line(NotExamined gap) {

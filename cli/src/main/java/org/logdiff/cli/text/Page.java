@@ -133,6 +133,11 @@ final class Page {
     begun = true;
   }
 
+  /** How many lines a paragraph takes on a usual terminal, so that a pipe gets the same words. */
+  int lines(int indent, String text) {
+    return Wrapping.of(printable.text(text), Printable.USUAL_LINE_COLUMNS - indent).size();
+  }
+
   /** After which text is wrapped. */
   int width() {
     return printable.lineColumns();

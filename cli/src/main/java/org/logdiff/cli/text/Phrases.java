@@ -3,20 +3,28 @@ package org.logdiff.cli.text;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.format.TopicPartition;
 
 /** Words for values, the same wherever they appear. */
 public final class Phrases {
   /** More ranges than that help nobody; the JSON has them all. */
   private static final int RANGES_SHOWN = 6;
+
+  private static final int PARTITIONS_SHOWN = 3;
 
   private static final DateTimeFormatter MILLISECONDS =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
@@ -58,6 +66,35 @@ public final class Phrases {
     return last < 1
         ? String.join("", names)
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+  }
+
+  /**
+   * A few by name; many by topic, as in {@code orders (120 partitions), users-3 and 7 more
+   * partitions}.
+   */
+  static String partitions(Collection<String> names) {
+    if (names.size() <= PARTITIONS_SHOWN) {
+      return Words.and(names);
+    }
+    Map<String, List<String>> byTopic = new LinkedHashMap<>();
+    for (String name : names) {
+      String topic = TopicPartition.parse(name).map(TopicPartition::topic).orElse(name);
+      byTopic.computeIfAbsent(topic, key -> new ArrayList<>()).add(name);
+    }
+    List<String> shown = new ArrayList<>();
+    int left = names.size();
+    for (Map.Entry<String, List<String>> topic : byTopic.entrySet()) {
+      if (shown.size() < PARTITIONS_SHOWN) {
+        List<String> own = topic.getValue();
+        shown.add(
+            own.size() == 1 ? own.get(0) : topic.getKey() + " (" + own.size() + " partitions)");
+        left -= own.size();
+      }
+    }
+    if (left > 0) {
+      shown.add(count(left, "more partition", "more partitions"));
+    }
+    return Words.and(shown);
   }
 
   public static String name(Enum<?> constant) {

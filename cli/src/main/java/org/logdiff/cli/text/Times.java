@@ -30,6 +30,34 @@ public final class Times {
     }
   }
 
+  /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */
+  public static String readable(long ms) {
+    String exact = of(ms);
+    return exact.length() == COLUMNS ? day(exact) + " " + clock(exact) + " UTC" : exact;
+  }
+
+  /** As in {@code 2026-11-30 21:41:21 to 21:41:27 UTC}: a day is named once. */
+  public static String readable(long fromMs, long untilMs) {
+    String from = of(fromMs);
+    String until = of(untilMs);
+    if (from.length() != COLUMNS || until.length() != COLUMNS) {
+      return readable(fromMs) + " to " + readable(untilMs);
+    }
+    return day(from)
+        + " "
+        + clock(from)
+        + " to "
+        + (day(from).equals(day(until)) ? clock(until) + " UTC" : readable(untilMs));
+  }
+
+  private static String day(String exact) {
+    return exact.substring(0, exact.indexOf('T'));
+  }
+
+  private static String clock(String exact) {
+    return exact.substring(exact.indexOf('T') + 1, exact.indexOf('.'));
+  }
+
   /** As in {@code 23 h 59 min left} or {@code passed 3 min 2 s ago}. */
   static String until(long ms, long nowMs) {
     long left = ms - nowMs;

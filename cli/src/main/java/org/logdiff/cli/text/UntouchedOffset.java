@@ -12,24 +12,22 @@ final class UntouchedOffset {
   static String reason(Explanation explanation, ConfigValue policy) {
     CleaningRange range = explanation.pass().range();
     if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
-      return "With " + policy.inWords() + " no cleaner touches it.";
+      return "It is not compacted with " + policy.inWords() + ".";
     }
     if (explanation.pass().obstacle().isPresent()) {
-      return "The pass that would decide breaks off: " + explanation.pass().obstacle().get() + ".";
+      return "The pass fails before it reaches it: " + explanation.pass().obstacle().get() + ".";
     }
     if (explanation.offset() < range.firstUncleanableOffset()) {
-      return "The pass does not come that far: its key map fills, and it ends at "
+      return "The pass does not reach it: the offset map is full at offset "
           + explanation.pass().cleanedTo()
           + ".";
     }
-    return "No pass takes it now: "
+    return "It cannot be compacted now: "
         + switch (range.stop()) {
-          case ACTIVE_SEGMENT -> "it lies in the active segment, which begins at ";
+          case ACTIVE_SEGMENT -> "it is in the active segment, which begins at offset ";
           case LAST_STABLE_OFFSET ->
-              "it lies in the segment of the last stable offset, or beyond; a transaction is open"
-                  + " since ";
-          case MIN_COMPACTION_LAG ->
-              "min.compaction.lag.ms holds it back, from the segment on that begins at ";
+              "an open transaction holds back the LSO, and compaction stops before the segment with offset ";
+          case MIN_COMPACTION_LAG -> "min.compaction.lag.ms protects the segments from offset ";
         }
         + range.stopOffset()
         + ".";

@@ -1,0 +1,97 @@
+package org.logdiff.cli.text;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+
+/**
+ * What was not examined, in few lines: items with one reason are one line. Those that leave the
+ * verdict open are apart, since no form of a report may hide them.
+ */
+public final class NotExaminedLines {
+  private static final int NAMES_SHOWN = 2;
+
+  /** Items with one reason. */
+  private static final class Alike {
+    final Set<String> partitions = new LinkedHashSet<>();
+    final Set<String> replicas = new LinkedHashSet<>();
+    final Set<String> items = new LinkedHashSet<>();
+
+    String subject() {
+      String where =
+          Phrases.partitions(partitions)
+              + (partitions.isEmpty() || replicas.isEmpty() ? "" : " on ")
+              + Words.some(List.copyOf(replicas), NAMES_SHOWN);
+      return Words.some(List.copyOf(items), NAMES_SHOWN)
+          + (where.isEmpty() ? "" : " (" + where + ")");
+    }
+  }
+
+  private final Map<String, Alike> open = new LinkedHashMap<>();
+  private final Map<String, Alike> skipped = new LinkedHashMap<>();
+  private final Map<String, Alike> remarks = new LinkedHashMap<>();
+
+  /** Adds what concerns a whole run. */
+  NotExaminedLines add(List<NotExamined> gaps) {
+    return add(null, gaps);
+  }
+
+  /**
+   * Adds what concerns one partition.
+   *
+   * @param partition null if it need not be named
+   */
+  NotExaminedLines add(String partition, List<NotExamined> gaps) {
+    for (NotExamined gap : gaps) {
+      Alike alike =
+          (gap.leavesVerdictOpen() ? open : gap.isRemark() ? remarks : skipped)
+              .computeIfAbsent(gap.why(), why -> new Alike());
+      alike.items.add(gap.what());
+      if (partition != null) {
+        alike.partitions.add(partition);
+      }
+      if (gap.replica() != null) {
+        alike.replicas.add(gap.replica());
+      }
+    }
+    return this;
+  }
+
+  /** What a fault could hide behind. */
+  public List<String> open() {
+    return lines("", open);
+  }
+
+  /** All others, each with its reason. */
+  public List<String> others() {
+    return Stream.concat(
+            lines("Not examined: ", skipped).stream(), lines("Note on ", remarks).stream())
+        .toList();
+  }
+
+  /** The same in one sentence, without the reasons. */
+  String othersInShort() {
+    List<String> items =
+        skipped.values().stream().flatMap(alike -> alike.items.stream()).distinct().toList();
+    String notes = Phrases.count(remarks.size(), "note", "notes") + " on how the input was read";
+    return items.isEmpty()
+        ? "There " + (remarks.size() == 1 ? "is " : "are ") + notes + ": see --verbose."
+        : "Not examined: "
+            + (skipped.size() == 1
+                ? skipped.values().iterator().next().subject()
+                : items.get(0) + (items.size() == 1 ? "" : " and " + (items.size() - 1) + " more"))
+            + ". See --verbose for why"
+            + (remarks.isEmpty() ? "." : ", and for " + notes + ".");
+  }
+
+  private static List<String> lines(String lead, Map<String, Alike> byReason) {
+    return byReason.entrySet().stream()
+        .map(each -> lead + each.getValue().subject() + ": " + each.getKey())
+        .toList();
+  }
+}
