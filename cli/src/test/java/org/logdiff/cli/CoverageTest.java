@@ -1,13 +1,16 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** No answer is green without saying what it did not cover. */
@@ -170,6 +174,33 @@ class CoverageTest {
           .forEach(line -> assertTrue(series.add(line.replaceFirst(" \\d+$", "")), line));
     }
     assertTrue(series.contains("logdiff_exit_status{cluster_id=\"\",run=\"b\"}"), series::toString);
+  }
+
+  @Test
+  void largeLogsOfGroupsAreSkippedWithAWordUnlessThereIsAFinding() throws IOException {
+    String skipped = "__consumer_offsets and __share_group_state: their logs have more than 16 MiB";
+    assertFalse(run(Samples.named("healthy").directory(), "-p", "foo-0").words().contains(skipped));
+    assertRun(0, skipped, run(withLargeGroups("healthy"), "-p", "foo-0"));
+    String broken = "lost-abort-marker-read-tv2-killed";
+    JsonNode readers =
+        JsonRun.of(withLargeGroups(broken), "-p", "foo-0").at("/partitions/0/readers");
+    assertFalse(readers.isEmpty());
+    assertEquals(
+        JsonRun.of(Samples.named(broken).directory(), "-p", "foo-0")
+            .at("/partitions/0/readers")
+            .findValues("standing"),
+        readers.findValues("standing"));
+  }
+
+  /** One active segment is preallocated. */
+  private Path withLargeGroups(String name) throws IOException {
+    Sample sample = Samples.named(name).copyTo(folder.resolve(name));
+    try (Stream<Path> files = Files.list(sample.broker("kafka1").resolve("__consumer_offsets-0"))) {
+      Path log =
+          files.filter(file -> file.toString().endsWith(".log")).max(Path::compareTo).orElseThrow();
+      Files.write(log, new byte[17 << 20], StandardOpenOption.APPEND);
+    }
+    return sample.directory();
   }
 
   /** The checkpoint is as a 4.4.0 broker writes it for a tiered topic. */

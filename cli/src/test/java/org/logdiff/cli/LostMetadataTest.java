@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 
@@ -38,7 +39,7 @@ class LostMetadataTest {
   void tellsWhatWholeNodesDid(Path state) throws IOException {
     Properties truth = new Properties();
     truth.load(new StringReader(Files.readString(state.resolve("truth.properties"))));
-    JsonNode started = start(state, truth.getProperty("node"));
+    JsonNode started = start(state, truth.getProperty("node"), truth.getProperty("options", ""));
     List<String> ids = started.findValuesAsText("id");
     String answer = started.path("answer").asText();
     assertEquals(truth.get("said"), answer.equals("not-safe") ? String.join(",", ids) : answer);
@@ -102,6 +103,47 @@ class LostMetadataTest {
     assertEquals("safe", start(state, "kafka1").path("answer").asText());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "controller.quorum.voters=1@a:9093 | not-safe",
+        "KAFKA_CONTROLLER_QUORUM_VOTERS: '1@a:9093' | not-safe",
+        "controller.quorum.voters=1@a:9093;log.dirs=/data;metadata.log.dir=/data/ | not-safe",
+        "controller.quorum.voters=1@a:9093;log.dirs=/data;metadata.log.dir=/meta | undetermined",
+        "controller.quorum.voters=1@a:9093;log.dirs=/one,/two | undetermined",
+        "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093 | undetermined",
+        "controller.quorum.voters=100@a:9093 | undetermined",
+        "controller.quorum.voters=${VOTERS} | undetermined"
+      })
+  void theSettingsDecideWhetherTheDirectoriesAreAllThatIsLeft(String settings, String answer)
+      throws IOException {
+    Path file = Files.writeString(folder.resolve("server.properties"), settings.replace(';', '\n'));
+    JsonNode started =
+        JsonRun.of("start", STATES.resolve("4.4/metadata-removed/kafka1"), "--config", file);
+    assertEquals(answer, started.path("answer").asText());
+    assertTrue(started.findValue("summary").asText().contains("20 records of orders"));
+  }
+
+  @Test
+  void aSoleVoterThatHasOnlyItsQuorumStateLosesItsTopics() throws IOException {
+    Path state = copy("4.4/all-stray");
+    for (Path file : files(state.resolve("kafka1/" + METADATA))) {
+      if (!file.endsWith("quorum-state")) {
+        Files.delete(file);
+      }
+    }
+    Path logDir = state.resolve("kafka1");
+    Files.move(logDir.resolve("orders-0"), folder.resolve("empty"));
+    Files.move(
+        files(logDir).stream()
+            .filter(each -> each.toString().endsWith("-stray"))
+            .findAny()
+            .orElseThrow(),
+        logDir.resolve("orders-0"));
+    assertEquals(List.of("start-loses-records"), start(state, "kafka1").findValuesAsText("id"));
+  }
+
   @Test
   void checkCountsWhatIsStrayOrAboutToBeDeleted() throws IOException {
     for (String name : List.of("all-stray", "deleted-topic")) {
@@ -141,7 +183,12 @@ class LostMetadataTest {
   }
 
   private static JsonNode start(Path state, String node) throws IOException {
+    return start(state, node, "");
+  }
+
+  private static JsonNode start(Path state, String node, String options) throws IOException {
     List<Object> words = new ArrayList<>(List.of("start", state.resolve(node)));
+    Stream.of(options.split(" ")).filter(word -> !word.isEmpty()).forEach(words::add);
     for (Path other : files(state)) {
       if (Files.isDirectory(other) && !other.endsWith(node)) {
         words.addAll(List.of("--beside", other));

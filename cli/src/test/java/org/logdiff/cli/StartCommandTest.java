@@ -176,6 +176,31 @@ class StartCommandTest {
         ids);
   }
 
+  /**
+   * The stored high watermark can be older than the recovery point, which says what was flushed.
+   */
+  @Test
+  void aLogBelowItsRecoveryPointIsAlwaysTold() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    for (Path broker : sample.brokers()) {
+      Files.delete(broker.resolve("replication-offset-checkpoint"));
+    }
+    List<String> ids = new ArrayList<>();
+    for (Path broker : sample.brokers()) {
+      Files.write(broker.resolve(ACTIVE + ".log"), new byte[0]);
+      JsonNode started = JsonRun.of("start", broker);
+      assertTrue(started.toString().contains("its stored recovery point is 690"));
+      ids.addAll(started.findValuesAsText("id"));
+    }
+    ids.sort(null);
+    assertEquals(
+        List.of(
+            "recovery-point-beyond-log-end",
+            "recovery-point-beyond-log-end",
+            "start-loses-records"),
+        ids);
+  }
+
   @Test
   void withoutMetadataAShortLogIsAnErrorUnlessAnotherHasTheRecords() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(folder);
@@ -220,6 +245,7 @@ class StartCommandTest {
     JsonNode recovery = JsonRun.of("start", logDir).at("/brokers/0/recovery");
     assertEquals(bytes, recovery.path("bytes").asLong());
     assertEquals(segments, recovery.path("segments").asInt());
+    assertTrue(recovery.path("cachedMs").asLong() <= recovery.path("estimatedMs").asLong());
   }
 
   /** The broker that was stopped last is the only eligible leader. */

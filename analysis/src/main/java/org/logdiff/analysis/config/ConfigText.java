@@ -50,7 +50,14 @@ final class ConfigText {
 
   /** Only a broker's own file has these. */
   private static final Set<String> OF_BROKER_FILE =
-      Set.of("node.id", "broker.id", "log.dirs", "log.dir", "process.roles", "zookeeper.connect");
+      Set.of(
+          "node.id",
+          "broker.id",
+          "log.dirs",
+          "log.dir",
+          "process.roles",
+          "zookeeper.connect",
+          NodeSettings.VOTERS);
 
   private static final Pattern ENVIRONMENT =
       Pattern.compile("(?:KAFKA|CONNECT)_(?:CFG_)?([A-Z0-9_]+)");
@@ -230,6 +237,9 @@ final class ConfigText {
 
   /** Whether Kafka reads a name in that place. */
   private boolean counts(ConfigScope scope, String name) {
+    if (NodeSettings.NAMES.contains(name)) {
+      return scope.level() == Level.BROKER_FILE;
+    }
     Optional<ConfigKey> key = ConfigKey.named(name);
     if (key.isEmpty()) {
       noteNearMiss(name);

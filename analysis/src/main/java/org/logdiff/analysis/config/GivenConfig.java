@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -99,6 +100,10 @@ public final class GivenConfig implements Serializable {
       }
       for (Map.Entry<String, String> setting : scope.getValue().entrySet()) {
         String name = setting.getKey();
+        if (NodeSettings.NAMES.contains(name)) {
+          values.putIfAbsent(name, GivenValue.plain(setting.getValue()));
+          continue;
+        }
         String value = ConfigKey.named(name).orElseThrow().readGiven(name, setting.getValue());
         String earlier = values.putIfAbsent(name, value);
         if (earlier != null && !earlier.equals(value)) {
@@ -194,6 +199,20 @@ public final class GivenConfig implements Serializable {
     return settings.containsKey(own)
         ? Optional.of(own)
         : settings.containsKey(common) ? Optional.of(common) : Optional.ofNullable(firstFile);
+  }
+
+  /** The node ids in {@code controller.quorum.voters}; none if no broker's file has it. */
+  public Set<Integer> quorumVoters() {
+    return settings.values().stream()
+        .filter(values -> values.containsKey(NodeSettings.VOTERS))
+        .findFirst()
+        .map(values -> NodeSettings.voters(values.get(NodeSettings.VOTERS)))
+        .orElse(Set.of());
+  }
+
+  /** How many directories a node has by {@code log.dirs} and {@code metadata.log.dir}. */
+  public int directoryCount(Optional<Integer> nodeId) {
+    return NodeSettings.directoryCount(fileOf(nodeId).map(settings::get).orElse(Map.of()));
   }
 
   /** A partition's replicas and ISR, if a description has them. */

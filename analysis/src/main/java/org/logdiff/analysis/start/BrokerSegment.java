@@ -22,6 +22,7 @@ final class BrokerSegment {
   private final CleanerProfile version;
   private BrokerIndex index;
   private long sizeBytes;
+  private long recoveredBatches;
   private boolean isRecovered;
   private boolean isTakenForIntact;
   private long maxTimestamp = -1;
@@ -54,6 +55,11 @@ final class BrokerSegment {
     return isRecovered;
   }
 
+  /** 0 if it is only taken for intact. */
+  long recoveredBatches() {
+    return recoveredBatches;
+  }
+
   Path path(LogFileName.Kind kind) {
     return log.path().resolveSibling(LogFileName.of(kind, baseOffset).name());
   }
@@ -76,6 +82,7 @@ final class BrokerSegment {
     index = new BrokerIndex(null);
     maxTimestamp = -1;
     refusedOffset = -1;
+    recoveredBatches = 0;
     highestOffset = -1; // one without an index is recovered twice after a crash
     long offsetOfMax = baseOffset;
     long lastTimed = baseOffset;
@@ -97,6 +104,7 @@ final class BrokerSegment {
           lastIndexed = valid;
         }
         valid = batch.end();
+        recoveredBatches++;
         if (!producers.append(batch, batches)) {
           refusedOffset = batch.header().baseOffset();
           break;

@@ -117,7 +117,7 @@ final class BrokerStart {
     Optional<LoadedLog> log =
         logs.stream().filter(each -> each.partition().equals(PartitionStart.METADATA)).findFirst();
     Optional<RaftLog> raft = log.map(LoadedLog::raft);
-    raft.flatMap(loaded -> request.release().refusal(loaded.metadataVersion()))
+    raft.flatMap(request.release()::refusal)
         .ifPresent(
             why ->
                 tell(
@@ -133,34 +133,34 @@ final class BrokerStart {
       return;
     }
     boolean isMissing = log.isEmpty() || raft.filter(RaftLog::isEmpty).isPresent();
-    boolean hasUnconfirmed = setAsideUnknownTopics();
-    if ((isMissing && !quorum.canRefill(name)) || hasUnconfirmed) {
+    Set<Hazard.Cause> unserved = setAsideUnknownTopics();
+    if ((isMissing && !quorum.canRefill(name) && !unserved.contains(Hazard.Cause.METADATA_IS_GONE))
+        || unserved.contains(Hazard.Cause.TOPIC_NOT_CONFIRMED)) {
       notes.add(
           new NotExamined(
               name,
               "whether the cluster still has its metadata",
               (isMissing
-                      ? "this is a KRaft node, and its __cluster_metadata-0 is empty or not in these log dirs. A broker fetches it anew, but a sole controller has lost all topics. If metadata.log.dir is another directory, give it too, joined by a comma; else give"
+                      ? "this is a KRaft node, and its __cluster_metadata-0 is empty or not in these log dirs. A broker fetches it anew, but a sole controller has lost all topics. If metadata.log.dir is another directory, give it too, joined by a comma. Else name the controllers with --config server.properties, and give"
                       : "its metadata log lacks topics that it has directories of. Give")
                   + " the controllers' log dirs, and the other brokers', with --beside",
               true));
     }
   }
 
-  /** Returns whether some are only unknown to a copy of the metadata that does not decide. */
-  private boolean setAsideUnknownTopics() throws IOException {
+  private Set<Hazard.Cause> setAsideUnknownTopics() throws IOException {
     UnservedDirectories unserved = new UnservedDirectories(metadata);
     for (int i = 0; i < logs.size(); i++) {
       LoadedLog log = logs.get(i);
       if ((log.use() == LoadedLog.Use.SERVED || log.use() == LoadedLog.Use.RENAMED_TO_STRAY)
           && !log.partition().equals(PartitionStart.METADATA)
-          && unserved.addLoaded(log, cluster.isDeciding())) {
+          && unserved.addLoaded(log, cluster)) {
         logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
       }
     }
     List<Hazard> found = unserved.hazards(own.first());
     found.forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
-    return found.stream().anyMatch(hazard -> hazard.cause() == Hazard.Cause.TOPIC_NOT_CONFIRMED);
+    return found.stream().map(Hazard::cause).collect(Collectors.toSet());
   }
 
   private boolean processStarts() {

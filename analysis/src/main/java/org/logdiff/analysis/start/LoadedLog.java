@@ -75,5 +75,10 @@ public record LoadedLog(
    * @param isExpired whether the first check of retention deletes it
    */
   public record LoadedSegment(
-      long baseOffset, Fate fate, long keptBytes, boolean isRecovered, boolean isExpired) {}
+      long baseOffset,
+      Fate fate,
+      long keptBytes,
+      boolean isRecovered,
+      long recoveredBatches,
+      boolean isExpired) {}
 }

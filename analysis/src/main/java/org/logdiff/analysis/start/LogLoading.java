@@ -95,6 +95,7 @@ final class LogLoading {
                     fate(segment),
                     fate(segment) == LoadedLog.Fate.DELETED ? 0 : segment.sizeBytes(),
                     segment.isRecovered(),
+                    segment.recoveredBatches(),
                     old.contains(segment)))
         .toList();
   }

@@ -37,12 +37,25 @@ public record MetadataVersions(String release, int lowest, int highest) {
         HIGHEST.firstKey() + " to " + HIGHEST.lastKey(), 1, HIGHEST.get(HIGHEST.lastKey()));
   }
 
-  /** Why not; empty if it can, or if the level is 0 for unknown. */
-  Optional<String> refusal(int level) {
-    return level == 0 || (level >= lowest && level <= highest)
-        ? Optional.empty()
-        : Optional.of(
-            "its metadata.version has feature level %d, and Kafka %s takes %d to %d"
-                .formatted(level, release, lowest, highest));
+  /**
+   * Why it cannot load a log; empty if it can. It ends at any level that it does not take, even if
+   * a later record raises it ({@code FeaturesDelta.replay}, Kafka 4.4.0).
+   */
+  Optional<String> refusal(RaftLog log) {
+    String taken = ", and Kafka %s takes %d to %d".formatted(release, lowest, highest);
+    if (refuses(log.metadataVersion())) {
+      return Optional.of("its metadata.version has feature level " + log.metadataVersion() + taken);
+    }
+    return refuses(log.firstMetadataVersion())
+        ? Optional.of(
+            "no snapshot was taken since metadata.version was changed, so it still loads feature level "
+                + log.firstMetadataVersion()
+                + taken)
+        : Optional.empty();
+  }
+
+  /** 0 is for unknown. */
+  private boolean refuses(int level) {
+    return level != 0 && (level < lowest || level > highest);
   }
 }

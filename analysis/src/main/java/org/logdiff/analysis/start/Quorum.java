@@ -82,6 +82,11 @@ final class Quorum {
         : leader().filter(node -> !node.log().isEmpty()).map(QuorumNode::logDir);
   }
 
+  /** Whether no node has any metadata, and a voter can be elected all the same. */
+  boolean beginsAnew() {
+    return best == null && !electable.isEmpty();
+  }
+
   /** Whether the quorum can do without what a node has of the metadata log. */
   boolean canRefill(String name) {
     return best != null

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.LogDirectory;
@@ -21,6 +22,7 @@ final class QuorumNodes {
       List<BrokerLogDirs> all,
       List<BrokerLogDirs> beside,
       ClusterMetadataLog metadata,
+      GivenConfig given,
       List<NotExamined> notes)
       throws IOException {
     boolean liesWithTheData =
@@ -40,10 +42,13 @@ final class QuorumNodes {
         if (beside.contains(node) && (log.isEmpty() || !loaded.get().hazards().isEmpty())) {
           notes.add(unfit(node.name(), loaded));
         }
-      } else if (node.hasData() && !liesWithTheData) {
-        continue; // its metadata.log.dir may be another directory
+      } else if (given.quorumVoters().isEmpty()
+          ? node.hasData() && !liesWithTheData
+          : node.listings().size() < given.directoryCount(node.nodeId())) {
+        continue; // its metadata log may be in a directory that was not given
       }
-      log.flatMap(
+      log.map(raft -> raft.orStaticVoters(given.quorumVoters()))
+          .flatMap(
               raft ->
                   QuorumNode.of(
                       node.name(),

@@ -2,8 +2,10 @@ package org.logdiff.analysis.start;
 
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A node's metadata log as its raft client has it before the first election.
@@ -16,6 +18,7 @@ import java.util.TreeMap;
  * @param epochStarts the first offset of each leader epoch
  * @param voters directory ids by node id; empty ids in a static quorum, no voters if nothing says
  * @param metadataVersion the feature level; 0 if nothing says
+ * @param firstMetadataVersion the one that a start loads first, from the snapshot if there is one
  */
 public record RaftLog(
     long startOffset,
@@ -27,8 +30,9 @@ public record RaftLog(
     long lastWrittenMs,
     Map<Integer, Long> epochStarts,
     Map<Integer, String> voters,
-    int metadataVersion) {
-  static final RaftLog EMPTY = new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0);
+    int metadataVersion,
+    int firstMetadataVersion) {
+  static final RaftLog EMPTY = new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0);
 
   /** The order by which votes are granted. */
   static final Comparator<RaftLog> LATEST_LAST =
@@ -40,6 +44,24 @@ public record RaftLog(
   public RaftLog {
     epochStarts = new TreeMap<>(epochStarts);
     voters = new TreeMap<>(voters);
+  }
+
+  /** With the voters of {@code controller.quorum.voters}, unless its own files name some. */
+  RaftLog orStaticVoters(Set<Integer> nodeIds) {
+    return !voters.isEmpty()
+        ? this
+        : new RaftLog(
+            startOffset,
+            endOffset,
+            lastEpoch,
+            snapshotOffset,
+            lastChangeOffset,
+            first,
+            lastWrittenMs,
+            epochStarts,
+            nodeIds.stream().collect(Collectors.toMap(id -> id, id -> "")),
+            metadataVersion,
+            firstMetadataVersion);
   }
 
   boolean isEmpty() {

@@ -33,6 +33,7 @@ final class RaftRecords {
   private final RecordCursor records = new RecordCursor();
   private final Map<Integer, String> voters = new TreeMap<>();
   private int metadataVersion;
+  private int firstMetadataVersion;
   private long lastChangeOffset = -1;
   private long lastContainedTimestampMs = -1;
   private ControlRecord.Type firstType;
@@ -46,6 +47,10 @@ final class RaftRecords {
   /** 0 if no record has set it. */
   int metadataVersion() {
     return metadataVersion;
+  }
+
+  int firstMetadataVersion() {
+    return firstMetadataVersion;
   }
 
   long lastChangeOffset() {
@@ -194,6 +199,7 @@ final class RaftRecords {
     if (body instanceof MetadataBody.FeatureLevel level
         && level.name().equals("metadata.version")) {
       metadataVersion = level.featureLevel();
+      firstMetadataVersion = firstMetadataVersion == 0 ? metadataVersion : firstMetadataVersion;
     }
     return body != null && !(body instanceof MetadataBody.Undecoded)
         ? Optional.empty()

@@ -100,7 +100,8 @@ final class RaftStart {
         lastWrittenMs,
         epochStarts,
         voters,
-        records.metadataVersion());
+        records.metadataVersion(),
+        records.firstMetadataVersion());
   }
 
   /** Those that are kept, the latest last. {@code Snapshots.parse} goes by places in the name. */

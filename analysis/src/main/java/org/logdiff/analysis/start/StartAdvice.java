@@ -21,6 +21,10 @@ record StartAdvice(String happens, List<String> steps) {
       "the node loads only what is before the cut: it fails, or goes on without the topics behind it";
   private static final String COPY_AGAIN =
       "If this is a copy of a running broker, its checkpoints may only be newer than its logs: copy it again when it is stopped.";
+  private static final String LET_ANOTHER_LEAD =
+      "Else start the brokers that have these records first. Start this one only when kafka-topics.sh --describe shows one of them as the leader.";
+  private static final String ELECT_ANOTHER =
+      "If the partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.";
   private static final String KEEP_METADATA =
       "Keep a copy of __cluster_metadata-0 of every node. Do not clear it or format a node to make it start: it may be the last copy of the metadata.";
   private static final String FIND_METADATA =
@@ -119,7 +123,8 @@ record StartAdvice(String happens, List<String> steps) {
       case METADATA_VERSION ->
           new StartAdvice(
               ENDS,
-              "Start the release that has run last. An older one cannot read newer metadata; before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.");
+              "Start the release that has run last. An older one cannot read newer metadata; before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
+              "After raising it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
       case OTHER_CLUSTER_ID ->
           new StartAdvice(
               "the voters refuse a node of another cluster, and it ends",
@@ -141,6 +146,13 @@ record StartAdvice(String happens, List<String> steps) {
                   + hazard.seen()
                   + ". The metadata log has never had these topics: it was begun anew, or is of another cluster",
               "If this is a copy of a running broker, copy it again. " + FIND_METADATA);
+      case METADATA_IS_GONE ->
+          recreate(
+              "the broker renames to -stray, and no longer serves, "
+                  + hazard.seen()
+                  + ". No node that was given has a metadata log, and the voters begin a new one without any topic",
+              "If this is a copy, see whether the original has __cluster_metadata-0. "
+                  + FIND_METADATA);
       case STRAY_OF_UNKNOWN_TOPIC ->
           recreate(
               "stray directories hold "
@@ -174,7 +186,9 @@ record StartAdvice(String happens, List<String> steps) {
                   + ", which may have been committed. As the leader, this broker would use these offsets again",
               COPY_AGAIN,
               "Put the directory or its missing files back, if they were moved away or are in a backup.",
-              "Else start a broker first that has these records, and see in kafka-topics.sh --describe that this one is in neither the ISR nor the ELR. If no replica has them, they are lost: tell the topic's consumers.");
+              LET_ANOTHER_LEAD,
+              ELECT_ANOTHER,
+              "If no replica has the records, they are lost: tell the topic's consumers.");
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
           new StartAdvice(
               "the log has lost " + offsets + "; as a follower, the broker fetches them again",
@@ -227,7 +241,8 @@ record StartAdvice(String happens, List<String> steps) {
                   + offsets
                   + ", and the other replicas then truncate them",
               "Move the partition's directory back, if it was moved away. If it is in another log dir, give that one too.",
-              "Else start a broker first that has these records, and see in kafka-topics.sh --describe that this one is in neither the ISR nor the ELR.");
+              LET_ANOTHER_LEAD,
+              ELECT_ANOTHER);
       case SHORT_FUTURE_LOG ->
           new StartAdvice(
               "this future directory replaces the replica, which is deleted with " + offsets,

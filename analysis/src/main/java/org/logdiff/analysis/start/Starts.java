@@ -116,7 +116,7 @@ public final class Starts {
             all.stream().flatMap(node -> node.listings().stream()).map(LogDirectory::path).toList(),
             topics,
             isMigrating);
-    Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, notes));
+    Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, request.config(), notes));
     Optional<Path> deciding =
         quorum
             .decidingLogDir()

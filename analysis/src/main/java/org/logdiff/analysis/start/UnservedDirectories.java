@@ -58,10 +58,9 @@ final class UnservedDirectories {
   /**
    * One that is in use.
    *
-   * @param isDeciding whether the metadata is that by which the cluster will go
    * @return whether it is certain to become stray
    */
-  boolean addLoaded(LoadedLog log, boolean isDeciding) throws IOException {
+  boolean addLoaded(LoadedLog log, BrokerStart.Cluster cluster) throws IOException {
     String topic = log.partition().topic();
     Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(log.directory());
     // Another id under a name that the metadata has is told for each directory, with the id to
@@ -71,7 +70,9 @@ final class UnservedDirectories {
       return false;
     }
     Hazard.Cause cause = Hazard.Cause.TOPIC_IS_GONE;
-    if (isUnknown && !isDeciding) {
+    if (isUnknown && cluster.quorum().beginsAnew()) {
+      cause = Hazard.Cause.METADATA_IS_GONE;
+    } else if (isUnknown && !cluster.isDeciding()) {
       cause = Hazard.Cause.TOPIC_NOT_CONFIRMED;
     } else if (metadata.neverHad(topic, id.get())) {
       cause = Hazard.Cause.UNKNOWN_TOPIC;

@@ -129,7 +129,7 @@ final class ChangedLogDir {
     Files.writeString(logDir.resolve(kind.fileName()), "0\n1\nfoo 0 " + offset + "\n");
   }
 
-  private static List<Path> files(Path logDir, String ending) throws IOException {
+  static List<Path> files(Path logDir, String ending) throws IOException {
     try (Stream<Path> all =
         Stream.concat(Files.list(logDir), Files.list(logDir.resolve("foo-0")))) {
       return all.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(ending))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,15 +14,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.cleaner.BrokerVersion;
+import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.samples.Samples;
 
 /**
  * The replay against the LogManager of each version, on changed log dirs. More of them: {@code
@@ -30,6 +38,9 @@ import org.logdiff.format.layout.LogDirectory;
 class StartOracleTest {
   private static final int COUNT = Integer.getInteger("logdiff.starts", 120);
   private static final long SEED = Long.getLong("logdiff.seed", 0);
+
+  /** In a message of magic 1 without a key. */
+  private static final int OLD_VALUE_POSITION = 34;
 
   @ParameterizedTest
   @EnumSource
@@ -61,6 +72,71 @@ class StartOracleTest {
     assertEquals(List.of(), wrong);
     assertTrue(unpredicted <= COUNT / 20, unpredicted + " were not predicted");
     assertEquals(Set.of("starts", "ends", "offline"), outcomes);
+  }
+
+  /** Each message of magic 1 in turn has no gzip stream, under a checksum that fits. */
+  @ParameterizedTest
+  @EnumSource
+  void predictsWhatOldMessagesDoThatCannotBeDecompressed(BrokerVersion version) throws Exception {
+    Path source = Samples.named("healthy").broker("kafka2");
+    Path old = Samples.named("lost-tombstone-magic1-gzip").broker("kafka2").resolve("foo-0");
+    List<String> ours = new ArrayList<>();
+    List<String> kafkas = new ArrayList<>();
+    for (Path log : ChangedLogDir.files(old.getParent(), ".log")) {
+      for (int at : oldMessages(Files.readAllBytes(log))) {
+        for (boolean wasClean : List.of(true, false)) {
+          try (RamDirectory work = new RamDirectory()) {
+            Path logDir = work.path().resolve("data");
+            Path partition = Files.createDirectories(logDir.resolve("foo-0"));
+            for (Path file : ChangedLogDir.files(old.getParent(), "")) {
+              if (file.startsWith(old)) {
+                Files.copy(file, partition.resolve(file.getFileName()));
+              }
+            }
+            Files.copy(
+                source.resolve(MetaProperties.FILE_NAME), logDir.resolve(MetaProperties.FILE_NAME));
+            Files.write(partition.resolve(log.getFileName()), garbled(Files.readAllBytes(log), at));
+            if (wasClean) {
+              Files.createFile(logDir.resolve(CleanShutdownMarker.FILE_NAME));
+            }
+            String change = log.getFileName() + " at " + at + ", clean " + wasClean + ": ";
+            ours.add(change + predicted(version, logDir, 0).orElseThrow());
+            Map<?, ?> truth = started(version, logDir, source, 0);
+            kafkas.add(change + truth.get(truth.containsKey("foo-0") ? "foo-0" : "broker"));
+          }
+        }
+      }
+    }
+    assertEquals(String.join("\n", kafkas), String.join("\n", ours));
+    assertEquals(
+        version.profile == CleanerProfile.V3_9 ? Set.of(false) : Set.of(false, true),
+        kafkas.stream().map(done -> done.endsWith("ends")).collect(Collectors.toSet()),
+        kafkas::toString);
+  }
+
+  /** The positions of the first and the last message of a file. */
+  private static Set<Integer> oldMessages(byte[] bytes) {
+    TreeSet<Integer> positions = new TreeSet<>();
+    for (int at = 0; at < bytes.length; at = end(bytes, at)) {
+      positions.add(at);
+    }
+    return positions.isEmpty()
+        ? positions
+        : new TreeSet<>(List.of(positions.first(), positions.last()));
+  }
+
+  private static int end(byte[] bytes, int at) {
+    return at
+        + RecordBatchHeader.LOG_OVERHEAD_BYTES
+        + ByteBuffer.wrap(bytes).getInt(at + Long.BYTES);
+  }
+
+  private static byte[] garbled(byte[] bytes, int at) {
+    int magic = at + RecordBatchHeader.MAGIC_POSITION;
+    bytes[at + OLD_VALUE_POSITION] ^= 1;
+    CRC32 crc = new CRC32();
+    crc.update(bytes, magic, end(bytes, at) - magic);
+    return ByteBuffer.wrap(bytes).putInt(magic - Integer.BYTES, (int) crc.getValue()).array();
   }
 
   /** In the oracle's words; empty where the replay says that it cannot tell. */

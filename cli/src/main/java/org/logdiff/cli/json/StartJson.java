@@ -68,10 +68,14 @@ public record StartJson(
     }
   }
 
-  record RecoveryJson(int partitions, int segments, long bytes, long estimatedMs) {
+  record RecoveryJson(int partitions, int segments, long bytes, long estimatedMs, long cachedMs) {
     static RecoveryJson of(Recovery recovery) {
       return new RecoveryJson(
-          recovery.partitions(), recovery.segments(), recovery.bytes(), recovery.estimatedMs());
+          recovery.partitions(),
+          recovery.segments(),
+          recovery.bytes(),
+          recovery.estimatedMs(),
+          recovery.cachedMs());
     }
   }
 

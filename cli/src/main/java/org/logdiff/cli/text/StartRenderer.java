@@ -114,16 +114,16 @@ public final class StartRenderer {
     }
     page.paragraph(
         2,
-        "%s; the largest: %s. That takes about %s, if each log dir has one recovery thread, delivers %s a second and needs %d ms for each segment. Startup probes must allow for it."
+        "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %s a second. Startup probes must allow for it."
             .formatted(
                 amount,
                 Words.and(
                     recovery.largest().stream()
                         .map(log -> log.directory().getFileName() + " (" + size(log.bytes()) + ")")
                         .toList()),
+                Durations.text(Math.max(1, recovery.cachedMs() / 1000) * 1000),
                 Durations.text(recovery.estimatedMs() / 1000 * 1000),
-                size(Recovery.BYTES_PER_SECOND),
-                Recovery.MS_PER_SEGMENT));
+                size(Recovery.DISK_BYTES_PER_SECOND)));
   }
 
   private static String size(long bytes) {

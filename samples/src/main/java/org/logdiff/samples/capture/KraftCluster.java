@@ -10,13 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -76,8 +82,12 @@ final class KraftCluster implements AutoCloseable {
 
   /** With one replica on the first node, and without retention. */
   void createTopic() throws Exception {
+    createTopic(nodes.subList(0, 1));
+  }
+
+  void createTopic(List<KraftNode> replicas) throws Exception {
     NewTopic topic =
-        new NewTopic(TOPIC, Map.of(0, List.of(nodes.get(0).id)))
+        new NewTopic(TOPIC, Map.of(0, replicas.stream().map(node -> node.id).toList()))
             .configs(Map.of("retention.ms", "-1"));
     try (Admin admin = Admin.create(client())) {
       Waiting.until(
@@ -92,13 +102,57 @@ final class KraftCluster implements AutoCloseable {
             }
           });
     }
-    Path id = nodes.get(0).logDir.resolve(TOPIC + "-0/partition.metadata");
+    Path id = nodes.get(0).partition().resolve("partition.metadata");
     Waiting.until("its directory is there", KraftNode.WAIT_MS, () -> Files.exists(id));
   }
 
   void deleteTopic() throws ExecutionException, InterruptedException {
     try (Admin admin = Admin.create(client())) {
       admin.deleteTopics(Set.of(TOPIC)).all().get();
+    }
+  }
+
+  /** As {@code kafka-topics.sh --describe}: waits until the partition is as wanted. */
+  TopicPartitionInfo await(String what, Predicate<TopicPartitionInfo> isWanted) throws Exception {
+    AtomicReference<TopicPartitionInfo> seen = new AtomicReference<>();
+    try (Admin admin = Admin.create(client())) {
+      Waiting.until(
+          what,
+          KraftNode.WAIT_MS,
+          () -> {
+            try {
+              seen.set(
+                  admin
+                      .describeTopics(Set.of(TOPIC))
+                      .topicNameValues()
+                      .get(TOPIC)
+                      .get()
+                      .partitions()
+                      .get(0));
+              return isWanted.test(seen.get());
+            } catch (ExecutionException e) {
+              return false;
+            }
+          });
+    }
+    return seen.get();
+  }
+
+  /** As {@code kafka-leader-election.sh --election-type unclean}. */
+  void electUncleanly() throws ExecutionException, InterruptedException {
+    try (Admin admin = Admin.create(client())) {
+      admin.electLeaders(ElectionType.UNCLEAN, Set.of(new TopicPartition(TOPIC, 0))).all().get();
+    }
+  }
+
+  /** As {@code kafka-features.sh upgrade}. */
+  void raiseMetadataVersion(int level) throws ExecutionException, InterruptedException {
+    try (Admin admin = Admin.create(client())) {
+      FeatureUpdate update = new FeatureUpdate((short) level, FeatureUpdate.UpgradeType.UPGRADE);
+      admin
+          .updateFeatures(Map.of("metadata.version", update), new UpdateFeaturesOptions())
+          .all()
+          .get();
     }
   }
 
@@ -123,6 +177,9 @@ final class KraftCluster implements AutoCloseable {
           "all records are read",
           KraftNode.WAIT_MS,
           () -> {
+            if (!nodes.get(0).isRunning()) {
+              throw new IllegalStateException("the node has ended; see " + nodes.get(0).output());
+            }
             consumer.poll(Duration.ofSeconds(1)).forEach(record -> read.add(record.value()));
             return read.equals(VALUES);
           });
@@ -130,13 +187,14 @@ final class KraftCluster implements AutoCloseable {
   }
 
   /** The JSON of {@code logdiff start} for one node, beside the others. */
-  String ask(KraftNode node) throws IOException {
+  String ask(KraftNode node, String... options) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(System.getProperty("logdiff.launcher"), "start", node.logDir.toString()));
     nodes.stream()
         .filter(other -> other != node)
         .forEach(other -> command.addAll(List.of("--beside", other.logDir.toString())));
+    command.addAll(List.of(options));
     command.addAll(List.of("--json", "-"));
     Process logdiff = new ProcessBuilder(command).redirectErrorStream(true).start();
     return new String(logdiff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -19,10 +19,12 @@ final class KraftNode {
 
   final int id;
   final Path logDir;
-  private final String classPath;
   private final int brokerPort = freePort();
   private final int controllerPort = freePort();
   private final Map<String, String> settings = new TreeMap<>();
+  private String classPath;
+  private int compilerTier = 1;
+  private long recoveryWaitMs;
   private Process process;
 
   /**
@@ -46,6 +48,7 @@ final class KraftNode {
     settings.put("controller.listener.names", "CONTROLLER");
     settings.put("log.dirs", logDir.toString());
     settings.put("log.cleaner.enable", "false");
+    settings.put("num.recovery.threads.per.data.dir", "1");
     settings.put("auto.create.topics.enable", "false");
     settings.put("metadata.log.max.record.bytes.between.snapshots", "1500");
     settings.put("controller.quorum.fetch.timeout.ms", "10000");
@@ -70,6 +73,24 @@ final class KraftNode {
     return logDir.resolve(METADATA);
   }
 
+  Path partition() {
+    return logDir.resolve(KraftCluster.TOPIC + "-0");
+  }
+
+  void set(String name, String value) {
+    settings.put(name, value);
+  }
+
+  /** An upgrade or a downgrade, from its next start on. */
+  void install(String classPath) {
+    this.classPath = classPath;
+  }
+
+  /** As in production, for measuring; else it starts faster without the optimising compiler. */
+  void compileFully() {
+    compilerTier = 4;
+  }
+
   /** With a dynamic quorum the voters are in the metadata log, and not in the settings. */
   void join(List<KraftNode> voters, boolean isDynamic) {
     settings.put(
@@ -92,7 +113,27 @@ final class KraftNode {
   }
 
   void start() throws IOException {
+    recoveryWaitMs = 0;
     process = java(List.of("kafka.Kafka", settingsFile()));
+  }
+
+  /**
+   * How long its recovery thread has waited for a processor; known on Linux only, if asked
+   * meanwhile.
+   */
+  long recoveryWaitMs() {
+    try {
+      for (Path thread : DataFiles.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+        if (Files.readString(thread.resolve("comm")).startsWith("log-recovery")) {
+          long waitNs =
+              Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[1]);
+          recoveryWaitMs = Math.max(recoveryWaitMs, TimeUnit.NANOSECONDS.toMillis(waitNs));
+        }
+      }
+    } catch (IOException e) {
+      return recoveryWaitMs; // a thread has just ended
+    }
+    return recoveryWaitMs;
   }
 
   boolean isRunning() {
@@ -130,7 +171,7 @@ final class KraftNode {
     return logDir.resolveSibling(logDir.getFileName() + ".out");
   }
 
-  private String settingsFile() throws IOException {
+  String settingsFile() throws IOException {
     Path file = logDir.resolveSibling(logDir.getFileName() + ".properties");
     Files.write(file, settings.entrySet().stream().map(Object::toString).toList());
     return file.toString();
@@ -143,7 +184,7 @@ final class KraftNode {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+                "-XX:TieredStopAtLevel=" + compilerTier,
                 "-Dlog4j2.level=INFO",
                 "-cp",
                 classPath));

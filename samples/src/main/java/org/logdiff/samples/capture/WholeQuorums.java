@@ -2,6 +2,7 @@ package org.logdiff.samples.capture;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -10,14 +11,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Takes the metadata from whole nodes in several ways, asks {@code logdiff start}, and sees that
- * the nodes do what it has said. Then follows its advice, and reads all records. Each state before
- * a start stays in {@code DIRECTORY/RELEASE/states}; some are kept in {@code samples/quorums}.
+ * Takes metadata or records from whole nodes in several ways, asks {@code logdiff start}, and sees
+ * that the nodes do what it has said. Then follows its advice, and reads all records. Each state
+ * before a start stays in {@code DIRECTORY/RELEASE/states}; some are kept in {@code
+ * samples/quorums}.
  *
  * <pre>WholeQuorums EMPTY_DIRECTORY [RELEASE/SCENARIO...]</pre>
  */
@@ -27,11 +32,16 @@ public final class WholeQuorums {
   private static final String LOSES_METADATA = "quorum-loses-metadata";
   private static final String DOES_NOT_START = "broker-does-not-start";
 
-  /** Text in place of a snapshot reads as a batch that is cut. */
-  private static final String CUT = "start-loses-records";
+  private static final String LOSES_RECORDS = "start-loses-records";
+
+  /** In the records of the first batch. */
+  private static final int DAMAGED_POSITION = 70;
+
+  /** 3.3-IV3, the lowest that Kafka 4 takes. */
+  private static final int METADATA_VERSION_3_3 = 7;
 
   private final Path work;
-  private final String classPath;
+  private final String release;
   private final List<String> wrong;
   private KraftCluster cluster;
   private Path state;
@@ -40,9 +50,9 @@ public final class WholeQuorums {
     void run(WholeQuorums quorums) throws Exception;
   }
 
-  private WholeQuorums(Path work, String classPath, List<String> wrong) {
+  private WholeQuorums(Path work, String release, List<String> wrong) {
     this.work = work;
-    this.classPath = classPath;
+    this.release = release;
     this.wrong = wrong;
   }
 
@@ -53,8 +63,12 @@ public final class WholeQuorums {
                 "static", WholeQuorums::staticQuorum,
                 "dynamic", WholeQuorums::dynamicQuorum,
                 "damaged", WholeQuorums::damagedFiles,
+                "producer", WholeQuorums::fatalProducerSnapshot,
+                "releases", WholeQuorums::otherRelease,
+                "short", WholeQuorums::shortLogs,
                 "single", WholeQuorums::singleNode,
-                "three", WholeQuorums::threeVoters));
+                "three", WholeQuorums::threeVoters,
+                "times", WholeQuorums::recoveryTimes));
     List<String> asked = Arrays.asList(arguments).subList(1, arguments.length);
     List<String> wrong = new ArrayList<>();
     for (String release : List.of("4.4", "3.9")) {
@@ -63,10 +77,10 @@ public final class WholeQuorums {
         if (asked.isEmpty() || asked.contains(name)) {
           System.out.println(name);
           Path work = Files.createDirectories(Path.of(arguments[0], name)).toAbsolutePath();
-          WholeQuorums quorums = new WholeQuorums(work, classPath(release), wrong);
+          WholeQuorums quorums = new WholeQuorums(work, release, wrong);
           try {
             scenario.getValue().run(quorums);
-          } catch (IllegalStateException e) {
+          } catch (IllegalStateException | ExecutionException e) {
             System.out.println("  " + e.getMessage());
             wrong.add(name + ": " + e.getMessage());
           } finally {
@@ -127,15 +141,23 @@ public final class WholeQuorums {
             controller.metadata().resolve("quorum-state"),
             controller.logDir.resolve("bootstrap.checkpoint"),
             latestSnapshot(controller))) {
+      // Text in place of a snapshot reads as a batch that is cut.
+      boolean isSnapshot = file.equals(latestSnapshot(controller));
       Files.writeString(file, "not what Kafka has written");
-      expect(null, controller, file.equals(latestSnapshot(controller)) ? CUT : DOES_NOT_START);
+      expect(null, controller, isSnapshot ? LOSES_RECORDS : DOES_NOT_START);
       seeEnd(controller);
       Files.delete(file);
     }
     Files.writeString(latestSnapshot(broker), "not what Kafka has written");
-    expect(null, broker, CUT);
+    expect(null, broker, LOSES_RECORDS);
     seeEnd(broker, controller);
     copyMetadata(controller, broker);
+    seeAllRecords();
+
+    damageMetadataLog(controller);
+    expect("metadata-log-damaged", controller, LOSES_RECORDS);
+    seeTheMetadataGo(broker);
+    copyMetadata(broker, controller);
     seeAllRecords();
 
     SampleStore.delete(controller.metadata());
@@ -171,6 +193,7 @@ public final class WholeQuorums {
     begin(List.of(node), List.of(node), false);
 
     SampleStore.delete(node.metadata());
+    expect(null, node, LOSES_RECORDS, "--config", node.settingsFile());
     expect("metadata-removed", node, "undetermined");
     node.start();
     awaitDirectory(node, "-stray");
@@ -226,12 +249,142 @@ public final class WholeQuorums {
     seeAllRecords();
   }
 
+  /** The log of the last leader is emptied, and then that of a follower. */
+  private void shortLogs() throws Exception {
+    KraftNode whole = node(1, "broker");
+    KraftNode last = node(2, "broker");
+    KraftNode controller = node(100, "controller");
+    format(List.of(whole, last, controller), List.of(controller), false);
+    cluster.start();
+    cluster.createTopic(List.of(whole, last));
+    awaitBothInSync();
+    cluster.write();
+    cluster.stop();
+    byte[] records = Files.readAllBytes(log(whole));
+
+    Files.write(log(last), new byte[0]);
+    expect("last-leader-emptied", last, LOSES_RECORDS);
+    cluster.keep();
+    cluster.start();
+    Waiting.until("the records go", KraftNode.WAIT_MS, () -> !beginsWith(log(whole), records));
+    seen("is elected, and the other replica truncates all records");
+    cluster.putBack();
+    controller.start();
+    whole.start();
+    TopicPartitionInfo described = cluster.await("it is described", partition -> true);
+    if (described.leader() == null || described.leader().isEmpty()) {
+      System.out.println("  without it the partition has no leader");
+      cluster.electUncleanly();
+    }
+    cluster.await(
+        "the other leads",
+        partition -> partition.leader() != null && partition.leader().id() == whole.id);
+    last.start();
+    seeBothHave(records, whole, last);
+
+    Files.write(log(whole), new byte[0]);
+    expect("follower-emptied", whole, "high-watermark-beyond-log-end");
+    cluster.start();
+    seeBothHave(records, whole, last);
+    seen("fetches the records again");
+  }
+
+  private void awaitBothInSync() throws Exception {
+    cluster.await("both are in the ISR", partition -> partition.isr().size() == 2);
+  }
+
+  private void seeBothHave(byte[] records, KraftNode one, KraftNode other) throws Exception {
+    awaitBothInSync();
+    cluster.read();
+    cluster.stop();
+    if (!beginsWith(log(one), records) || !beginsWith(log(other), records)) {
+      throw new IllegalStateException("a replica lacks records");
+    }
+    System.out.println("  after the advice, both replicas have all records");
+  }
+
+  private void fatalProducerSnapshot() throws Exception {
+    KraftNode node = node(1, "broker,controller");
+    begin(List.of(node), List.of(node), false);
+    Path latest = last(node.partition(), ".snapshot");
+    Path snapshot = latest.resolveSibling("%020d.snapshot".formatted(10));
+    Files.write(snapshot, withOpenTransaction(Files.readAllBytes(latest)));
+    Files.delete(latest);
+    expect("fatal-producer-snapshot", node, DOES_NOT_START);
+    seeEnd(node);
+    Files.delete(snapshot);
+    seeAllRecords();
+  }
+
+  /** The last field of the last entry is the first offset of that producer's transaction. */
+  private static byte[] withOpenTransaction(byte[] snapshot) {
+    int crcPosition = Short.BYTES;
+    int checked = crcPosition + Integer.BYTES;
+    ByteBuffer bytes = ByteBuffer.wrap(snapshot).putLong(snapshot.length - Long.BYTES, 0);
+    CRC32C crc = new CRC32C();
+    crc.update(snapshot, checked, snapshot.length - checked);
+    return bytes.putInt(crcPosition, (int) crc.getValue()).array();
+  }
+
+  /** 4.4 is downgraded; 3.9 is upgraded with the metadata version of its first day. */
+  private void otherRelease() throws Exception {
+    KraftNode node = node(1, "broker,controller");
+    boolean isUpgrade = release.equals("3.9");
+    String other = isUpgrade ? "4.4" : "3.9";
+    cluster = new KraftCluster(work, List.of(node));
+    node.join(List.of(node), false);
+    node.set("metadata.log.max.record.bytes.between.snapshots", "20971520");
+    node.format(CLUSTER, "--release-version", isUpgrade ? "3.3-IV0" : release);
+    cluster.start();
+    cluster.createTopic();
+    cluster.write();
+    cluster.stop();
+    expect(null, node, DOES_NOT_START, "--release", other);
+    node.install(classPath(other));
+    seeEnd(node);
+    node.install(classPath(release));
+    if (isUpgrade) {
+      node.start();
+      cluster.read();
+      cluster.raiseMetadataVersion(METADATA_VERSION_3_3);
+      node.stop();
+      expect("raised-without-snapshot", node, DOES_NOT_START, "--release", other);
+      node.install(classPath(other));
+      seeEnd(node);
+      node.install(classPath(release));
+      node.set("metadata.log.max.snapshot.interval.ms", "1000");
+      node.start();
+      Waiting.until("there is a snapshot", KraftNode.WAIT_MS, () -> latestSnapshot(node) != null);
+      node.stop();
+      expect(null, node, "safe", "--release", other);
+      node.install(classPath(other));
+    }
+    seeAllRecords();
+  }
+
+  private void recoveryTimes() throws Exception {
+    KraftNode node = node(1, "broker,controller");
+    begin(List.of(node), List.of(node), false);
+    RecoveryTimes.measure(cluster);
+  }
+
   private KraftNode node(int id, String roles) throws IOException {
-    return new KraftNode(id, roles, work, classPath);
+    return new KraftNode(id, roles, work, classPath(release));
   }
 
   /** The records are written after a restart, so that their leader epoch is above a new topic's. */
   private void begin(List<KraftNode> nodes, List<KraftNode> voters, boolean isDynamic)
+      throws Exception {
+    format(nodes, voters, isDynamic);
+    cluster.start();
+    cluster.createTopic();
+    nodes.get(0).stop();
+    nodes.get(0).start();
+    cluster.write();
+    stop();
+  }
+
+  private void format(List<KraftNode> nodes, List<KraftNode> voters, boolean isDynamic)
       throws Exception {
     cluster = new KraftCluster(work, nodes);
     for (KraftNode node : nodes) {
@@ -239,12 +392,6 @@ public final class WholeQuorums {
       boolean isStandalone = isDynamic && voters.contains(node);
       node.format(CLUSTER, isStandalone ? new String[] {"--standalone"} : new String[0]);
     }
-    cluster.start();
-    cluster.createTopic();
-    nodes.get(0).stop();
-    nodes.get(0).start();
-    cluster.write();
-    stop();
   }
 
   /** The last of several voters would wait minutes for a controller to let it go. */
@@ -272,6 +419,19 @@ public final class WholeQuorums {
         () -> Files.exists(log) && Files.size(log) > 600);
   }
 
+  /** With a bad batch near its beginning and no snapshot, the node has none of its topics. */
+  private static void damageMetadataLog(KraftNode node) throws IOException {
+    for (Path file : DataFiles.list(node.metadata())) {
+      if (file.toString().endsWith(".checkpoint")) {
+        Files.delete(file);
+      }
+    }
+    Path log = last(node.metadata(), ".log");
+    byte[] bytes = Files.readAllBytes(log);
+    bytes[DAMAGED_POSITION] ^= 1;
+    Files.write(log, bytes);
+  }
+
   /** The way back for the metadata log. */
   private static void copyMetadata(KraftNode from, KraftNode to) throws IOException {
     for (Path file : DataFiles.list(Files.createDirectories(to.metadata()))) {
@@ -288,7 +448,7 @@ public final class WholeQuorums {
 
   /** The way back for a directory whose topic the metadata does not have. */
   private void putUnderTheNewId(KraftNode node, Path old) throws IOException {
-    Path current = node.logDir.resolve(KraftCluster.TOPIC + "-0");
+    Path current = node.partition();
     Path empty = Files.move(current, Files.createTempDirectory(work, "backup").resolve("empty"));
     EvidenceCopy.copyTree(old, current);
     Files.write(
@@ -347,6 +507,10 @@ public final class WholeQuorums {
     return last(node.logDir, ending);
   }
 
+  private static Path log(KraftNode node) throws IOException {
+    return last(node.partition(), ".log");
+  }
+
   private static Path latestSnapshot(KraftNode node) throws IOException {
     return last(node.metadata(), ".checkpoint");
   }
@@ -362,8 +526,9 @@ public final class WholeQuorums {
    * @param name under which the state is kept; null if it is not
    * @param said a finding's id, or the answer
    */
-  private void expect(String name, KraftNode node, String said) throws IOException {
-    boolean isSaid = cluster.ask(node).contains('"' + said + '"');
+  private void expect(String name, KraftNode node, String said, String... options)
+      throws IOException {
+    boolean isSaid = cluster.ask(node, options).contains('"' + said + '"');
     System.out.println("  " + node.logDir.getFileName() + (isSaid ? ": " : ": NOT ") + said);
     if (!isSaid) {
       wrong.add(node.logDir + " " + said);
@@ -374,7 +539,10 @@ public final class WholeQuorums {
       shrink(state);
       Files.write(
           state.resolve("truth.properties"),
-          List.of("node=" + node.logDir.getFileName(), "said=" + said));
+          List.of(
+              "node=" + node.logDir.getFileName(),
+              "options=" + String.join(" ", options),
+              "said=" + said));
     }
   }
 
