@@ -15,6 +15,8 @@ module org.logdiff.analysis {
   exports org.logdiff.analysis.witness;
 
   // The records in the manifest of a slim copy.
+  opens org.logdiff.analysis.assess to
+      com.fasterxml.jackson.databind;
   opens org.logdiff.analysis.select to
       com.fasterxml.jackson.databind;
   opens org.logdiff.analysis.slim to

@@ -11,8 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.analysis.reader.Readers;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
@@ -219,10 +222,16 @@ public final class ClusterComparison {
       outcomes.add(
           new Outcome(
               partitions.get(i),
-              job.report().map(own -> next.next()),
+              job.report().map(own -> withRemedies(next.next())),
               job.failures(),
               job.report().isPresent() ? List.of() : job.notes()));
     }
     return new Outcomes(outcomes, failures, notes);
+  }
+
+  private static PartitionReport withRemedies(PartitionReport report) {
+    return report.findings().isEmpty()
+        ? report
+        : report.with(report.evidence(), Remedies.addedTo(Assessment.of(report)), report.outline());
   }
 }

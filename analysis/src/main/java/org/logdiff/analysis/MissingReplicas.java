@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.GivenBrokers;

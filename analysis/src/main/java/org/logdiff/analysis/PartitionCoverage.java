@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -38,7 +39,7 @@ final class PartitionCoverage {
       List<Replica> replicas,
       GivenBrokers given,
       List<NotExamined> notes) {
-    Placement placement = Placement.of(partition, cluster);
+    Placement placement = cluster.placement(partition);
     MissingReplicas missing =
         new MissingReplicas(placement, replicas.stream().map(Replica::nodeId).toList(), given);
     missing.note().ifPresent(notes::add);

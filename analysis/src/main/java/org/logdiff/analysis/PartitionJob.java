@@ -18,7 +18,6 @@ import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.ExaminedFiles;
 import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.evidence.ScanRequest;
-import org.logdiff.analysis.finding.Remedies;
 import org.logdiff.analysis.impact.Impacts;
 import org.logdiff.analysis.outline.OutlineReader;
 import org.logdiff.analysis.replica.Replica;
@@ -177,15 +176,20 @@ final class PartitionJob {
             work.chunkBytes(),
             notes)) {
       PartitionReport compared =
-          Remedies.withoutHarm(
-              new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
-                  .addedTo(comparison.run()));
+          new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
+              .addedTo(comparison.run());
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
         return empty(topicId);
       }
-      compared = compared.withBackground(compared.background().withCoverage(coverage));
+      compared =
+          compared.withBackground(
+              compared
+                  .background()
+                  .withCoverage(coverage)
+                  .withPlacement(
+                      cluster.placement(partition).until(witnesses.metadata().lastRecordMs())));
       work.capacity().keep(compared.findings().size());
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));

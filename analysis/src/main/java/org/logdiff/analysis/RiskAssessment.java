@@ -1,13 +1,22 @@
 package org.logdiff.analysis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.ParallelWalk;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
@@ -39,8 +48,47 @@ public final class RiskAssessment {
   private RiskReport run(long chunkBytes) {
     ComparisonReport report =
         Comparison.run(request.comparison(), progress, chunkBytes, this::assess);
+    Map<String, PartitionReport> compared = new HashMap<>();
+    report.partitions().forEach(each -> compared.put(each.partition(), each));
     return new RiskReport(
-        request.atMs(), answer(report), risks, report.failures(), report.notExamined());
+        request.atMs(),
+        answer(report),
+        risks.stream().map(risk -> withRemedies(risk, compared.get(risk.partition()))).toList(),
+        report.failures(),
+        report.notExamined());
+  }
+
+  private PartitionRisk withRemedies(PartitionRisk risk, PartitionReport whole) {
+    Assessment assessment =
+        Assessment.of(whole.without(request.known()))
+            .withFindings(risk.findings())
+            .withNeeded(Stream.concat(risk.atRisk().stream(), risk.kept().stream()).toList());
+    Map<String, List<String>> remedies = new HashMap<>();
+    Remedies.addedTo(assessment).forEach(each -> remedies.put(each.fingerprint(), each.remedy()));
+    UnaryOperator<List<Finding>> advised =
+        findings ->
+            findings.stream()
+                .map(each -> each.withRemedy(remedies.getOrDefault(each.fingerprint(), List.of())))
+                .toList();
+    return new PartitionRisk(
+        risk.partition(),
+        risk.topicId(),
+        risk.answer(),
+        risk.replicas(),
+        risk.replicasAssigned(),
+        risk.settings(),
+        risk.atRisk(),
+        risk.atRiskNotListed(),
+        risk.kept(),
+        risk.keptNotListed(),
+        risk.held(),
+        advised.apply(risk.findings()),
+        Remedies.steps(Planner.of(assessment)),
+        risk.errorsElsewhere(),
+        risk.notExamined(),
+        advised.apply(risk.errors()),
+        risk.absent(),
+        assessment.report());
   }
 
   private void assess(
@@ -49,7 +97,7 @@ public final class RiskAssessment {
     TopicPartition name = TopicPartition.parse(partition.partition()).orElseThrow();
     TopicConfiguration configuration =
         witnesses.configurationOf(name, partition.topicId(), request.config());
-    Placement placement = Placement.of(name, witnesses.clusterOf(name, partition.topicId()));
+    Placement placement = witnesses.clusterOf(name, partition.topicId()).placement(name);
     risks.add(
         new PartitionRiskAssessment(
                 report,

@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
@@ -24,6 +27,7 @@ import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.MarkerTime;
@@ -44,6 +48,7 @@ public final class TransactionListing {
   private Optional<ReplicaTransactions> found = Optional.empty();
   private List<CoordinatorStatement> coordinator = List.of();
   private Optional<SiblingStatement> sibling = Optional.empty();
+  private Placement placement = Placement.UNKNOWN;
 
   private TransactionListing(TransactionsRequest request, Progress progress) {
     this.request = request;
@@ -80,6 +85,14 @@ public final class TransactionListing {
                 .orElseThrow()
                 .standstill()
                 .flatMap(standstill -> sibling(choice, replica, standstill.transaction()));
+        if (found.orElseThrow().standstill().isPresent()) {
+          TopicPartition held = choice.source().partition();
+          placement =
+              Placement.of(
+                  held,
+                  ClusterMetadataLog.read(choice.logDirs(), Set.of(held.topic())),
+                  GivenConfig.NONE);
+        }
       }
     } catch (IOException e) {
       failures.add(choice.source().directory() + ": " + Unreadable.why(e));
@@ -140,7 +153,8 @@ public final class TransactionListing {
         coordinator,
         failures,
         notes,
-        sibling);
+        sibling,
+        placement);
   }
 
   /**
@@ -170,11 +184,7 @@ public final class TransactionListing {
         new BatchLocator()
             .holding(replica, marker.get().offset())
             .map(BatchLocator.Located::header)
-            .filter(
-                header ->
-                    header.maxTimestamp() >= ended.get().decidedMs()
-                        && header.maxTimestamp()
-                            <= ended.get().completedMs().orElse(Long.MAX_VALUE))
+            .filter(header -> ended.get().includes(header.maxTimestamp()))
             .map(RecordBatchHeader::baseOffset));
   }
 

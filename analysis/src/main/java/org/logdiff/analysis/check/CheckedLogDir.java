@@ -9,9 +9,15 @@ import org.logdiff.analysis.report.Finding;
  *
  * @param name to be shown
  * @param findings errors first
+ * @param nodeId null if unknown
  */
-public record CheckedLogDir(String name, Path path, List<Finding> findings) {
+public record CheckedLogDir(String name, Path path, List<Finding> findings, Integer nodeId) {
   public CheckedLogDir {
     findings = List.copyOf(findings);
+  }
+
+  /** Of an unknown node. */
+  public CheckedLogDir(String name, Path path, List<Finding> findings) {
+    this(name, path, findings, null);
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -13,16 +14,31 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * @param replica null if it could not be opened
  * @param findings errors first, then by offset
  * @param findingsNotListed how many more there are
+ * @param placement for logdiff's own planning; its type is not exported
  */
+@SuppressWarnings("exports")
 public record CheckedPartition(
     String partition,
     String topicId,
     ReplicaSummary replica,
     List<Finding> findings,
     long findingsNotListed,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    Placement placement) {
   public CheckedPartition {
+    placement = placement == null ? Placement.UNKNOWN : placement; // null in older slim copies
     findings = List.copyOf(findings);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** Without knowing where the cluster has the partition. */
+  public CheckedPartition(
+      String partition,
+      String topicId,
+      ReplicaSummary replica,
+      List<Finding> findings,
+      long findingsNotListed,
+      List<NotExamined> notExamined) {
+    this(partition, topicId, replica, findings, findingsNotListed, notExamined, Placement.UNKNOWN);
   }
 }

@@ -8,15 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.slim.SlimCopy;
-import org.logdiff.analysis.start.Hazard;
 import org.logdiff.analysis.start.LogDirStart;
 import org.logdiff.analysis.start.StartFindings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
@@ -50,11 +55,17 @@ public final class Checkup {
     List<CheckedPartition> partitions = new ArrayList<>();
     ClusterIds clusters = new ClusterIds();
     for (BrokerJob job : jobs) {
-      logDirs.addAll(logDirs(job.broker(), job.metadata()));
+      logDirs(job.broker(), job.metadata())
+          .forEach(logDir -> logDirs.add(withRemedies(logDir, job.broker())));
       for (ReplicaJob replica : job.replicas()) {
         failures.addAll(replica.failures());
         notes.addAll(replica.notes());
-        replica.checked().ifPresent(partitions::add);
+        replica
+            .checked()
+            .ifPresent(
+                checked ->
+                    partitions.add(
+                        withRemedies(checked, replica.source().partition(), job.metadata())));
         replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
       notes.addAll(job.coordinator().notes());
@@ -65,6 +76,43 @@ public final class Checkup {
       failures.add("there is nothing to check");
     }
     return new CheckReport(request.level(), logDirs, partitions, failures, notes);
+  }
+
+  private static CheckedLogDir withRemedies(CheckedLogDir logDir, CheckTargets.Broker broker) {
+    Integer nodeId = broker.nodeId().orElse(null);
+    return new CheckedLogDir(
+        logDir.name(),
+        logDir.path(),
+        Remedies.addedTo(
+            Assessment.ofOne(
+                Assessment.LOG_DIR,
+                new Broker(logDir.name(), nodeId),
+                logDir.path(),
+                logDir.findings(),
+                Placement.UNKNOWN)),
+        nodeId);
+  }
+
+  private CheckedPartition withRemedies(
+      CheckedPartition checked, TopicPartition partition, ClusterMetadataLog metadata) {
+    if (checked.findings().isEmpty()) {
+      return checked;
+    }
+    Placement placement = Placement.of(partition, metadata, request.config());
+    return new CheckedPartition(
+        checked.partition(),
+        checked.topicId(),
+        checked.replica(),
+        Remedies.addedTo(
+            Assessment.ofOne(
+                checked.partition(),
+                checked.topicId(),
+                checked.replica(),
+                checked.findings(),
+                placement)),
+        checked.findingsNotListed(),
+        checked.notExamined(),
+        placement);
   }
 
   /** The replicas that were given in one argument, and who is asked about them. */

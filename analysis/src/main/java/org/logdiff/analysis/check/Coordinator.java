@@ -7,6 +7,7 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.witness.MarkerTime;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
@@ -34,9 +35,16 @@ final class Coordinator {
    * That a coordinator ended a transaction and had all its markers written.
    *
    * @param completedMs by the coordinator's clock, milliseconds
+   * @param isCommit false if the outcome is not known
+   * @param markerTime null if the coordinator's log does not tell
    */
   record Ended(
-      String statement, List<String> assumptions, List<Exhibit> exhibits, long completedMs) {}
+      String statement,
+      List<String> assumptions,
+      List<Exhibit> exhibits,
+      long completedMs,
+      boolean isCommit,
+      MarkerTime markerTime) {}
 
   /**
    * How the transaction ended that a producer has open; empty if the coordinator leaves it open.
@@ -61,7 +69,9 @@ final class Coordinator {
                     outcome.statement(),
                     outcome.assumptions(),
                     outcome.exhibits(),
-                    outcome.markerTime().get().completedMs().getAsLong()))
+                    outcome.markerTime().get().completedMs().getAsLong(),
+                    outcome.isCommit(),
+                    outcome.markerTime().get()))
         .or(
             () ->
                 log.endOfEpoch(producer.producerId, producer.openEpoch)
@@ -71,7 +81,9 @@ final class Coordinator {
                                 entry.statement(),
                                 List.of(),
                                 entry.exhibits(),
-                                entry.timestampMs())))
+                                entry.timestampMs(),
+                                false,
+                                null)))
         .or(() -> bySiblings(producer, partition, logEndMs));
   }
 
@@ -97,6 +109,8 @@ final class Coordinator {
                         answer.decision().text(),
                         List.of("all markers of a transaction are written within 30 seconds"),
                         answer.decision().exhibits(),
-                        answer.markerMs() + MARKERS_APART_MS));
+                        answer.markerMs() + MARKERS_APART_MS,
+                        answer.decision().isCommit(),
+                        null));
   }
 }

@@ -45,8 +45,6 @@ final class CoordinatorEpochCheck implements BatchCheck {
                 "4")
             .effectOnCommitted(
                 "the marker may contradict what the coordinator that took over has decided")
-            .exhibit(batch, "the marker")
-            .remedy(
-                "Compare with __transaction_state, and with the other replicas of the partition."));
+            .exhibit(batch, "the marker"));
   }
 }

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.replica.AtStart;
-import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.scan.TailCase;
 
@@ -31,10 +30,7 @@ final class DamagedBatchCheck extends DamageCheck {
                 .isTorn();
     if (isTorn) {
       return draft(FindingKind.TORN_TAIL, "the last batch of " + name + " is not there whole")
-          .effect("none: " + AtStart.CUTS_TORN_BATCH.words())
-          .remedy(
-              "If this is a copy, copy again from a stopped broker; else nothing: the broker"
-                  + " recovers by itself.");
+          .effect("none: " + AtStart.CUTS_TORN_BATCH.words());
     }
     FindingDraft draft =
         draft(
@@ -43,9 +39,6 @@ final class DamagedBatchCheck extends DamageCheck {
                     ? lengthBytes + " bytes of " + name + " are damaged"
                     : "a log of " + name + " is cut off between two batches")
             .effect("reads that reach the damage fail, and followers cannot copy it");
-    return CutShort.of(first.file(), first.damage(), first.position(), lengthBytes)
-        .map(cut -> draft.remedy(cut.advice()))
-        .orElse(draft)
-        .rebuild();
+    return draft;
   }
 }

@@ -13,7 +13,6 @@ import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.format.Damage;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -117,24 +116,12 @@ final class DamagedFiles {
             .exhibit(file, first.position(), first.length(), null, first.field());
     return switch (what.kind()) {
       case DAMAGED_TRANSACTION_INDEX ->
-          draft
-              .effectOnCommitted("aborted data may be served, or committed data be dropped")
-              .rebuild();
-      case DAMAGED_SNAPSHOT ->
-          draft
-              .effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words())
-              .remedy("Nothing, if the log before it is intact.");
+          draft.effectOnCommitted("aborted data may be served, or committed data be dropped");
+      case DAMAGED_SNAPSHOT -> draft.effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words());
       case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
-          draft
-              .effect("the broker cannot rely on it; logdiff start tells what it does then")
-              .remedy(
-                  "Do not start the broker with it. If another replica is sound, rebuild this one: "
-                      + Rebuild.steps(context.partition()));
+          draft.effect("the broker cannot rely on it; logdiff start tells what it does then");
       default ->
-          draft
-              .effect("the broker cannot rely on it; logdiff start tells what it does then")
-              .remedy(
-                  "Copy the file from another replica of the same topic: all have the same content.");
+          draft.effect("the broker cannot rely on it; logdiff start tells what it does then");
     };
   }
 }

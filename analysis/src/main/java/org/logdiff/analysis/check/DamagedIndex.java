@@ -31,7 +31,6 @@ final class DamagedIndex {
     return findings
         .draft(FindingKind.DAMAGED_INDEX, "the index " + name + " is damaged")
         .about(position)
-        .effect("reads that use the index may be slow, fail or begin at the wrong place")
-        .remedy(IndexRemedy.of(file));
+        .effect("reads that use the index may be slow, fail or begin at the wrong place");
   }
 }

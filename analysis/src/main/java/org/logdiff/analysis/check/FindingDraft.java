@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -12,7 +13,6 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
-import org.logdiff.analysis.report.Rebuild;
 import org.logdiff.analysis.report.Step;
 
 /** A finding about one replica by itself, told step by step as a check comes to it. */
@@ -23,7 +23,7 @@ final class FindingDraft {
   private final List<Step> reasoning = new ArrayList<>();
   private final List<String> assumptions = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
-  private final List<String> remedy = new ArrayList<>();
+
   private final List<Exhibit> exhibits = new ArrayList<>();
   private final List<Reading> readings = new ArrayList<>();
   private Confidence confidence = Confidence.OBSERVED;
@@ -31,6 +31,7 @@ final class FindingDraft {
   private List<OffsetRange> candidates = List.of();
   private Long producerId;
   private long subject;
+  private Detail detail = Detail.NONE;
 
   FindingDraft(CheckContext context, FindingKind kind, String summary) {
     this.context = context;
@@ -105,17 +106,9 @@ final class FindingDraft {
     return this;
   }
 
-  FindingDraft remedy(String... steps) {
-    remedy.addAll(List.of(steps));
+  FindingDraft detail(Detail known) {
+    detail = known;
     return this;
-  }
-
-  /** What to do if only another replica can help. */
-  FindingDraft rebuild() {
-    return remedy(
-        "Keep a copy of the replica as it is.",
-        "If a comparison shows another replica to be right, rebuild this one: "
-            + Rebuild.steps(context.partition()));
   }
 
   FindingDraft exhibit(WalkedBatch batch, String shows) {
@@ -160,7 +153,7 @@ final class FindingDraft {
         .reasoning(reasoning)
         .assumptions(assumptions)
         .effects(effects)
-        .remedy(remedy)
+        .detail(detail)
         .exhibits(exhibits)
         .readings(readings)
         .build();

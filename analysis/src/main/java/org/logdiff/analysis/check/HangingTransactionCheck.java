@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.FindingKind;
@@ -69,6 +70,7 @@ final class HangingTransactionCheck implements BatchCheck {
                     + " on, though its coordinator has ended it")
             .at(producer.openFirstOffset)
             .of(producer.producerId)
+            .detail(Detail.ofOpenTransaction(true, ended.isCommit(), cameLate(producer, ended)))
             .sure(Confidence.INFERRED)
             .observed(
                 (producer.isOpenBySnapshot
@@ -93,18 +95,20 @@ final class HangingTransactionCheck implements BatchCheck {
                 "the last stable offset is stuck at "
                     + Math.max(
                         producer.openFirstOffset, findings.context().replica().logStartOffset()))
-            .exhibit(last, "the log goes on after the coordinator was done")
-            .remedy(
-                "Compare with the other replicas of the partition (logdiff DIR DIR ...): if the"
-                    + " transaction has ended on one of them, this replica lacks the marker and must be rebuilt.",
-                "If all have it open: kafka-transactions.sh --bootstrap-server HOST:PORT abort"
-                    + " --topic TOPIC --partition N --start-offset "
-                    + producer.openFirstOffset
-                    + ".");
+            .exhibit(last, "the log goes on after the coordinator was done");
     ended.assumptions().forEach(draft::assuming);
     for (Exhibit exhibit : ended.exhibits()) {
       draft.exhibit(exhibit);
     }
     findings.add(draft);
+  }
+
+  /** Whether the marker before the open data is that of its own transaction (KAFKA-12671). */
+  private static boolean cameLate(ProducerReplay.State producer, Coordinator.Ended ended) {
+    return producer.endOffset != ProducerReplay.NONE
+        && (producer.endEpoch > producer.openEpoch
+            || (producer.endEpoch == producer.openEpoch
+                && ended.markerTime() != null
+                && ended.markerTime().includes(producer.endTimestamp)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
@@ -111,11 +112,7 @@ final class IndexDensityCheck implements IndexCheck {
                         + "; searches for a time then miss this"
                         + " segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
-            .remedy(
-                "If this is a copy, copy the indexes too. "
-                    + (isBuiltAnew
-                        ? "Else nothing: " + AtStart.BUILDS_OFFSET_INDEX.words() + "."
-                        : "Else: " + IndexRemedy.of(SegmentPath.of(of, kind)))));
+            .detail(Detail.NONE.with(Detail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)));
   }
 
   private Path file(LogFileName.Kind kind) {
@@ -209,7 +206,6 @@ final class IndexDensityCheck implements IndexCheck {
                     + " bytes at once")
             .effect("fetches from there on are slow: they begin to read far before")
             .exhibit(file, 0, 0, null, "the index")
-            .exhibit(batch, "a batch far from any entry")
-            .remedy(IndexRemedy.of(file)));
+            .exhibit(batch, "a batch far from any entry"));
   }
 }

@@ -34,8 +34,7 @@ final class InternalPayloadCheck implements RecordCheck {
     findings.add(
         draft(findings, offset, damage)
             .effect("the broker skips the record, or stops at it when it loads the topic")
-            .exhibit(batch, "the batch that holds it")
-            .remedy("Keep a copy. Compare with the other replicas of the partition."));
+            .exhibit(batch, "the batch that holds it"));
   }
 
   static FindingDraft draft(ReplicaFindings findings, long offset, Damage damage) {

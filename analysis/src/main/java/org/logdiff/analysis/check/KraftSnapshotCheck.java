@@ -34,12 +34,6 @@ import org.logdiff.format.message.InternalTopic;
 final class KraftSnapshotCheck implements ReplicaCheck {
   private static final String EFFECT =
       "a controller or broker that loads it does not start, unless there is a later one";
-  private static final String[] REMEDY = {
-    "Keep a copy. Do not remove it while the log begins at its offset: it holds all that was"
-        + " before.",
-    "Compare with the other controllers and brokers: a snapshot of the same name has the same"
-        + " records. Copy theirs, with the node stopped."
-  };
 
   private final ReplicaFindings findings;
   private final Iterable<LogFile> snapshots;
@@ -135,8 +129,7 @@ final class KraftSnapshotCheck implements ReplicaCheck {
             .about(name.hashCode())
             .observed(what)
             .effect(EFFECT)
-            .exhibit(file, position, length, null, "in the snapshot")
-            .remedy(REMEDY));
+            .exhibit(file, position, length, null, "in the snapshot"));
   }
 
   private void undecodable(Damage damage) {
@@ -148,7 +141,10 @@ final class KraftSnapshotCheck implements ReplicaCheck {
         InternalPayloadCheck.draft(findings, records.offset(), damage)
             .effect(EFFECT)
             .exhibit(
-                file, spans.position(), spans.length(), records.offset(), "the batch that holds it")
-            .remedy(REMEDY));
+                file,
+                spans.position(),
+                spans.length(),
+                records.offset(),
+                "the batch that holds it"));
   }
 }

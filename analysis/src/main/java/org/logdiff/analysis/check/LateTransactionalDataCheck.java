@@ -63,9 +63,6 @@ final class LateTransactionalDataCheck implements BatchCheck {
             .effectOnCommitted(
                 "the data takes the outcome of the producer's next end marker, though it belongs to"
                     + " a transaction that ended before")
-            .exhibit(batch, "where the producer goes on")
-            .remedy(
-                "Find out from the application what that transaction was to be; consumers of"
-                    + " committed data may have got records that were to be aborted."));
+            .exhibit(batch, "where the producer goes on"));
   }
 }

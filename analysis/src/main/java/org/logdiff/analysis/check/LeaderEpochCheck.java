@@ -137,8 +137,7 @@ final class LeaderEpochCheck implements BatchCheck {
                 "5.3 n")
             .effect("followers may cut off or keep the wrong records when leaders change")
             .exhibit(higher, "the higher epoch")
-            .exhibit(lower, "the lower epoch after it")
-            .rebuild());
+            .exhibit(lower, "the lower epoch after it"));
   }
 
   private String text(OptionalInt expected) {
@@ -174,10 +173,6 @@ final class LeaderEpochCheck implements BatchCheck {
             .effect(
                 "none at once; when leaders change, followers that ask this replica where an epoch"
                     + " ended may cut off too much or too little")
-            .exhibit(first, "the epoch in the log")
-            .remedy(
-                "Stop the broker, remove leader-epoch-checkpoint and .kafka_cleanshutdown, and"
-                    + " start it again: recovery notes the epochs of the segments that it reads; or"
-                    + " rebuild the replica."));
+            .exhibit(first, "the epoch in the log"));
   }
 }

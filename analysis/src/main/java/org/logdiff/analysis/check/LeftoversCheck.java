@@ -44,10 +44,7 @@ final class LeftoversCheck implements ReplicaCheck {
       findings.add(
           draft(FindingKind.UNFINISHED_SWAP, "a swap of segments was not finished", swaps)
               .derived(AtStart.FINISHES_SWAP.words(), "1")
-              .effect("what is read now is not what will be read after the next start")
-              .remedy(
-                  "Nothing, if the broker is to be started: it finishes the swap.",
-                  "If this is a copy, copy again from a stopped broker."));
+              .effect("what is read now is not what will be read after the next start"));
     }
     if (!others.isEmpty() && !isInUse) {
       findings.add(
@@ -55,10 +52,7 @@ final class LeftoversCheck implements ReplicaCheck {
                   FindingKind.LEFTOVER_FILES,
                   "files of a cleaning or deletion are still there: " + others.size(),
                   others)
-              .derived(AtStart.DELETES_LEFTOVERS.words(), "1")
-              .remedy(
-                  "Nothing. Keep a .log.deleted as long as records are looked for: it may hold"
-                      + " some that are gone from the log."));
+              .derived(AtStart.DELETES_LEFTOVERS.words(), "1"));
     }
   }
 

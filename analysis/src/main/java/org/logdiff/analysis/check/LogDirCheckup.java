@@ -24,9 +24,6 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 /** Checks the files of a broker's log dirs that belong to no partition, and the names in them. */
 final class LogDirCheckup {
   private static final String META_EFFECT = "the broker does not start with it";
-  private static final String META_REMEDY =
-      "Write the file again: node.id and cluster.id are those of the broker's other log dirs, or of"
-          + " its configuration and the other brokers; directory.id is in __cluster_metadata.";
 
   private final CheckContext context;
   private final ClusterMetadataLog metadata;
@@ -61,8 +58,7 @@ final class LogDirCheckup {
         logDir.path().resolve(MetaProperties.FILE_NAME),
         logDir.metaProperties().damages(),
         FindingKind.DAMAGED_META_PROPERTIES,
-        META_EFFECT,
-        META_REMEDY);
+        META_EFFECT);
     Optional<MetaProperties> meta = logDir.metaProperties().value();
     if (meta.isPresent()
         && meta.get().nodeId().isEmpty()
@@ -71,23 +67,20 @@ final class LogDirCheckup {
           logDir.path().resolve(MetaProperties.FILE_NAME),
           List.of(new Damage(DamageKind.FIELD, "node.id", 0, 0, "nothing", "a node's id")),
           FindingKind.DAMAGED_META_PROPERTIES,
-          META_EFFECT,
-          META_REMEDY);
+          META_EFFECT);
     }
     for (OffsetCheckpoint.Kind kind : OffsetCheckpoint.Kind.values()) {
       damaged(
           logDir.path().resolve(kind.fileName()),
           logDir.offsetCheckpoint(kind).damages(),
           FindingKind.DAMAGED_CHECKPOINT,
-          "the broker goes by wrong offsets, or by none",
-          "If this is a copy, copy again. Else see what logdiff start says before the broker starts.");
+          "the broker goes by wrong offsets, or by none");
     }
     leftovers(logDir);
     topicIds(logDir);
   }
 
-  private void damaged(
-      Path file, List<Damage> damages, FindingKind kind, String effect, String remedy) {
+  private void damaged(Path file, List<Damage> damages, FindingKind kind, String effect) {
     if (damages.isEmpty()) {
       return;
     }
@@ -102,8 +95,7 @@ final class LogDirCheckup {
             .about(file.getFileName().toString().hashCode())
             .observed(first + (damages.size() > 1 ? "; and " + (damages.size() - 1) + " more" : ""))
             .effect(effect)
-            .exhibit(file, first.position(), first.length(), null, first.field())
-            .remedy(remedy));
+            .exhibit(file, first.position(), first.length(), null, first.field()));
   }
 
   /**
@@ -127,10 +119,7 @@ final class LogDirCheckup {
                     context, FindingKind.LEFTOVER_FILES, "the directory " + name + " is left over")
                 .about(name.name().hashCode())
                 .observed("by its name it is " + what)
-                .exhibit(logDir.path().resolve(name.name()), 0, 0, null, "the directory")
-                .remedy(
-                    "Nothing; but keep it as long as records are looked for: it may hold some that"
-                        + " are gone elsewhere."));
+                .exhibit(logDir.path().resolve(name.name()), 0, 0, null, "the directory"));
       }
     }
   }
@@ -167,10 +156,7 @@ final class LogDirCheckup {
                         "all partitions of a topic have one id; one of these is of a topic of the"
                             + " same name that was deleted",
                         "1")
-                    .effect("the broker refuses to serve the partition with the wrong id")
-                    .remedy(
-                        "Find out the topic's id with kafka-topics.sh --describe, and move the"
-                            + " directory with the other id away.");
+                    .effect("the broker refuses to serve the partition with the wrong id");
             ids.forEach(
                 (id, partition) -> {
                   draft.observed(partition + " has topic id " + id);
@@ -207,9 +193,7 @@ final class LogDirCheckup {
                         FindingKind.DUPLICATE_PARTITION_DIRECTORY,
                         "the broker has " + paths.size() + " directories of " + partition)
                     .about(partition.toString().hashCode())
-                    .effect("the broker does not start with both")
-                    .remedy(
-                        "While the broker is stopped, move the one that was not in use last out of its log dir, and keep it.");
+                    .effect("the broker does not start with both");
             List<PartitionCopy> copies =
                 paths.stream().map(path -> PartitionCopy.of(path, partition)).toList();
             copies.forEach(

@@ -103,9 +103,6 @@ final class LongRunningTransactionCheck implements BatchCheck {
                 "the last stable offset is stuck at "
                     + Math.max(
                         producer.openFirstOffset, findings.context().replica().logStartOffset()))
-            .exhibit(lastMarker, "the latest marker in the log")
-            .remedy(
-                "Look whether it is hanging: kafka-transactions.sh --bootstrap-server HOST:PORT"
-                    + " find-hanging --broker-id N."));
+            .exhibit(lastMarker, "the latest marker in the log"));
   }
 }

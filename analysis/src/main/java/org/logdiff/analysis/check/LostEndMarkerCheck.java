@@ -152,10 +152,6 @@ final class LostEndMarkerCheck implements BatchCheck {
         .effectOnCommitted(
             "the data takes the outcome of the producer's next end marker, be it right or wrong;"
                 + " until there is one, the last stable offset stays at or below "
-                + producer.openFirstOffset)
-        .remedy(
-            "Compare with the other replicas of the partition (logdiff DIR DIR ...): they tell"
-                + " which marker it was and what else was lost.")
-        .rebuild();
+                + producer.openFirstOffset);
   }
 }

@@ -55,7 +55,6 @@ final class NullKeyCheck implements RecordCheck {
             .observed("the record at " + firstOffset + " has no key")
             .derived("the next cleaner pass that reaches such a record drops it", "2")
             .effect("consumers get these records now, and not once they were cleaned")
-            .exhibit(first, "the first of them")
-            .remedy("If they matter, copy them to another topic before a cleaner comes."));
+            .exhibit(first, "the first of them"));
   }
 }

@@ -155,7 +155,6 @@ final class OffsetIndexCheck implements IndexCheck {
                 (long) next * OffsetIndex.ENTRY_SIZE_BYTES,
                 OffsetIndex.ENTRY_SIZE_BYTES,
                 entry.offset(baseOffset),
-                "the entry")
-            .remedy(IndexRemedy.of(file)));
+                "the entry"));
   }
 }

@@ -36,7 +36,6 @@ final class OffsetOrderCheck extends DamageCheck {
             "its checksum holds, which does not cover baseOffset; the batch is either damaged there"
                 + " or in the wrong place")
         .effect(
-            "consumers may get offsets twice or not at all, and followers refuse what goes back")
-        .rebuild();
+            "consumers may get offsets twice or not at all, and followers refuse what goes back");
   }
 }

@@ -31,9 +31,6 @@ final class OffsetOverflowCheck extends DamageCheck {
             FindingKind.OFFSET_OVERFLOW,
             "a segment holds offsets that lie more than 2147483647 above its base offset")
         .observed("its offset is " + first.offset())
-        .effect("none for records; the cleaner of brokers before 2.0 stops at such a segment")
-        .remedy(
-            "Stop the broker, move the segment's offset index away, and start it again: it reads the"
-                + " segment and splits it.");
+        .effect("none for records; the cleaner of brokers before 2.0 stops at such a segment");
   }
 }

@@ -47,10 +47,7 @@ final class ProducerEpochCheck implements BatchCheck {
                     + " before",
                 null)
             .effect("records of a producer that was fenced may be served")
-            .exhibit(batch, "the lower epoch")
-            .remedy(
-                "Find out whether two instances shared a transactional id, and whether"
-                    + " producer.id.expiration.ms is lower than the time that producers pause."));
+            .exhibit(batch, "the lower epoch"));
   }
 
   /** Whether it can be seen that the broker may have forgotten the producer before a batch. */

@@ -76,6 +76,7 @@ final class ProducerReplay {
 
     short endEpoch = -1;
     ProducerEvent.Kind endKind;
+    long endTimestamp = NONE;
 
     /** Offset of the last batch or full marker of this producer. */
     long seenOffset = NONE;
@@ -310,5 +311,6 @@ final class ProducerReplay {
     state.endOffset = batch.baseOffset();
     state.endEpoch = batch.header().producerEpoch();
     state.endKind = batch.kind();
+    state.endTimestamp = batch.header().maxTimestamp();
   }
 }

@@ -202,21 +202,11 @@ final class SnapshotCheck implements BatchCheck {
             .effect(
                 "if the broker starts from it: the producer's next batches may be refused as out of"
                     + " order or taken for duplicates, and the last stable offset may be wrong")
-            .exhibit(snapshot.file(), 0, size(snapshot), snapshot.offset(), "the snapshot")
-            .remedy(removal(snapshot)));
+            .exhibit(snapshot.file(), 0, size(snapshot), snapshot.offset(), "the snapshot"));
     contradictions.clear();
   }
 
   private static long size(Replica.SnapshotAt snapshot) {
     return ProducerSnapshot.sizeBytes(snapshot.state().producerEntries().size());
-  }
-
-  private static String[] removal(Replica.SnapshotAt snapshot) {
-    return new String[] {
-      "Stop the broker, move "
-          + snapshot.file().getFileName()
-          + " away, and start it again: it then replays the log from the snapshot before. If there is"
-          + " none before, move .kafka_cleanshutdown away too, else it forgets all producers."
-    };
   }
 }

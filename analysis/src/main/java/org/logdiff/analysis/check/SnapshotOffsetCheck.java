@@ -41,10 +41,7 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
                     0,
                     ProducerSnapshot.sizeBytes(snapshot.state().producerEntries().size()),
                     snapshot.offset(),
-                    "the snapshot")
-                .remedy(
-                    "If this is a copy, copy again from a stopped broker.",
-                    "Else let the replica catch up from another before it leads."));
+                    "the snapshot"));
       }
     }
   }

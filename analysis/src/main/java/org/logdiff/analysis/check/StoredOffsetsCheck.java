@@ -49,9 +49,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         "the stored high watermark lies beyond the log's end",
         "records that were replicated are missing here: the log has lost its end, or was copied"
             + " before the checkpoint was",
-        "if this replica leads before it has caught up, committed records are gone",
-        "If this is a copy, copy again from a stopped broker.",
-        "Else let the replica catch up from another before it leads.");
+        "if this replica leads before it has caught up, committed records are gone");
     judge(
         OffsetCheckpoint.Kind.RECOVERY_POINT,
         replica.lastStop().recoveryPoint(),
@@ -59,27 +57,21 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         "the recovery point lies beyond the log's end",
         "records that were flushed are missing here: the log has lost its end, or was copied before"
             + " the checkpoint was",
-        "if this replica leads before it has caught up, committed records may be gone",
-        "If this is a copy, copy again from a stopped broker.",
-        "Else check the disk, and let the replica catch up from another before it leads.");
+        "if this replica leads before it has caught up, committed records may be gone");
     judge(
         OffsetCheckpoint.Kind.LOG_START,
         stored.logStart(),
         FindingKind.LOG_START_BEYOND_LOG_END,
         "the stored log start lies beyond the log's end",
         AtStart.DROPS_LOG.words(),
-        "everything in this replica is about to be lost",
-        "Do not start the broker. Keep a copy of the replica.",
-        "Find out whether the log lost its end or the checkpoint is wrong; then correct the latter,"
-            + " or let the replica be rebuilt.");
+        "everything in this replica is about to be lost");
     judge(
         OffsetCheckpoint.Kind.CLEANER,
         replica.cleanedTo(),
         FindingKind.CLEANER_CHECKPOINT_OUT_OF_RANGE,
         "the cleaner's checkpoint lies beyond the log's end",
         "the cleaner sets it back to the log start at its next pass",
-        null,
-        "Nothing: the broker corrects it.");
+        null);
     judgeLastStable(state);
   }
 
@@ -122,11 +114,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 0,
                 0,
                 cleanedTo.getAsLong(),
-                "the line of " + findings.context().partition())
-            .remedy(
-                "Keep a copy of the replica. Compare it with the others with logdiff: they tell"
-                    + " whether they have the marker that ends the transaction.",
-                "Do not abort the transaction before: its outcome may have been another."));
+                "the line of " + findings.context().partition()));
   }
 
   /**
@@ -148,8 +136,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
       FindingKind kind,
       String summary,
       String meaning,
-      String effect,
-      String... remedy) {
+      String effect) {
     Replica replica = findings.context().replica();
     if (offset.isEmpty() || offset.getAsLong() <= replica.logEndOffset()) {
       return;
@@ -170,8 +157,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 0,
                 0,
                 offset.getAsLong(),
-                "the line of " + findings.context().partition())
-            .remedy(remedy);
+                "the line of " + findings.context().partition());
     findings.add(effect == null ? draft : draft.effect(effect));
   }
 }

@@ -162,10 +162,8 @@ final class TimeIndexCheck implements IndexCheck {
       draft.observed("it has no entry; " + why).exhibit(file, 0, 0, null, "the index");
     }
     findings.add(
-        draft
-            .effect(
-                "searches for a time may miss records or begin too early; retention by time may"
-                    + " delete the segment too early or too late")
-            .remedy(IndexRemedy.of(file)));
+        draft.effect(
+            "searches for a time may miss records or begin too early; retention by time may"
+                + " delete the segment too early or too late"));
   }
 }

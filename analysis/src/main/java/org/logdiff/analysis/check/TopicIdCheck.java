@@ -80,12 +80,7 @@ final class TopicIdCheck implements ReplicaCheck {
                 "a broker serves nothing of it: "
                     + AtStart.RENAMES_TO_STRAY.words()
                     + ", or refuses the partition")
-            .exhibit(file, 0, 0, null, "topic id " + stored)
-            .remedy(
-                "Keep a copy of the directory if its records matter.",
-                "Find out the topic's id with kafka-topics.sh --describe. If the cluster has "
-                    + topic.topicId()
-                    + ", move the directory away before the broker starts."));
+            .exhibit(file, 0, 0, null, "topic id " + stored));
   }
 
   private static String created(RecordPoint at) {

@@ -225,8 +225,7 @@ final class TransactionIndexCheck implements BatchCheck {
             TransactionIndex.ENTRY_SIZE_BYTES,
             numbered.entry().lastOffset(),
             "the entry")
-        .exhibit(abort, "the ABORT")
-        .rebuild();
+        .exhibit(abort, "the ABORT");
   }
 
   @Override
@@ -277,8 +276,7 @@ final class TransactionIndexCheck implements BatchCheck {
                     + " as long as any of the data is there",
                 "4, transaction index A")
             .effectOnCommitted("the aborted data is served as if it were committed")
-            .exhibit(abort.abort(), "the ABORT")
-            .rebuild());
+            .exhibit(abort.abort(), "the ABORT"));
   }
 
   private void unfounded(Numbered entry) {
@@ -303,7 +301,6 @@ final class TransactionIndexCheck implements BatchCheck {
                 entry.position(),
                 TransactionIndex.ENTRY_SIZE_BYTES,
                 entry.entry().lastOffset(),
-                "the entry")
-            .rebuild());
+                "the entry"));
   }
 }

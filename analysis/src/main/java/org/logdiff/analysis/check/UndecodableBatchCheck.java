@@ -32,12 +32,6 @@ final class UndecodableBatchCheck implements ReplicaCheck {
             .observed(trouble)
             .derived("it was written like this: the checksum covers these bytes", null)
             .effect("consumers stop at this offset, or skip it if told so; a cleaner stops too")
-            .exhibit(batch, "the batch")
-            .remedy(
-                "Compare with the other replicas: if they have the same bytes, a producer wrote"
-                    + " them, and consumers must seek past "
-                    + batch.lastOffset()
-                    + ".",
-                "If they have others, rebuild this replica from one of them."));
+            .exhibit(batch, "the batch"));
   }
 }

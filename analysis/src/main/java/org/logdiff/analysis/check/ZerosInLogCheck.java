@@ -36,7 +36,6 @@ final class ZerosInLogCheck implements ReplicaCheck {
                     + " lost, or the file was extended and never written to, as in a power cut",
                 "1")
             .effect("reads that reach the zeros fail")
-            .exhibit(span.file(), span.position(), span.length(), null, "zeros")
-            .rebuild());
+            .exhibit(span.file(), span.position(), span.length(), null, "zeros"));
   }
 }

@@ -32,7 +32,7 @@ final class MetadataCut implements Function<RecordCursor, SubstitutedBatch.Subst
   private static final Set<String> HARMLESS_CONFIG =
       Stream.concat(
               Stream.of(ConfigKey.values()).map(ConfigKey::kafkaName),
-              Stream.of("internal.segment.bytes", "min.insync.replicas"))
+              Stream.of("internal.segment.bytes"))
           .collect(Collectors.toSet());
 
   private final PartitionSelection selection;

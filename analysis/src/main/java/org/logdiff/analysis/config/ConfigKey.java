@@ -56,7 +56,8 @@ public enum ConfigKey {
   /** -2 for as much as {@code retention.bytes}. */
   LOCAL_RETENTION_BYTES(
       "local.retention.bytes", "-2", ConfigDomain.wholeNumber(-2, Long.MAX_VALUE)),
-  REMOTE_LOG_COPY_DISABLE("remote.log.copy.disable", "false", ConfigDomain.trueOrFalse());
+  REMOTE_LOG_COPY_DISABLE("remote.log.copy.disable", "false", ConfigDomain.trueOrFalse()),
+  MIN_INSYNC_REPLICAS("min.insync.replicas", "1", ConfigDomain.wholeNumber(1, Integer.MAX_VALUE));
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);

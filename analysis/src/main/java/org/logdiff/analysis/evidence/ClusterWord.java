@@ -2,8 +2,10 @@ package org.logdiff.analysis.evidence;
 
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.format.TopicPartition;
 
 /** What the cluster's metadata says of a partition. */
 public interface ClusterWord {
@@ -108,6 +110,11 @@ public interface ClusterWord {
 
   /** What the brokers go by for the topic. */
   TopicConfiguration configuration();
+
+  /** Its replicas, its leader and its ISR, as last known. */
+  default Placement placement(TopicPartition partition) {
+    return Placement.of(partition, leadership().events(), configuration().given());
+  }
 
   /** Of a replica in the ISR. */
   enum Presence {

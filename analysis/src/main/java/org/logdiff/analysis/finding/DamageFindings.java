@@ -74,12 +74,6 @@ final class DamageFindings {
                 isTorn))
         .reasoning(steps)
         .effects(List.of(new Effect(replica.name(), null, effect(tail))))
-        .remedy(
-            isTorn
-                ? List.of(
-                    "If this is a copy, copy again from a stopped broker; else nothing: the broker"
-                        + " recovers by itself.")
-                : remedy(replica, stretch))
         .exhibits(
             List.of(
                 new Exhibit(
@@ -94,17 +88,6 @@ final class DamageFindings {
                 .map(t -> bothReadings())
                 .orElseGet(() -> isTorn ? List.of() : ifCutShort(span)))
         .build();
-  }
-
-  /** A copy that is not whole is no reason to touch a broker. */
-  private List<String> remedy(Replica replica, DamagedStretches.Stretch stretch) {
-    DifferenceScan.DamagedSpan span = stretch.first();
-    Damage damage = span.damage();
-    List<String> remedy = new ArrayList<>();
-    CutShort.of(span.file(), damage, damage.position(), damage.length())
-        .ifPresent(cut -> remedy.add(cut.advice()));
-    remedy.addAll(Remedies.damage(context, replica.name()));
-    return remedy;
   }
 
   private static List<Reading> ifCutShort(DifferenceScan.DamagedSpan span) {

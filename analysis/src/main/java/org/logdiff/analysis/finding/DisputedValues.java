@@ -56,11 +56,6 @@ final class DisputedValues {
                     null),
                 new Step(Confidence.OBSERVED, sides.against, null)))
         .effects(new KeyView(key, context, transactions).effects())
-        .remedy(
-            List.of(
-                "Keep full copies of all replicas as they are before you change anything.",
-                "Rebuild no replica from another, and write no deletion again, until it is decided.",
-                "The advice for the whole partition ends with the question that decides."))
         .exhibits(sides.exhibits)
         .readings(readings)
         .picture(

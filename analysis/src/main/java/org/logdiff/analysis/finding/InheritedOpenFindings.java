@@ -125,7 +125,6 @@ public final class InheritedOpenFindings {
         .reasoning(steps(loss, replica))
         .assumptions(assumptions(loss, replica))
         .effects(List.of(MarkerEffects.pinned(context, loss.replica())))
-        .remedy(remedy(loss, replica))
         .exhibits(exhibits(loss, replica))
         .picture(picture(loss))
         .timeline(
@@ -173,13 +172,6 @@ public final class InheritedOpenFindings {
       case AT_RISK -> replica.name() + " still needs " + of + ", and it is gone";
       case GONE_BEFORE_CATCH_UP ->
           of + " is gone everywhere before " + replica.name() + " has received it";
-    };
-  }
-
-  private List<String> remedy(InheritedLoss loss, Replica replica) {
-    return switch (loss.fate()) {
-      case LOST -> Remedies.lostMarker(context, replica.name(), loss.hasMarker());
-      case AT_RISK, GONE_BEFORE_CATCH_UP -> Remedies.goneBeforeCatchUp(context, replica.name());
     };
   }
 

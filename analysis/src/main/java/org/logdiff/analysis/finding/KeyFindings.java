@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.align.Candidates;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.diagnosis.Story;
 import org.logdiff.analysis.diagnosis.TombstonePlace;
 import org.logdiff.analysis.evidence.KeyEvaluation;
@@ -22,6 +23,8 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.scan.DeletedSegments;
 import org.logdiff.analysis.scan.KeyRecord;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Findings about tombstones, with offsets, exhibits and reasons. */
 public final class KeyFindings {
@@ -117,7 +120,6 @@ public final class KeyFindings {
         .at(tombstone)
         .reasoning(steps)
         .effects(effects(key))
-        .remedy(Remedies.lostTombstone(context, replica.name(), !context.names(holders).isEmpty()))
         .exhibits(exhibits.toList())
         .picture(
             new Pictures(context)
@@ -214,10 +216,6 @@ public final class KeyFindings {
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(effects(key))
-        .remedy(
-            isLatent
-                ? Remedies.goneBeforeCatchUp(context, replica.name())
-                : Remedies.lostTombstone(context, replica.name(), false))
         .exhibits(exhibits.toList())
         .assumedPlace(!place.assumptions().isEmpty())
         .picture(picture.next(place.candidates().get(0).last()).toPicture())
@@ -265,7 +263,6 @@ public final class KeyFindings {
                         + " has removed it already",
                     "5.1 e")))
         .effects(effects(key))
-        .remedy(Remedies.atRisk(context, replica.name()))
         .exhibits(
             new Exhibits()
                 .batch(replica, judgement.offset(), "the value that is to be deleted")
@@ -294,7 +291,25 @@ public final class KeyFindings {
             summary)
         .key(new KeyEvidence(key.history.key()))
         .records(judgement.offset())
+        .detail(
+            Detail.NONE.with(
+                Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION,
+                hasUndecidedValueAbove(key, judgement.offset())))
         .producerId(key.producerAt(judgement.offset()));
+  }
+
+  /** Once its transaction turns out committed, such a value is the key's good one. */
+  private static boolean hasUndecidedValueAbove(KeyEvaluation key, long offset) {
+    return key.history.records().stream()
+        .filter(record -> record.offset() > offset)
+        .filter(record -> record.isTransactional() && !record.isTombstone())
+        .map(key::partOf)
+        .anyMatch(part -> part == null || !isDecided(part));
+  }
+
+  private static boolean isDecided(TransactionPart part) {
+    return part.outcome() == Outcomes.Outcome.COMMITTED
+        || part.outcome() == Outcomes.Outcome.ABORTED;
   }
 
   private List<TimelineEntry> timeline(KeyRecord tombstone) throws IOException {

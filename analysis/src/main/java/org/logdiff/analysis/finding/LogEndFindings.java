@@ -79,11 +79,6 @@ public final class LogEndFindings {
                     "what followed is not there; "
                         + AtStart.TAKES_SHORT_LOG.words()
                         + ", and if it becomes leader itself, it is lost")))
-        .remedy(
-            List.of(
-                "If this is a copy, see whether files are missing, or copy again from a stopped"
-                    + " broker.",
-                "Else do not let " + replica.name() + " lead before it has caught up."))
         .exhibits(exhibits.toList())
         .build();
   }

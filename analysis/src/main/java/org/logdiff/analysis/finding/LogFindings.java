@@ -182,10 +182,6 @@ public final class LogFindings {
         .confidence(Confidence.DERIVED)
         .at(offset)
         .reasoning(List.of(new Step(Confidence.OBSERVED, statement, "5.3 q")))
-        .remedy(
-            replica == null
-                ? List.of("Check the disks.")
-                : Remedies.damage(context, replica.name()))
         .exhibits(exhibits)
         .build();
   }
@@ -237,7 +233,6 @@ public final class LogFindings {
                     new Reading(
                         FindingKind.UNEXPLAINED_LOSS, List.of("it is missing on the broker too")))
                 : List.of())
-        .remedy(Remedies.loss(context, replica.name()))
         .exhibits(exhibits.toList())
         .build();
   }

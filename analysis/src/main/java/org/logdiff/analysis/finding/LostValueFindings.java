@@ -63,7 +63,6 @@ public final class LostValueFindings {
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(new KeyView(key, context, transactions).effects())
-        .remedy(Remedies.loss(context, replica.name()))
         .exhibits(
             new Exhibits()
                 .batch(witness, offset, "the record that is lost")

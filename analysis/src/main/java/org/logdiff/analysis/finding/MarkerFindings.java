@@ -159,7 +159,6 @@ public final class MarkerFindings {
         .reasoning(steps)
         .assumptions(isObserved ? ASSUMPTIONS : assumptions)
         .effects(effects.of(part, loss.replica()))
-        .remedy(remedy(kind.kind(), replica.name(), loss))
         .exhibits(exhibits.toList())
         .readings(
             withSuspicions(kinds.readings(kind, loss), suspicions, kind.kind(), replica.name()))
@@ -267,10 +266,6 @@ public final class MarkerFindings {
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(effects.of(part, r))
-        .remedy(
-            isGone
-                ? Remedies.goneBeforeCatchUp(context, replica.name())
-                : Remedies.lostMarker(context, replica.name(), false))
         .exhibits(exhibits.toList())
         .readings(withSuspicions(readings, suspicions, kind, replica.name()))
         .picture(picture(part, null, place.candidates().ranges()))
@@ -298,19 +293,6 @@ public final class MarkerFindings {
               + replica
               + " has received it; the replica will diverge the moment it returns";
       default -> replica + " never received " + marker + transaction + at;
-    };
-  }
-
-  private List<String> remedy(FindingKind kind, String replica, MarkerLoss loss) {
-    return switch (kind) {
-      case MARKER_AT_RISK -> Remedies.atRisk(context, replica);
-      case MARKER_GONE_BEFORE_CATCH_UP -> Remedies.goneBeforeCatchUp(context, replica);
-      default ->
-          Remedies.lostMarker(
-              context,
-              replica,
-              loss.row() == MarkerCase.I
-                  && !loss.transaction().end().orElseThrow().isInDeletedOnly());
     };
   }
 

@@ -72,7 +72,6 @@ public final class MisledCleanerFindings {
         .reasoning(steps(cases.get(0), abort, lost.size()))
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
-        .remedy(Remedies.loss(context, replica.name()))
         .exhibits(exhibits.toList())
         .event(LifeEvent.MISLED_CLEANER)
         .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())

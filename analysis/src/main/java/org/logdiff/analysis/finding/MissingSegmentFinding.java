@@ -72,11 +72,6 @@ public final class MissingSegmentFinding {
                 new Reading(
                     FindingKind.UNEXPLAINED_LOSS,
                     List.of("the file is missing on the broker too"))))
-        .remedy(
-            List.of(
-                Remedies.compareSegments(replica, offsets.last()),
-                "If the broker has no such file either, do not let it lead, and see: logdiff explain "
-                    + kind.id()))
         .exhibits(new Exhibits().absence(replica, offsets.last(), "the log goes on here").toList())
         .build();
   }

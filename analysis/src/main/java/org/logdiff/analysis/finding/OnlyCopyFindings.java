@@ -100,7 +100,6 @@ public final class OnlyCopyFindings {
                     Confidence.DERIVED,
                     "a follower takes over its leader's log start",
                     "section 5")))
-        .remedy(Remedies.committedTail(replica, offsets, false))
         .exhibits(
             new Exhibits().batch(replica, range.first(), "the first of these records").toList())
         .build();

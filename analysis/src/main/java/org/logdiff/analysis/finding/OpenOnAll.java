@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.Replica;
@@ -24,6 +25,7 @@ import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.witness.MarkerTime;
 
 /**
  * A transaction that has held up the consumers of all replicas alike for longer than a running one
@@ -61,8 +63,34 @@ public record OpenOnAll(
     boolean isOverdue = sinceMs >= 0 && latestMs - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS;
     Optional<CoordinatorWord.Ended> ended = ended(transaction, offset, latestMs);
     return isOverdue || ended.isPresent()
-        ? Optional.of(finding(transaction.producerId(), offset, sinceMs, latestMs, ended))
+        ? Optional.of(
+            finding(transaction.producerId(), offset, sinceMs, latestMs, ended)
+                .withDetail(detail(transaction, offset, ended.isPresent())))
         : Optional.empty();
+  }
+
+  private Detail detail(OpenAtLogEnd transaction, long offset, boolean hasEnded) {
+    Optional<CoordinatorWord.Decision> decision =
+        transactions
+            .ledger()
+            .partOf(transaction.producerId(), offset)
+            .flatMap(TransactionPart::decision);
+    Optional<MarkerTime> ended =
+        decision
+            .filter(each -> each.decidedMs().isPresent())
+            .map(each -> new MarkerTime(each.decidedMs().getAsLong(), each.completedMs()));
+    // The marker before the open data is that of its own transaction (KAFKA-12671).
+    boolean cameLate =
+        events.stream()
+            .filter(event -> event.producerId() == transaction.producerId())
+            .filter(
+                event -> event.kind().isEnd() && event.firstOffset() < transaction.firstOffset())
+            .reduce((earlier, later) -> later)
+            .filter(
+                marker -> ended.filter(time -> time.includes(marker.lastTimestamp())).isPresent())
+            .isPresent();
+    return Detail.ofOpenTransaction(
+        hasEnded, decision.filter(CoordinatorWord.Decision::isCommit).isPresent(), cameLate);
   }
 
   private boolean isLost(long producerId) {
@@ -155,12 +183,6 @@ public record OpenOnAll(
                             "the last stable offset is stuck at " + offset))
                 .toList())
         .exhibits(ended.map(CoordinatorWord.Ended::exhibits).orElse(List.of()))
-        .remedy(
-            List.of(
-                "See what would release it: logdiff txns DIR --partition "
-                    + context.partition()
-                    + " --open",
-                "Rebuilding a replica does not help: all have the same."))
         .build();
   }
 }

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.Story;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
@@ -16,7 +18,6 @@ import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises.Question;
 import org.logdiff.analysis.report.Reading;
-import org.logdiff.analysis.report.Trust;
 
 /** The one question that would decide who is right, where no replica is called right. */
 public final class OpenQuestion {
@@ -90,8 +91,8 @@ public final class OpenQuestion {
 
   /** Whether something is amiss, and no replica can be repaired from. */
   public static boolean isOpen(PartitionReport report) {
-    return report.findings().stream().anyMatch(Trust::isShakenBy)
-        && Trust.of(report).right().isEmpty();
+    return report.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
+        && Assessment.of(report).correct().isEmpty();
   }
 
   private Question ofPast(boolean asksElections, boolean asksOutages) {

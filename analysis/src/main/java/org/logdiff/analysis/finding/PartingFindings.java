@@ -71,7 +71,6 @@ public final class PartingFindings {
                     "consumers get different records from "
                         + parting.offset()
                         + " on, by who leads")))
-        .remedy(Remedies.conflict(context))
         .build();
   }
 
@@ -112,7 +111,6 @@ public final class PartingFindings {
                         context.name(parting.other()),
                         null,
                         "nothing of what " + holder.name() + " has at " + offsets)))
-            .remedy(remedy(kind, holder, offsets))
             .build();
     if (parting.fate() == TailFate.STATED_CLEAN) {
       return finding.inferredFrom(
@@ -141,22 +139,6 @@ public final class PartingFindings {
     return fate.committed() == TailFate.Committed.NO
         ? FindingKind.DIVERGED_TAIL
         : FindingKind.CONFLICTING_RECORD;
-  }
-
-  private static List<String> remedy(FindingKind kind, Replica holder, String offsets) {
-    if (kind == FindingKind.DIVERGED_TAIL) {
-      return Remedies.uncommittedTail(holder);
-    }
-    List<String> steps =
-        new ArrayList<>(Remedies.committedTail(holder, offsets, holder.cleanedTo().isPresent()));
-    if (kind == FindingKind.POSSIBLY_COMMITTED_TAIL) {
-      steps.add(
-          "Was there an unclean leader election since "
-              + holder.name()
-              + " stopped, or did a leader lose data? If not, these records were never committed:"
-              + " compare again with --no-unclean-election.");
-    }
-    return steps;
   }
 
   private static Step reason(Lineage.Parting parting, Replica holder) {
@@ -285,10 +267,6 @@ public final class PartingFindings {
                         + ", by the controller's clock",
                     null,
                     election.timestampMs())))
-        .remedy(
-            List.of(
-                "If a broker has been down since then, copy its directory before it starts.",
-                "Ask the producers what they wrote before that time, and write again what is missing."))
         .exhibits(List.of(election.at().exhibit("the unclean election")))
         .build();
   }

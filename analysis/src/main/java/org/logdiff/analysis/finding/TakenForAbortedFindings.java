@@ -19,7 +19,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Findings that a replica took a committed tombstone for aborted, as its own files show. */
@@ -106,9 +105,6 @@ final class TakenForAbortedFindings {
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(new KeyView(key, context, transactions).effects())
-        .remedy(
-            Remedies.lostMarker(
-                context, replica.name(), taken.end().flatMap(TransactionEnd::kind).isPresent()))
         .exhibits(exhibits.toList())
         .readings(isReceived ? List.of() : readings(FindingKind.LOST_COMMIT_MARKER, taken))
         .picture(

@@ -105,7 +105,6 @@ public final class VanishedFindings {
         .assumptions(
             List.of(witness + " did not copy the log while the aborted data was half cleaned away"))
         .effects(aliveAgain(replica, keys, exhibits))
-        .remedy(Remedies.lostMarker(context, replica.name(), false))
         .exhibits(exhibits.toList())
         .timeline(
             new Timeline(context)
@@ -199,7 +198,6 @@ public final class VanishedFindings {
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
-        .remedy(Remedies.lostMarker(context, replica.name(), true))
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .picture(
@@ -286,7 +284,6 @@ public final class VanishedFindings {
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(effects)
-        .remedy(Remedies.lostMarker(context, replica.name(), false))
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .assumedPlace(isFirstGapSingle)

@@ -187,10 +187,6 @@ final class AheadOfLog {
                     ? "the clocks of the group coordinator and the controller agree"
                     : "the client commits the leader epoch of the last record that it read; some commit an older one"))
         .exhibits(List.of(position.exhibit()))
-        .remedy(
-            List.of(
-                "Find out from the producers, or from what the group has made of them, which records to write again.",
-                "Check the group's offset: new records get the lost offsets, and it may skip them."))
         .build();
   }
 }

@@ -38,14 +38,4 @@ public record CutShort(Path file, long sizeBytes) {
       return Optional.empty(); // it was read just now; there is nothing to compare any more
     }
   }
-
-  /** What to do before all else. */
-  public String advice() {
-    return "If this is a copy, it may not be whole: compare the size of "
-        + file.getFileName()
-        + ", "
-        + sizeBytes
-        + " bytes here, with the original, and copy it again if that has more. Do nothing to the"
-        + " broker before.";
-  }
 }

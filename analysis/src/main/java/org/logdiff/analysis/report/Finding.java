@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 
 /**
  * One fault that was found, with everything that is needed to check it by hand.
@@ -18,12 +19,14 @@ import java.util.List;
  * @param reasoning why we say so, in order
  * @param assumptions what an inference rests on; empty for an observation
  * @param effects what consumers see
- * @param remedy what to do, in order
+ * @param remedy the steps of its partition's plan that are done for it, in order
  * @param readings if several remain: all of them, the likelier first; else empty
  * @param picture null if there is nothing to draw
  * @param timeline when it happened, as far as is known: the clauses of one sentence, in order
  * @param fault the likeliest story as data; null if it tells of no event in a replica's life
+ * @param detail for logdiff's own planning; its type is not exported
  */
+@SuppressWarnings("exports")
 public record Finding(
     FindingKind kind,
     String fingerprint,
@@ -42,8 +45,11 @@ public record Finding(
     List<Reading> readings,
     Picture picture,
     List<TimelineEntry> timeline,
-    Fault fault) {
+    Fault fault,
+    Detail detail) {
+
   public Finding {
+    detail = detail == null ? Detail.NONE : detail;
     candidateOffsets = List.copyOf(candidateOffsets);
     reasoning = List.copyOf(reasoning);
     assumptions = List.copyOf(assumptions);
@@ -52,6 +58,48 @@ public record Finding(
     exhibits = List.copyOf(exhibits);
     readings = List.copyOf(readings);
     timeline = List.copyOf(timeline);
+  }
+
+  /** Without a detail. */
+  public Finding(
+      FindingKind kind,
+      String fingerprint,
+      Confidence confidence,
+      String replica,
+      Long offset,
+      List<OffsetRange> candidateOffsets,
+      KeyEvidence key,
+      Long producerId,
+      String summary,
+      List<Step> reasoning,
+      List<String> assumptions,
+      List<Effect> effects,
+      List<String> remedy,
+      List<Exhibit> exhibits,
+      List<Reading> readings,
+      Picture picture,
+      List<TimelineEntry> timeline,
+      Fault fault) {
+    this(
+        kind,
+        fingerprint,
+        confidence,
+        replica,
+        offset,
+        candidateOffsets,
+        key,
+        producerId,
+        summary,
+        reasoning,
+        assumptions,
+        effects,
+        remedy,
+        exhibits,
+        readings,
+        picture,
+        timeline,
+        fault,
+        Detail.NONE);
   }
 
   /** Without a fault. */
@@ -131,6 +179,11 @@ public record Finding(
     return toBuilder().remedy(steps).build();
   }
 
+  /** The same finding with another detail. */
+  public Finding withDetail(Detail other) {
+    return toBuilder().detail(other).build();
+  }
+
   /** The same finding with another form of its key. */
   public Finding withKey(KeyEvidence other) {
     return toBuilder().key(other).build();
@@ -179,6 +232,7 @@ public record Finding(
         .readings(readings)
         .picture(picture)
         .timeline(timeline)
+        .detail(detail)
         .event(fault == null ? null : fault.event())
         .assumedPlace(hasAssumedPlace())
         .records(fault == null ? List.of() : fault.records());

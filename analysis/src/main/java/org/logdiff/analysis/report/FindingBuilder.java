@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 
 /**
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an
@@ -23,6 +24,7 @@ public final class FindingBuilder {
   private List<Exhibit> exhibits = List.of();
   private List<Reading> readings = List.of();
   private Picture picture;
+  private Detail detail = Detail.NONE;
   private LifeEvent event;
   private boolean isPlaceAssumed;
   private List<OffsetRange> records = List.of();
@@ -106,6 +108,13 @@ public final class FindingBuilder {
     return this;
   }
 
+  /** For logdiff's own planning. */
+  @SuppressWarnings("exports")
+  public FindingBuilder detail(Detail known) {
+    detail = known;
+    return this;
+  }
+
   public FindingBuilder timeline(List<TimelineEntry> clauses) {
     timeline = clauses;
     return this;
@@ -154,6 +163,7 @@ public final class FindingBuilder {
         timeline,
         event == null
             ? null
-            : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records));
+            : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records),
+        detail);
   }
 }

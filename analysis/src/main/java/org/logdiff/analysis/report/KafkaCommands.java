@@ -3,7 +3,8 @@ package org.logdiff.analysis.report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import org.logdiff.analysis.plan.words.KafkaTools;
+import org.logdiff.analysis.plan.words.Shell;
 
 /** Commands of Kafka's own tools, to be pasted; {@code HOST:PORT} is to be filled in. */
 public final class KafkaCommands {
@@ -15,16 +16,13 @@ public final class KafkaCommands {
 
   private static final String MIN_LAG = "min.compaction.lag.ms";
   private static final String MAX_LAG = "max.compaction.lag.ms";
-  private static final String SERVER = ".sh --bootstrap-server HOST:PORT ";
+  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
 
   private KafkaCommands() {}
 
-  /** What {@link #stopTheClock} sets. */
-  static final List<String> LAGS = List.of(MIN_LAG, MAX_LAG);
-
   /** Shows what is set for a topic. */
   public static String describeConfig(String topic) {
-    return "kafka-configs" + SERVER + "--describe --entity-type topics --entity-name " + topic;
+    return TOOLS.describeConfig(List.of(topic)).text();
   }
 
   /**
@@ -32,14 +30,12 @@ public final class KafkaCommands {
    * set, since the least may not exceed the greatest, wherever that is set.
    */
   public static String stopTheClock(String topic) {
-    return topicConfig(
-        topic,
-        "--add-config " + MIN_LAG + "=" + NO_CLEANING_MS + "," + MAX_LAG + "=" + NO_CLEANING_MS);
+    return TOOLS.pauseCompaction(List.of(topic)).text();
   }
 
   /** Lets the cleaners at it again, by the broker's own setting. */
   public static String startTheClock(String topic) {
-    return topicConfig(topic, "--delete-config " + MIN_LAG + "," + MAX_LAG);
+    return resumeCompaction(topic, Map.of());
   }
 
   /**
@@ -50,15 +46,7 @@ public final class KafkaCommands {
    */
   public static String startTheClock(
       String topic, Map<String, String> restored, List<String> deleted) {
-    String added =
-        restored.entrySet().stream()
-            .map(entry -> entry.getKey() + "=" + entry.getValue())
-            .collect(Collectors.joining(","));
-    return topicConfig(
-        topic,
-        (added.isEmpty() ? "" : "--add-config " + added)
-            + (added.isEmpty() || deleted.isEmpty() ? "" : " ")
-            + (deleted.isEmpty() ? "" : "--delete-config " + String.join(",", deleted)));
+    return TOOLS.alterConfig(List.of(topic), restored, deleted).text();
   }
 
   /**
@@ -67,8 +55,7 @@ public final class KafkaCommands {
    * @param before those of its two settings that the topic had, by name
    */
   public static String resumeCompaction(String topic, Map<String, String> before) {
-    return startTheClock(
-        topic, before, LAGS.stream().filter(name -> !before.containsKey(name)).toList());
+    return TOOLS.resumeCompaction(List.of(topic), before).text();
   }
 
   /** Whether a setting only pauses compaction, and so is nothing to go back to. */
@@ -80,32 +67,17 @@ public final class KafkaCommands {
 
   /** A path as one word for a shell, which no command takes for an option. */
   public static String pathWord(Path path) {
-    String text = path.toString().startsWith("-") ? "./" + path : path.toString();
-    return text.matches("[\\w./,:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
-
-  private static String topicConfig(String topic, String change) {
-    return "kafka-configs"
-        + SERVER
-        + "--alter --entity-type topics --entity-name "
-        + topic
-        + " "
-        + change;
+    return Shell.path(path);
   }
 
   /** Shows leader and ISR. */
   public static String describeTopic(String topic) {
-    return "kafka-topics" + SERVER + "--describe --topic " + topic;
+    return TOOLS.describe(List.of(topic)).text();
   }
 
   /** Asks the leader which transactions are open that no coordinator knows. */
   public static String findHanging(String topic, int partition) {
-    return "kafka-transactions"
-        + SERVER
-        + "find-hanging --topic "
-        + topic
-        + " --partition "
-        + partition;
+    return TOOLS.findHanging(topic, partition).text();
   }
 
   /**
@@ -114,13 +86,6 @@ public final class KafkaCommands {
    * @param startOffset of its first record
    */
   public static String abort(String topic, int partition, long startOffset) {
-    return "kafka-transactions"
-        + SERVER
-        + "abort --topic "
-        + topic
-        + " --partition "
-        + partition
-        + " --start-offset "
-        + startOffset;
+    return TOOLS.abort(topic, partition, startOffset).text();
   }
 }

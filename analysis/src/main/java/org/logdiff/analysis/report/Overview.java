@@ -2,15 +2,16 @@ package org.logdiff.analysis.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.Remedies;
 
 /**
  * A run for somebody who reads one screen.
@@ -138,21 +139,6 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
 
   /** What to do at once; what partitions share is said once. */
   public List<String> now() {
-    Set<String> forbidding = new HashSet<>();
-    Map<String, List<String>> partitionsByStep = new LinkedHashMap<>();
-    for (PartitionReport partition : gravestFirst) {
-      for (Brief.Urgent step :
-          Brief.of(partition).isEmpty() ? List.<Brief.Urgent>of() : Brief.steps(partition)) {
-        String lead = step.words() + (step.takesPartition() ? "" : ": ");
-        partitionsByStep.computeIfAbsent(lead, key -> new ArrayList<>()).add(partition.partition());
-        if (step.forbids()) {
-          forbidding.add(lead);
-        }
-      }
-    }
-    return partitionsByStep.entrySet().stream()
-        .sorted(Comparator.comparing(step -> !forbidding.contains(step.getKey())))
-        .map(step -> step.getKey() + Words.some(step.getValue(), FindingGroup.FEW))
-        .toList();
+    return Remedies.urgent(Planner.of(gravestFirst.stream().map(Assessment::of).toList()));
   }
 }

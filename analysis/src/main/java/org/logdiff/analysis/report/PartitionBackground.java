@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Placement;
 
 /**
  * What is known around a partition's findings.
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
  *     first
  * @param coverage what there was to be compared
  * @param premises what the answer takes from the operator, and what it would still need
+ * @param placement for logdiff's own planning; its type is not exported
  */
+@SuppressWarnings("exports")
 public record PartitionBackground(
     List<Finding> knownFindings,
     List<GroupStanding> readers,
@@ -26,13 +29,27 @@ public record PartitionBackground(
     List<TimelineEntry> leaders,
     List<Impact> impacts,
     Coverage coverage,
-    Premises premises) {
+    Premises premises,
+    Placement placement) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
     impacts = List.copyOf(impacts);
+  }
+
+  /** Without knowing where the cluster has the partition. */
+  public PartitionBackground(
+      List<Finding> knownFindings,
+      List<GroupStanding> readers,
+      String clusterId,
+      List<TimelineEntry> leaders,
+      List<Impact> impacts,
+      Coverage coverage,
+      Premises premises) {
+    this(
+        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, Placement.UNKNOWN);
   }
 
   /** Without impacts and coverage. */
@@ -46,27 +63,39 @@ public record PartitionBackground(
 
   public PartitionBackground withImpacts(List<Impact> others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, others, coverage, premises);
+        knownFindings, readers, clusterId, leaders, others, coverage, premises, placement);
   }
 
   public PartitionBackground withCoverage(Coverage other) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, other, premises);
+        knownFindings, readers, clusterId, leaders, impacts, other, premises, placement);
+  }
+
+  public PartitionBackground withPlacement(Placement other) {
+    return new PartitionBackground(
+        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, other);
   }
 
   public PartitionBackground withPremises(Premises others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, others);
+        knownFindings, readers, clusterId, leaders, impacts, coverage, others, placement);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
     return new PartitionBackground(
-        knownFindings, List.copyOf(others), clusterId, leaders, impacts, coverage, premises);
+        knownFindings,
+        List.copyOf(others),
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        placement);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
     return new PartitionBackground(
-        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage, premises);
+        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage, premises, placement);
   }
 
   /** Readers and impacts of nothing but known findings are left out with them. */
@@ -86,6 +115,7 @@ public record PartitionBackground(
             .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
             .toList(),
         coverage,
-        premises);
+        premises,
+        placement);
   }
 }

@@ -22,6 +22,8 @@ import java.util.List;
  *     any more but have come true
  * @param errors those findings
  * @param absent the replicas that do not get what is written now
+ * @param compared what the comparison says, with the findings about cleaners; null if it is not at
+ *     hand
  */
 public record PartitionRisk(
     String partition,
@@ -40,7 +42,8 @@ public record PartitionRisk(
     long errorsElsewhere,
     List<NotExamined> notExamined,
     List<Finding> errors,
-    List<AbsentReplica> absent) {
+    List<AbsentReplica> absent,
+    PartitionReport compared) {
 
   public PartitionRisk {
     errors = List.copyOf(errors);
@@ -52,6 +55,46 @@ public record PartitionRisk(
     findings = List.copyOf(findings);
     remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** Without the comparison. */
+  public PartitionRisk(
+      String partition,
+      String topicId,
+      Answer answer,
+      List<ReplicaBounds> replicas,
+      Integer replicasAssigned,
+      List<Setting> settings,
+      List<RecordAtRisk> atRisk,
+      long atRiskNotListed,
+      List<RecordAtRisk> kept,
+      long keptNotListed,
+      long held,
+      List<Finding> findings,
+      List<OverallRemedy.Step> remedy,
+      long errorsElsewhere,
+      List<NotExamined> notExamined,
+      List<Finding> errors,
+      List<AbsentReplica> absent) {
+    this(
+        partition,
+        topicId,
+        answer,
+        replicas,
+        replicasAssigned,
+        settings,
+        atRisk,
+        atRiskNotListed,
+        kept,
+        keptNotListed,
+        held,
+        findings,
+        remedy,
+        errorsElsewhere,
+        notExamined,
+        errors,
+        absent,
+        null);
   }
 
   /** With errors only counted, and no replica absent. */

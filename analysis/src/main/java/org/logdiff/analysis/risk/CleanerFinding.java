@@ -1,6 +1,7 @@
 package org.logdiff.analysis.risk;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.replica.Replica;
@@ -25,7 +26,7 @@ final class CleanerFinding {
       long offset,
       String summary,
       List<Step> steps,
-      List<String> remedy) {
+      Detail detail) {
     Replica replica = partition.replicas().get(r);
     return new FindingBuilder(
             kind,
@@ -40,7 +41,7 @@ final class CleanerFinding {
             summary)
         .at(offset)
         .reasoning(steps)
-        .remedy(remedy)
+        .detail(detail)
         .build();
   }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -68,9 +69,7 @@ final class CleanerFindings {
                     Confidence.DERIVED,
                     "the next pass takes the whole log for dirty and begins at its start",
                     "2")),
-            List.of(
-                "Nothing, if the checkpoint was copied later than the log. Else find out what cut"
-                    + " the log off.")));
+            Detail.NONE));
   }
 
   private void addUnstamped(List<Finding> findings, int r) {
@@ -105,8 +104,6 @@ final class CleanerFindings {
                         + Instant.ofEpochMilli(traces.unstampedMs(r))
                         + ", the log until "
                         + Instant.ofEpochMilli(traces.latestMs(r)))),
-            List.of(
-                "Nothing is lost by it. A broker of 3.1 or later stamps them with its next pass"
-                    + " (KAFKA-8522).")));
+            Detail.NONE));
   }
 }

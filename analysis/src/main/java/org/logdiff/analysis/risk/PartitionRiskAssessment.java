@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.QuietScan;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
@@ -24,7 +25,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -41,13 +41,6 @@ public final class PartitionRiskAssessment {
   private static final List<ConfigKey> SETTINGS =
       List.of(
           ConfigKey.CLEANUP_POLICY, ConfigKey.DELETE_RETENTION_MS, ConfigKey.MIN_COMPACTION_LAG_MS);
-
-  /** Nothing before its catch up is possible for the replica that they speak of. */
-  private static final List<FindingKind> GONE =
-      List.of(FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP, FindingKind.MARKER_GONE_BEFORE_CATCH_UP);
-
-  private static final List<FindingKind> AT_RISK =
-      List.of(FindingKind.TOMBSTONE_AT_RISK, FindingKind.MARKER_AT_RISK);
 
   /**
    * What to go by.
@@ -201,8 +194,8 @@ public final class PartitionRiskAssessment {
             .filter(
                 f ->
                     f.severity() == Severity.ERROR
-                        && !GONE.contains(f.kind())
-                        && !RiskRemedy.isLostAtStart(f))
+                        && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
+                        && !isLostAtStart(f))
             .toList();
     return new PartitionRisk(
         report.partition(),
@@ -217,7 +210,7 @@ public final class PartitionRiskAssessment {
         needed.kept().notKept(),
         held,
         findings,
-        remedy(needed, ofReplicas),
+        List.of(),
         errors.size(),
         notes,
         errors,
@@ -241,19 +234,19 @@ public final class PartitionRiskAssessment {
                       record.findingKind() == finding.kind()
                           && finding.candidateOffsets().stream()
                               .anyMatch(range -> range.contains(record.offset())));
-      if (GONE.contains(finding.kind())
-          || RiskRemedy.isLostAtStart(finding)
-          || AT_RISK.contains(finding.kind()) && !isListed) {
+      if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
+          || isLostAtStart(finding)
+          || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {
         findings.add(finding);
       }
     }
     return findings;
   }
 
-  private List<OverallRemedy.Step> remedy(NeededRecords needed, List<Finding> ofReplicas) {
-    return new RiskRemedy(
-            partition.topic(), partition.partition(), options.atMs(), configs.get(0), configuration)
-        .steps(needed.atRisk().sorted(), needed.kept().sorted(), ofReplicas);
+  /** Whether a replica has records that its broker drops when it starts. */
+  private static boolean isLostAtStart(Finding finding) {
+    return finding.kind() == FindingKind.START_LOSES_RECORDS
+        || (KindMeaning.of(finding) == KindMeaning.CONTRADICTION && finding.replica() != null);
   }
 
   private List<PartitionRisk.Setting> settings() {

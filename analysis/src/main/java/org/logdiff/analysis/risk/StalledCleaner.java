@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.obstacle.DuePass;
@@ -74,27 +76,10 @@ final class StalledCleaner {
             + base
             + (isPinned ? ", before the transaction that is open since " + stable : ""),
         steps,
-        List.of(
-            isPinned
-                ? "End the transaction that holds it: see logdiff txns."
-                : obstacle
-                    .map(batch -> remedy(replica, batch))
-                    .orElseGet(() -> lookAtBroker(replica))));
-  }
-
-  private static String remedy(Replica replica, UncleanableBatch batch) {
-    return batch.isDamaged()
-        ? "Rebuild " + replica.name() + " from a replica without the damage."
-        : "If the broker is older than 2.0: raise max.message.bytes above "
-            + batch.sizeBytes()
-            + " for the topic, and restart it.";
-  }
-
-  private static String lookAtBroker(Replica replica) {
-    return "Look for \"uncleanable\" in the log of "
-        + replica.name()
-        + "'s broker, and whether log.cleaner.enable is false there; restart it if its cleaner"
-        + " thread has died.";
+        Detail.NONE
+            .with(Fact.CLEANER_WAITS_FOR_TRANSACTION, isPinned)
+            .with(Fact.CLEANER_MET_DAMAGE, obstacle.filter(UncleanableBatch::isDamaged).isPresent())
+            .with(Fact.CLEANER_MET_LARGE_BATCH, obstacle.filter(b -> !b.isDamaged()).isPresent()));
   }
 
   private List<Step> traces(int r, DuePass due) {

@@ -105,11 +105,6 @@ public record SplitTransactions(
                                 loss.replica(),
                                 "read_committed",
                                 "this partition disagrees with the transaction's other partitions")))
-                    .remedy(
-                        List.of(
-                            "Heal the lost marker. Then check what applications have made of these partitions together.",
-                            "See all of the transaction: logdiff txns DIR DIR... --producer "
-                                + part.producerId()))
                     .build());
   }
 

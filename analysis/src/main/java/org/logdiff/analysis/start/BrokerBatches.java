@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.ControlRecord;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.start.BrokerBatches.Batch;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.snapshot.ProducerEntry;

@@ -3,6 +3,7 @@ package org.logdiff.analysis.start;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.start.BrokerBatches.Batch;

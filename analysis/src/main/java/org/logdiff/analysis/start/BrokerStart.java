@@ -12,6 +12,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -43,7 +46,9 @@ final class BrokerStart {
   private final List<LoadedLog> logs = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
   private final Set<TopicPartition> replacedByShorter = new HashSet<>();
-  private final List<Finding> findings = new ArrayList<>();
+
+  /** Those of the replay, by the name of their directory. */
+  private final Map<String, List<Finding>> findings = new TreeMap<>();
 
   /**
    * What is the same for all nodes of a request.
@@ -69,7 +74,8 @@ final class BrokerStart {
   /**
    * @param compared what the comparison says of its replicas
    */
-  StartReport.StartedBroker replay(ComparedReplicas compared) throws IOException {
+  StartReport.StartedBroker replay(ComparedReplicas compared, StartAssessments assessments)
+      throws IOException {
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -95,7 +101,10 @@ final class BrokerStart {
     }
     requireOneIdentity();
     asLeader(served);
-    findings.addAll(compared.asFollower(nodeId()));
+    List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
+    findings.forEach(
+        (partition, found) ->
+            all.addAll(assessments.add(partition, brokerOf(found.get(0)), found)));
     List<StartReport.StartedLogDir> started =
         logDirs.stream()
             .map(
@@ -104,7 +113,17 @@ final class BrokerStart {
                         logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
     return new StartReport.StartedBroker(
-        name, processStarts(), started, logs, findings, compared.errorsOf(nodeId()));
+        name, processStarts(), started, logs, all, compared.errorsOf(nodeId()));
+  }
+
+  private void add(String partition, Finding finding) {
+    findings.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
+  }
+
+  /** What is wrong with the quorum is told of the voter at fault, which may be another node. */
+  private Broker brokerOf(Finding finding) {
+    return new Broker(
+        finding.replica(), finding.replica().equals(name) ? nodeId().orElse(null) : null);
   }
 
   private Optional<Integer> nodeId() {
@@ -124,7 +143,7 @@ final class BrokerStart {
                     new Hazard(Hazard.Cause.METADATA_VERSION, log.get().directory(), why),
                     PartitionStart.METADATA.toString()));
     if (quorum.hazard().isPresent()) {
-      findings.add(StartFindings.of(quorum).orElseThrow());
+      add(PartitionStart.METADATA.toString(), StartFindings.of(quorum).orElseThrow());
       return;
     }
     quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -183,13 +202,13 @@ final class BrokerStart {
     new StartFindings(name, nodeId(), partition)
         .of(hazard)
         .ifPresentOrElse(
-            findings::add,
+            finding -> add(partition, finding),
             () ->
                 notes.add(
                     new NotExamined(
                         name,
                         hazard.path().toString(),
-                        hazard.seen() + "; " + StartAdvice.of(hazard, partition).happens(),
+                        hazard.seen() + "; " + HazardWords.happens(hazard),
                         true)));
   }
 
@@ -277,15 +296,14 @@ final class BrokerStart {
         (partition, hazard) -> {
           Finding finding =
               new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
-          findings.add(
-              !mayStartUnclean || !isOfEligibleLeader(hazard)
-                  ? finding
-                  : finding.withRemedy(
-                      Stream.concat(
-                              finding.remedy().stream(),
-                              Stream.of(
-                                  "Or move .kafka_cleanshutdown away: the broker then leaves every ELR and recovers all logs. By the replay, no other partition loses records or its last eligible leader."))
-                          .toList()));
+          add(
+              partition.toString(),
+              finding.withDetail(
+                  finding
+                      .detail()
+                      .with(
+                          Detail.Fact.MAY_START_UNCLEAN,
+                          mayStartUnclean && isOfEligibleLeader(hazard))));
         });
   }
 

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.start;
 
 import java.nio.file.Path;
+import org.logdiff.analysis.assess.Hazard;
 
 /**
  * Stands for the exception with which Kafka gives up loading a log. It never leaves this package.

@@ -2,6 +2,7 @@ package org.logdiff.analysis.start;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;

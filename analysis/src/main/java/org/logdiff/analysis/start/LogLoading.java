@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;

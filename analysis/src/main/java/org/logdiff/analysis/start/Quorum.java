@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.disk.ReadOnlyFile;
 

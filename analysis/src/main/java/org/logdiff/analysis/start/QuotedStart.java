@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.start.BrokerBatches.Batch;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Damage;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.start.BrokerBatches.Batch;
 import org.logdiff.format.KafkaUuid;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;

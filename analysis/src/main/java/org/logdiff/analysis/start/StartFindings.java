@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.finding.Fingerprint;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.Confidence;
@@ -25,7 +28,7 @@ import org.logdiff.analysis.slim.SlimCopies;
  * @param partition as in {@code foo-0}; {@link #LOG_DIR} for what belongs to none
  */
 public record StartFindings(String broker, Optional<Integer> nodeId, String partition) {
-  public static final String LOG_DIR = "log dir";
+  public static final String LOG_DIR = Assessment.LOG_DIR;
 
   /**
    * Those of which {@code check} and the comparison have an error of their own that says the same.
@@ -68,7 +71,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
     if (kind == null) {
       return Optional.empty();
     }
-    StartAdvice advice = StartAdvice.of(hazard, partition);
+    String happens = HazardWords.happens(hazard);
     boolean isOfMany = partition.equals(LOG_DIR) && !hazard.details().isEmpty();
     String file =
         isOfMany
@@ -89,7 +92,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     null,
                     0),
                 broker,
-                isOfMany ? advice.happens() : file + ": " + advice.happens())
+                isOfMany ? happens : file + ": " + happens)
             .confidence(Confidence.DERIVED)
             .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
             .reasoning(
@@ -104,7 +107,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     .toList())
             .assumptions(
                 List.of("the broker's own files are as these, and it runs Kafka 3.9 to 4.4"))
-            .remedy(advice.steps())
+            .detail(Detail.of(hazard))
             .build());
   }
 
@@ -130,7 +133,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                         isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
                             ? other
                                 .withEffects(List.of(new Effect(broker, null, finding.summary())))
-                                .withRemedy(finding.remedy())
+                                .withDetail(other.detail().with(hazard))
                             : other);
                 all.add(finding);
               });

@@ -2,6 +2,7 @@ package org.logdiff.analysis.start;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -13,6 +14,7 @@ import org.logdiff.analysis.report.Severity;
  * @param quorum the metadata logs of all nodes that were given
  * @param otherErrors what the comparison has found on the brokers beside
  * @param failures what was asked for and could not be done
+ * @param assessments of the partitions and log dirs that have findings
  */
 public record StartReport(
     long atMs,
@@ -20,8 +22,11 @@ public record StartReport(
     List<MetadataCopy> quorum,
     List<ReplicaError> otherErrors,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    List<Assessment> assessments) {
+
   public StartReport {
+    assessments = List.copyOf(assessments);
     brokers = List.copyOf(brokers);
     quorum = List.copyOf(quorum);
     otherErrors = List.copyOf(otherErrors);

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -42,6 +44,7 @@ public final class Starts {
     List<StartReport.StartedBroker> started = new ArrayList<>();
     List<StartReport.MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
+    List<Assessment> assessed = List.of();
     try {
       List<List<LogDirectory>> asked = listed(request.brokers());
       List<BrokerLogDirs> all =
@@ -51,15 +54,23 @@ public final class Starts {
       copies = cluster.quorum().copies();
       ComparedReplicas compared =
           new ComparedReplicas(compare(cluster, comparison), cluster.metadata());
+      StartAssessments assessments =
+          new StartAssessments(
+              compared,
+              request.config(),
+              brokers.stream()
+                  .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
+                  .toList());
       for (BrokerLogDirs broker : brokers) {
-        started.add(new BrokerStart(broker, cluster, request, notes).replay(compared));
+        started.add(new BrokerStart(broker, cluster, request, notes).replay(compared, assessments));
       }
+      assessed = assessments.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
       compared.undetermined().ifPresent(notes::add);
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
     }
-    return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes);
+    return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
   }
 
   private static List<BrokerLogDirs> named(List<List<LogDirectory>> all) throws IOException {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.start;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.ReadOnlyFile;

@@ -38,6 +38,7 @@ public final class ClusterMetadataLog {
   private final Set<Integer> kraftBrokers;
   private final List<NotExamined> notes;
   private final boolean isReadToTheEnd;
+  private final long lastRecordMs;
   private final Predicate<String> hasWholeHistory;
 
   private ClusterMetadataLog(Optional<MetadataReplay> replay, List<NotExamined> notes) {
@@ -50,6 +51,7 @@ public final class ClusterMetadataLog {
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.notes = List.copyOf(notes);
+    this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
       byName.put(topic.name(), topic);
       byId.putIfAbsent(topic.topicId(), topic);
@@ -284,5 +286,10 @@ public final class ClusterMetadataLog {
         brokerConfigChanges.stream()
             .filter(change -> change.source() == source && change.resource().equals(resource))
             .toList());
+  }
+
+  /** Up to when it tells, in milliseconds by the controller's clock; -1 if it is silent. */
+  public long lastRecordMs() {
+    return lastRecordMs;
   }
 }

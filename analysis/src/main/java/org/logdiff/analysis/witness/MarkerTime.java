@@ -10,4 +10,9 @@ import java.util.OptionalLong;
  * @param completedMs when the coordinator noted that all markers are written; empty if that record
  *     is not there
  */
-public record MarkerTime(long decidedMs, OptionalLong completedMs) {}
+public record MarkerTime(long decidedMs, OptionalLong completedMs) {
+  /** Whether a marker with this timestamp is one of them. */
+  public boolean includes(long timestampMs) {
+    return timestampMs >= decidedMs && timestampMs <= completedMs.orElse(Long.MAX_VALUE);
+  }
+}

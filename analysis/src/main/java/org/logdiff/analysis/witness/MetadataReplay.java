@@ -46,6 +46,7 @@ final class MetadataReplay implements RecordVisitor {
   private final List<Held> held = new ArrayList<>();
   private boolean isInTransaction;
   private boolean isSnapshot;
+  private long lastRecordMs = -1;
   private boolean isFromTheBeginning;
   private long nextOffset;
   private Optional<String> silence = Optional.empty();
@@ -135,7 +136,13 @@ final class MetadataReplay implements RecordVisitor {
       return;
     }
     take(decoded.get().body(), point(batch, record));
+    lastRecordMs = Math.max(lastRecordMs, record.timestamp());
     nextOffset = isSnapshot ? nextOffset : record.offset() + 1;
+  }
+
+  /** By the controller's clock; -1 without any record. */
+  long lastRecordMs() {
+    return lastRecordMs;
   }
 
   private RecordPoint point(SegmentCursor batch, RecordCursor record) {

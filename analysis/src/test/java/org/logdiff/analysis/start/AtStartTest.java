@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.witness.ClusterMetadataLog;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;

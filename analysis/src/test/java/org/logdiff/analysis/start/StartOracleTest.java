@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.GivenConfig;

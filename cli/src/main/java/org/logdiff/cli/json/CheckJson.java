@@ -6,19 +6,30 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.cli.key.KeyDisclosure;
 
 /** A check as data for programs. */
-@JsonPropertyOrder({"schema", "tool", "level", "logDirs", "partitions", "failures", "notExamined"})
+@JsonPropertyOrder({
+  "schema",
+  "tool",
+  "level",
+  "logDirs",
+  "partitions",
+  "plan",
+  "failures",
+  "notExamined"
+})
 public record CheckJson(
     String schema,
     ToolJson tool,
     String level,
     List<LogDirJson> logDirs,
     List<CheckedPartitionJson> partitions,
+    PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -34,6 +45,7 @@ public record CheckJson(
         report.level().name().toLowerCase(Locale.ROOT),
         report.logDirs().stream().map(LogDirJson::of).toList(),
         report.partitions().stream().map(CheckedPartitionJson::of).toList(),
+        PlanJson.of(Plans.of(report)),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
@@ -26,6 +27,7 @@ import org.logdiff.cli.key.KeyDisclosure;
   "replicasNotCompared",
   "topics",
   "partitions",
+  "plan",
   "failures",
   "notExamined",
   "session"
@@ -40,6 +42,7 @@ record EvidenceJson(
     long replicasNotCompared,
     List<TopicJson> topics,
     List<PartitionJson> partitions,
+    PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined,
     @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session) {
@@ -67,6 +70,7 @@ record EvidenceJson(
         report.replicasNotCompared(),
         TopicJson.of(report.partitions()),
         report.partitions().stream().map(p -> PartitionJson.of(p, keys)).toList(),
+        PlanJson.of(Plans.of(report), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         session);

@@ -63,11 +63,9 @@ public final class InspectionJson implements ItemRenderer {
   }
 
   /** Renders a batch and all of its records. */
-  @Override
-  public boolean takes(WholeBatch batch) throws IOException {
+  public void render(WholeBatch batch) throws IOException {
     current.add(batch);
     handOver();
-    return true;
   }
 
   private void handOver() throws IOException {

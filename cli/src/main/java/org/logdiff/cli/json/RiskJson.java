@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.OverallRemedy.Step;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -20,13 +21,23 @@ import org.logdiff.cli.key.KeyDisclosure;
  *
  * @param atMs milliseconds since 1970
  */
-@JsonPropertyOrder({"schema", "tool", "atMs", "answer", "partitions", "failures", "notExamined"})
+@JsonPropertyOrder({
+  "schema",
+  "tool",
+  "atMs",
+  "answer",
+  "partitions",
+  "plan",
+  "failures",
+  "notExamined"
+})
 public record RiskJson(
     String schema,
     ToolJson tool,
     long atMs,
     String answer,
     List<PartitionRiskJson> partitions,
+    PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -41,6 +52,7 @@ public record RiskJson(
         report.partitions().stream()
             .map(partition -> PartitionRiskJson.of(partition, report.atMs(), keys))
             .toList(),
+        PlanJson.of(Plans.of(report), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -2,6 +2,7 @@ package org.logdiff.cli.json;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.start.LoadedLog;
@@ -18,6 +19,7 @@ public record StartJson(
     List<BrokerJson> brokers,
     List<MetadataCopyJson> quorum,
     List<FindingJson> otherErrors,
+    PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -32,6 +34,7 @@ public record StartJson(
         report.brokers().stream().map(BrokerJson::of).toList(),
         report.quorum().stream().map(MetadataCopyJson::of).toList(),
         findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
+        PlanJson.of(Plans.of(report)),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

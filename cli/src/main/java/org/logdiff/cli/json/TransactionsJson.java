@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.Seen;
@@ -28,6 +29,7 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
   "standstill",
   "coordinator",
   "sibling",
+  "plan",
   "failures",
   "notExamined"
 })
@@ -42,6 +44,7 @@ public record TransactionsJson(
     StandstillJson standstill,
     List<CoordinatorJson> coordinator,
     SiblingJson sibling,
+    PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
@@ -65,6 +68,7 @@ public record TransactionsJson(
                     new SiblingJson(
                         word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
             .orElse(null),
+        PlanJson.of(Plans.of(report)),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

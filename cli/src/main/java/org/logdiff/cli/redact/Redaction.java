@@ -1,10 +1,13 @@
 package org.logdiff.cli.redact;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -136,7 +139,8 @@ public final class Redaction {
         new Premises(
             texts(background.premises().stated()),
             texts(background.premises().contradictions()),
-            background.premises().question()));
+            background.premises().question()),
+        background.placement());
   }
 
   /** Its names are hidden as keys are: by the renderers, with the salt. */
@@ -294,7 +298,33 @@ public final class Redaction {
                         entry.untilMs(),
                         entry.isAbsence()))
             .toList(),
-        finding.fault());
+        finding.fault(),
+        of(finding.detail()));
+  }
+
+  private Detail of(Detail detail) {
+    Hazard hazard = detail.hazard();
+    if (hazard == null) {
+      return detail;
+    }
+    Hazard.Restore restore = hazard.restore();
+    return detail.with(
+        new Hazard(
+            hazard.cause(),
+            of(hazard.path()),
+            hazard.offsets(),
+            of(hazard.seen()),
+            texts(hazard.details()),
+            restore == null
+                ? null
+                : new Hazard.Restore(
+                    of(restore.from()),
+                    restore.to().stream().map(this::of).toList(),
+                    texts(restore.identities()))));
+  }
+
+  private Path of(Path path) {
+    return path == null ? null : Path.of(of(path.toString()));
   }
 
   private List<Step> steps(List<Step> steps) {

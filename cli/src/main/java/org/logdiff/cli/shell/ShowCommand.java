@@ -43,7 +43,7 @@ final class ShowCommand extends ShowingCommand {
           case "record" -> "--records";
           default -> throw problem("'" + what + "' is neither batch nor record");
         };
-    return inspect(session(), runner, session().offset(offset), List.of(detail, "--long"));
+    return inspect(session(), runner, session().offset(offset), List.of(detail));
   }
 
   /** Inspects an offset on each replica that the position means. */

@@ -9,7 +9,6 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.Neighbourhood.Cell;
 import org.logdiff.analysis.inspect.Neighbourhood.Row;
-import org.logdiff.analysis.key.DecodedKey;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -141,16 +140,7 @@ public final class NeighbourhoodText {
   }
 
   private String key(Item.LogRecord record) {
-    if (!showsKeys) {
-      return "";
-    }
-    return record
-        .reading()
-        .flatMap(DecodedKey::of)
-        .map(DecodedKey::text)
-        .or(() -> record.record().key().map(bytes::shown))
-        .map(key -> " " + key)
-        .orElse("");
+    return showsKeys ? record.record().key().map(key -> " " + bytes.shown(key)).orElse("") : "";
   }
 
   private static String damage(Item item) {

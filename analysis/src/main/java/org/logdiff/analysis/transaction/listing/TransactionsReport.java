@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.listing;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.NotExamined;
 
 /**
@@ -15,7 +16,9 @@ import org.logdiff.analysis.report.NotExamined;
  * @param coordinator about producers with an open transaction
  * @param failures what was asked for and could not be done
  * @param sibling about the transaction of the standstill, if the coordinator does not tell its end
+ * @param placement for logdiff's own planning; its type is not exported
  */
+@SuppressWarnings("exports")
 public record TransactionsReport(
     Optional<String> partition,
     Optional<ListedReplica> replica,
@@ -26,7 +29,8 @@ public record TransactionsReport(
     List<CoordinatorStatement> coordinator,
     List<String> failures,
     List<NotExamined> notExamined,
-    Optional<SiblingStatement> sibling) {
+    Optional<SiblingStatement> sibling,
+    Placement placement) {
   /** Without a word of other partitions. */
   public TransactionsReport(
       Optional<String> partition,
@@ -56,6 +60,32 @@ public record TransactionsReport(
     coordinator = List.copyOf(coordinator);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** Without knowing where the cluster has the partition. */
+  public TransactionsReport(
+      Optional<String> partition,
+      Optional<ListedReplica> replica,
+      Optional<Totals> totals,
+      List<ListedTransaction> transactions,
+      long notListed,
+      Optional<Standstill> standstill,
+      List<CoordinatorStatement> coordinator,
+      List<String> failures,
+      List<NotExamined> notExamined,
+      Optional<SiblingStatement> sibling) {
+    this(
+        partition,
+        replica,
+        totals,
+        transactions,
+        notListed,
+        standstill,
+        coordinator,
+        failures,
+        notExamined,
+        sibling,
+        Placement.UNKNOWN);
   }
 
   /** Whether something that was asked for could not be done, or may be wrong. */

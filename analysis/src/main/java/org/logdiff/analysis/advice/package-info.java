@@ -1,0 +1,2 @@
+/** Joins the commands' reports to the planner. */
+package org.logdiff.analysis.advice;

@@ -1,0 +1,33 @@
+package org.logdiff.analysis.assess;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Set;
+
+/**
+ * One replica, with what is to be thought of it.
+ *
+ * @param directory where it was read, which may be a copy; null if it was not
+ * @param logEndOffset null if unknown
+ * @param states at least one
+ */
+public record AssessedReplica(
+    Broker broker, Path directory, Long logEndOffset, Set<ReplicaState> states) {
+  public String name() {
+    return broker.name();
+  }
+
+  /** The gravest of its states. */
+  public ReplicaState state() {
+    return Collections.min(states);
+  }
+
+  public boolean is(ReplicaState state) {
+    return states.contains(state);
+  }
+
+  /** Whether it lacks something, at least by the most likely cause. */
+  public boolean lacksSomething() {
+    return is(ReplicaState.WRONG) || is(ReplicaState.PROBABLY_WRONG);
+  }
+}

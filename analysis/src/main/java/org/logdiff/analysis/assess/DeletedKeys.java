@@ -1,0 +1,90 @@
+package org.logdiff.analysis.assess;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.Bytes;
+
+/**
+ * The lost tombstones that may be written again: every possible cause has the key deleted, and no
+ * later record of it can be out of sight or undecided.
+ */
+final class DeletedKeys {
+  private DeletedKeys() {}
+
+  /**
+   * @param shown the findings to choose from
+   * @param all those and the known ones
+   */
+  static List<Finding> of(List<Finding> shown, List<Finding> all, List<ReplicaSummary> replicas) {
+    if (leaveOffsetsUncovered(replicas) || all.stream().anyMatch(DeletedKeys::mayHideAnyKey)) {
+      return List.of();
+    }
+    Set<Bytes> disputed =
+        all.stream()
+            .filter(finding -> finding.key() != null && !isDeleted(finding))
+            .filter(finding -> !KindMeaning.of(finding).isOfReplicaBehind())
+            .map(finding -> finding.key().bytes())
+            .collect(Collectors.toSet());
+    return shown.stream()
+        .filter(finding -> finding.kind() == FindingKind.LOST_TOMBSTONE && finding.key() != null)
+        .filter(DeletedKeys::isDeleted)
+        .filter(finding -> disputed.isEmpty() || !disputed.contains(finding.key().bytes()))
+        .toList();
+  }
+
+  /** A cause that lays the fault to another replica can have cost that one a value of any key. */
+  private static boolean mayHideAnyKey(Finding finding) {
+    return finding.kind() == FindingKind.CONFLICTING_RECORD
+        || finding.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL
+        || finding.kind() == FindingKind.MISSING_SEGMENT
+        || (finding.key() == null && blamesAnother(finding));
+  }
+
+  private static boolean blamesAnother(Finding finding) {
+    return finding.readings().stream()
+        .anyMatch(cause -> cause.replica() != null && !cause.replica().equals(finding.replica()));
+  }
+
+  private static boolean isOfLaterKind(Finding finding) {
+    return KindMeaning.of(finding).isOfReplicaBehind();
+  }
+
+  private static boolean isDeleted(Finding finding) {
+    return hadTombstone(finding.kind())
+        && !finding.detail().has(Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
+        && !blamesAnother(finding)
+        && finding.readings().stream().map(Reading::kind).allMatch(DeletedKeys::hadTombstone);
+  }
+
+  /** The tombstone was lost, is still to come, or was taken for aborted. */
+  private static boolean hadTombstone(FindingKind kind) {
+    return kind == FindingKind.LOST_TOMBSTONE
+        || kind == FindingKind.LOST_COMMIT_MARKER
+        || kind == FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP;
+  }
+
+  /**
+   * Whether a log starts above the end of two others, which can then differ, and none shows what
+   * was written between.
+   */
+  private static boolean leaveOffsetsUncovered(List<ReplicaSummary> replicas) {
+    List<ReplicaSummary> known =
+        replicas.stream()
+            .filter(r -> r.logStartOffset() != null && r.logEndOffset() != null)
+            .toList();
+    for (ReplicaSummary later : known) {
+      List<ReplicaSummary> earlier =
+          known.stream().filter(r -> r.logStartOffset() < later.logStartOffset()).toList();
+      if (earlier.size() > 1
+          && earlier.stream().allMatch(r -> r.logEndOffset() < later.logStartOffset())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,79 @@
+package org.logdiff.analysis.assess;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a finding knows beyond its kind and its place, as far as the plan depends on it. Slim copies
+ * store it by these names.
+ *
+ * @param hazard what the same file does to a start; null for nothing
+ */
+public record Detail(Hazard hazard, Set<Fact> facts) {
+  public static final Detail NONE = new Detail(null, Set.of());
+
+  public Detail {
+    facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
+  }
+
+  /** Something that is so. */
+  public enum Fact {
+    /** The coordinator's log and the other partitions were asked how an open transaction ended. */
+    OUTCOME_WAS_SOUGHT,
+    /** The marker of the open transaction was written. */
+    MARKER_WAS_WRITTEN,
+    /** The open transaction was committed, or probably was. */
+    COMMITTED,
+    /** The open data was appended after its transaction's marker (KAFKA-12671). */
+    DATA_CAME_LATE,
+    /** A transaction that has not ended, or not provably, has a later record of the key. */
+    KEY_IN_UNDECIDED_TRANSACTION,
+    /** The broker builds the missing index by itself. */
+    INDEX_IS_BUILT_AT_START,
+    /** A start without the clean shutdown file costs no other partition anything. */
+    MAY_START_UNCLEAN,
+    /** The cleaner waits for an open transaction. */
+    CLEANER_WAITS_FOR_TRANSACTION,
+    /** The cleaner has met a damaged batch. */
+    CLEANER_MET_DAMAGE,
+    /** The cleaner has met a batch that was too large for it up to Kafka 1.1. */
+    CLEANER_MET_LARGE_BATCH
+  }
+
+  public static Detail of(Fact... facts) {
+    return new Detail(null, Set.copyOf(List.of(facts)));
+  }
+
+  public static Detail of(Hazard hazard) {
+    return new Detail(hazard, Set.of());
+  }
+
+  /** Of a transaction that is open at a log's end. */
+  public static Detail ofOpenTransaction(boolean hasEnded, boolean isCommit, boolean cameLate) {
+    // Late data is no part of the transaction that the coordinator has ended.
+    return of(Fact.OUTCOME_WAS_SOUGHT)
+        .with(Fact.DATA_CAME_LATE, cameLate)
+        .with(Fact.MARKER_WAS_WRITTEN, hasEnded && !cameLate)
+        .with(Fact.COMMITTED, isCommit && !cameLate);
+  }
+
+  public boolean has(Fact fact) {
+    return facts.contains(fact);
+  }
+
+  /** The same with a further fact, if that is so. */
+  public Detail with(Fact fact, boolean isSo) {
+    if (!isSo) {
+      return this;
+    }
+    Set<Fact> all = EnumSet.of(fact);
+    all.addAll(facts);
+    return new Detail(hazard, all);
+  }
+
+  /** The same with another hazard. */
+  public Detail with(Hazard other) {
+    return new Detail(other, facts);
+  }
+}

@@ -1,0 +1,131 @@
+package org.logdiff.analysis.assess;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.logdiff.analysis.report.OffsetRange;
+
+/**
+ * Something that goes wrong when a broker starts.
+ *
+ * @param path of the file or directory that causes it
+ * @param offsets that are lost; null if it is about none
+ * @param seen what is there, in words
+ * @param details a line for each directory or node, if it is about several
+ * @param restore null unless the quorum tells how to get the metadata back
+ */
+public record Hazard(
+    Cause cause,
+    Path path,
+    OffsetRange offsets,
+    String seen,
+    List<String> details,
+    Restore restore) {
+  public Hazard {
+    details = details == null ? List.of() : List.copyOf(details); // null in older slim copies
+  }
+
+  public Hazard(Cause cause, Path path, OffsetRange offsets, String seen) {
+    this(cause, path, offsets, seen, List.of(), null);
+  }
+
+  public Hazard(Cause cause, Path path, String seen) {
+    this(cause, path, null, seen);
+  }
+
+  /** Whether it is about directories that are named -delete. */
+  public boolean concernsPendingDeletion() {
+    return cause == Cause.DELETED_TOPIC || cause == Cause.MARKED_FOR_DELETION;
+  }
+
+  /** Whether it says already why the log is short, or the log is not loaded at all. */
+  public boolean leavesLogEndInDoubt() {
+    return cause != Cause.FUTURE_TIMESTAMP && cause != Cause.EARLY_RETENTION;
+  }
+
+  /**
+   * @param from the metadata log to copy; null if the voters have theirs
+   * @param to those of the voters
+   * @param identities lines of meta.properties to be set, each with its node
+   */
+  public record Restore(Path from, List<Path> to, List<String> identities) {}
+
+  /** What comes of a cause, the gravest first. */
+  public enum Result {
+    METADATA_LOST,
+    NO_LEADER,
+    RECORDS_LOST,
+    PROCESS_ENDS,
+    LOG_DIR_OFFLINE,
+    RECORDS_SET_ASIDE,
+    DIRECTORY_DISCARDED,
+    BELOW_HIGH_WATERMARK,
+    BELOW_RECOVERY_POINT,
+    KEPT_FOR_EVER,
+    NOT_REPLAYED
+  }
+
+  /** The rows of docs/start.md. */
+  public enum Cause {
+    FOREIGN_NAME(Result.PROCESS_ENDS),
+    META_PROPERTIES(Result.PROCESS_ENDS),
+    DUPLICATE_DIRECTORY(Result.PROCESS_ENDS),
+    UNREADABLE_BATCH(Result.PROCESS_ENDS),
+    UNREADABLE_INDEX(Result.PROCESS_ENDS),
+    /** Most such logs end the process; which ones is not replayed. */
+    REPEATED_TRANSACTIONS(Result.PROCESS_ENDS),
+    FATAL_PARTITION_FILE(Result.PROCESS_ENDS),
+    FATAL_PRODUCER_SNAPSHOT(Result.PROCESS_ENDS),
+    QUORUM_STATE(Result.PROCESS_ENDS),
+    BOOTSTRAP_CHECKPOINT(Result.PROCESS_ENDS),
+    NO_METADATA_SNAPSHOT(Result.PROCESS_ENDS),
+    DAMAGED_METADATA(Result.PROCESS_ENDS),
+    /** A spare snapshot holds nothing that the rest of the directory lacks. */
+    DAMAGED_SPARE_SNAPSHOT(Result.PROCESS_ENDS),
+    METADATA_VERSION(Result.PROCESS_ENDS),
+    OTHER_CLUSTER_ID(Result.PROCESS_ENDS),
+    LEADER_LACKS_METADATA(Result.METADATA_LOST),
+    NO_ELECTABLE_VOTER(Result.NO_LEADER),
+    MALFORMED_PARTITION_FILE(Result.LOG_DIR_OFFLINE),
+    MALFORMED_CHECKPOINT(Result.LOG_DIR_OFFLINE),
+    RECOVERY_TRUNCATES(Result.RECORDS_LOST),
+    METADATA_TRUNCATED(Result.RECORDS_LOST),
+    INDEX_HIDES_END(Result.RECORDS_LOST),
+    OFFSETS_GO_BACK(Result.RECORDS_LOST),
+    APPENDS_BEHIND_DAMAGE(Result.RECORDS_LOST),
+    LOG_START_BEYOND_END(Result.RECORDS_LOST),
+    EARLY_RETENTION(Result.RECORDS_LOST),
+    NO_TOPIC_ID(Result.RECORDS_LOST),
+    OTHER_TOPIC_ID(Result.RECORDS_LOST),
+    LEADS_WITH_SHORT_LOG(Result.RECORDS_LOST),
+    SHORT_FUTURE_LOG(Result.RECORDS_LOST),
+    MAY_LEAD_WITH_SHORT_LOG(Result.RECORDS_LOST),
+    CUT_SNAPSHOT(Result.RECORDS_LOST),
+    CUT_SPARE_SNAPSHOT(Result.RECORDS_LOST),
+    METADATA_GAP(Result.RECORDS_LOST),
+    UNKNOWN_TOPIC(Result.RECORDS_LOST),
+    METADATA_IS_GONE(Result.RECORDS_LOST),
+    DELETED_TOPIC(Result.RECORDS_LOST),
+    STRAY_HOLDS_RECORDS(Result.RECORDS_SET_ASIDE),
+    STRAY_OF_UNKNOWN_TOPIC(Result.RECORDS_SET_ASIDE),
+    TOPIC_IS_GONE(Result.DIRECTORY_DISCARDED),
+    MARKED_FOR_DELETION(Result.DIRECTORY_DISCARDED),
+    FETCHES_UP_TO_HIGH_WATERMARK(Result.BELOW_HIGH_WATERMARK),
+    FETCHES_UP_TO_RECOVERY_POINT(Result.BELOW_RECOVERY_POINT),
+    TOPIC_NOT_CONFIRMED(Result.DIRECTORY_DISCARDED),
+    DOUBTFUL_BOOTSTRAP_CHECKPOINT(Result.NOT_REPLAYED),
+    METADATA_OF_LATER_RELEASE(Result.NOT_REPLAYED),
+    FUTURE_TIMESTAMP(Result.KEPT_FOR_EVER),
+    SEGMENT_IS_SPLIT(Result.NOT_REPLAYED),
+    ODD_SEGMENT_NAME(Result.NOT_REPLAYED);
+
+    private final Result result;
+
+    Cause(Result result) {
+      this.result = result;
+    }
+
+    public Result result() {
+      return result;
+    }
+  }
+}

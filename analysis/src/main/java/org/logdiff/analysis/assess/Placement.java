@@ -1,0 +1,145 @@
+package org.logdiff.analysis.assess;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Where the cluster has a partition: by its metadata, or else by a description that was given.
+ * Times are milliseconds by the controller's clock.
+ *
+ * @param replicas node ids, the preferred leader first; empty if nothing tells
+ * @param elr the eligible leader replicas (KIP-966)
+ * @param leader a node id; -1 if there is none, or nothing tells
+ * @param leaderSinceMs null if unknown
+ * @param asOfMs when it was last known to be so; null if unknown
+ * @param everInIsr those that have held the partition at some time
+ * @param leftIsrMs by node id, when it last left the ISR
+ */
+public record Placement(
+    List<Integer> replicas,
+    List<Integer> isr,
+    List<Integer> elr,
+    int leader,
+    Long leaderSinceMs,
+    Long asOfMs,
+    Set<Integer> everInIsr,
+    Map<Integer, Long> leftIsrMs) {
+  public static final Placement UNKNOWN =
+      new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
+
+  /**
+   * @param events of the partition, in order
+   */
+  public static Placement of(
+      TopicPartition partition, List<PartitionEvent> events, GivenConfig given) {
+    if (events.isEmpty()) {
+      return given
+          .described(partition)
+          .map(
+              now ->
+                  new Placement(
+                      now.replicas(),
+                      now.isr(),
+                      List.of(),
+                      now.leader(),
+                      null,
+                      null,
+                      Set.copyOf(now.isr()),
+                      Map.of()))
+          .orElse(UNKNOWN);
+    }
+    Map<Integer, Long> leftIsrMs = new HashMap<>();
+    PartitionEvent elected = events.get(0);
+    for (int i = 1; i < events.size(); i++) {
+      for (int node : events.get(i - 1).isr()) {
+        if (!events.get(i).isr().contains(node)) {
+          leftIsrMs.put(node, events.get(i).timestampMs());
+        }
+      }
+      if (events.get(i).leader() != elected.leader()) {
+        elected = events.get(i);
+      }
+    }
+    PartitionEvent last = events.get(events.size() - 1);
+    return new Placement(
+        last.replicas(),
+        last.isr(),
+        last.eligibleLeaderReplicas(),
+        last.leader(),
+        elected.kind() == PartitionEvent.Kind.SNAPSHOT ? null : elected.timestampMs(),
+        last.timestampMs(),
+        events.stream().flatMap(event -> event.isr().stream()).collect(Collectors.toSet()),
+        leftIsrMs);
+  }
+
+  /** Of the latest topic of that name, unless it was deleted. */
+  public static Placement of(
+      TopicPartition partition, Optional<TopicHistory> topic, GivenConfig given) {
+    return of(
+        partition,
+        topic
+            .filter(latest -> latest.removed().isEmpty())
+            .map(latest -> latest.partitions().get(partition.partition()))
+            .map(PartitionHistory::events)
+            .orElse(List.of()),
+        given);
+  }
+
+  /** Likewise, as of the end of the metadata log. */
+  public static Placement of(
+      TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
+    return of(partition, metadata.topic(partition.topic()), given).until(metadata.lastRecordMs());
+  }
+
+  /** The same, knowing up to when the metadata log that it is from has no further change. */
+  public Placement until(long metadataEndMs) {
+    return asOfMs == null || metadataEndMs <= asOfMs
+        ? this
+        : new Placement(
+            replicas, isr, elr, leader, leaderSinceMs, metadataEndMs, everInIsr, leftIsrMs);
+  }
+
+  /** By node id, when it left if that is known. */
+  public Map<Integer, OptionalLong> outOfIsr() {
+    Map<Integer, OptionalLong> out = new TreeMap<>();
+    replicas.stream()
+        .filter(node -> !isr.contains(node))
+        .forEach(
+            node ->
+                out.put(
+                    node,
+                    leftIsrMs.containsKey(node)
+                        ? OptionalLong.of(leftIsrMs.get(node))
+                        : OptionalLong.empty()));
+    return out;
+  }
+
+  public boolean isKnown() {
+    return !replicas.isEmpty();
+  }
+
+  public boolean isLeader(Broker broker) {
+    return broker.nodeId() != null && broker.nodeId() == leader;
+  }
+
+  public boolean isPreferredLeader(Broker broker) {
+    return isKnown() && replicas.get(0).equals(broker.nodeId());
+  }
+
+  /** False if that is not known. */
+  public boolean isOutOfIsr(Broker broker) {
+    return isKnown() && broker.nodeId() != null && !isr.contains(broker.nodeId());
+  }
+}

@@ -1,0 +1,127 @@
+package org.logdiff.analysis.assess;
+
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaSummary;
+
+/**
+ * Which replicas are wrong and which are correct. One is correct only if no finding, known ones
+ * included, no possible cause of one and no gap in the examination speaks against it, and its log
+ * goes far enough to tell.
+ */
+final class ReplicaStates {
+  private final Map<String, Set<ReplicaState>> states = new HashMap<>();
+  private boolean isContradictory;
+  private boolean hasAlternative;
+
+  /** The highest offset at which something is missing: who ends before it cannot tell of that. */
+  private long lastMissingOffset = -1;
+
+  ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
+    findings.forEach(this::weigh);
+    notes.stream()
+        .filter(NotExamined::leavesVerdictOpen)
+        .forEach(note -> of(note.replica()).add(ReplicaState.IN_DOUBT));
+  }
+
+  boolean isContradictory() {
+    return isContradictory;
+  }
+
+  List<AssessedReplica> of(List<ReplicaSummary> replicas, boolean isCompared) {
+    long farthest =
+        replicas.stream()
+            .filter(replica -> of(replica.name()).isEmpty())
+            .map(ReplicaSummary::logEndOffset)
+            .filter(Objects::nonNull)
+            .reduce(-1L, Math::max);
+    return replicas.stream()
+        .map(
+            replica ->
+                new AssessedReplica(
+                    new Broker(replica.name(), replica.nodeId()),
+                    replica.directory(),
+                    replica.logEndOffset(),
+                    statesOf(replica, isCompared, farthest)))
+        .toList();
+  }
+
+  private Set<ReplicaState> statesOf(ReplicaSummary replica, boolean isCompared, long farthest) {
+    Set<ReplicaState> own = EnumSet.copyOf(of(replica.name()));
+    if (own.contains(ReplicaState.WRONG)) {
+      own.remove(ReplicaState.PROBABLY_WRONG);
+    }
+    if (own.contains(ReplicaState.WRONG) || own.contains(ReplicaState.PROBABLY_WRONG)) {
+      own.remove(ReplicaState.AT_RISK);
+    }
+    if (!own.isEmpty()) {
+      return own;
+    }
+    if (!isCompared) {
+      return Set.of(ReplicaState.NOT_COMPARED);
+    }
+    if (isContradictory || hasAlternative) {
+      return Set.of(ReplicaState.IN_DOUBT);
+    }
+    boolean isFarEnough =
+        replica.logEndOffset() == null
+            || (replica.logEndOffset() == farthest && farthest > lastMissingOffset);
+    return Set.of(isFarEnough ? ReplicaState.CORRECT : ReplicaState.BEHIND);
+  }
+
+  private Set<ReplicaState> of(String replica) {
+    return states.computeIfAbsent(replica, name -> EnumSet.noneOf(ReplicaState.class));
+  }
+
+  private void weigh(Finding finding) {
+    String replica = finding.replica();
+    KindMeaning meaning = KindMeaning.of(finding);
+    List<String> others =
+        finding.readings().stream()
+            .map(Reading::replica)
+            .filter(other -> other != null && !other.equals(replica))
+            .toList();
+    others.forEach(other -> of(other).add(ReplicaState.NOT_RULED_OUT));
+    hasAlternative |= !others.isEmpty();
+    isContradictory |=
+        meaning == KindMeaning.CONTRADICTION || (meaning.isLack() && replica == null);
+    if (replica == null) {
+      return;
+    }
+    if ((finding.mayBeOfIncompleteCopy() || meaning.isLack())
+        && !finding.candidateOffsets().isEmpty()) {
+      lastMissingOffset =
+          Math.max(
+              lastMissingOffset,
+              finding.kind() == FindingKind.MISSING_SEGMENT
+                  ? finding.candidateOffsets().get(0).last()
+                  : finding.candidateOffsets().get(0).first());
+    }
+    if (finding.mayBeOfIncompleteCopy()) {
+      of(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica))
+          .add(ReplicaState.COPY_INCOMPLETE);
+      return;
+    }
+    ReplicaState state =
+        switch (meaning) {
+          case MISSED, GONE_BEFORE_CATCH_UP, LOST_RECORDS, BROKEN_FILES ->
+              others.isEmpty() ? ReplicaState.WRONG : ReplicaState.PROBABLY_WRONG;
+          case AT_RISK -> ReplicaState.AT_RISK;
+          case CONTRADICTION -> ReplicaState.ONLY_COPY;
+          case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
+          case DIVERGED_TAIL -> ReplicaState.DIVERGED_TAIL;
+          case NONE -> null;
+        };
+    if (state != null) {
+      of(replica).add(state);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import org.logdiff.analysis.assess.Broker;
+
+/** One thing to do, for all partitions that need it. Only the planner makes one. */
+public final class Action {
+  private final ActionType type;
+  private final Phase phase;
+  private final Broker broker;
+  private final List<Target> targets;
+
+  Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
+    this.type = type;
+    this.phase = phase;
+    this.broker = broker;
+    this.targets = List.copyOf(targets);
+  }
+
+  public ActionType type() {
+    return type;
+  }
+
+  public Phase phase() {
+    return phase;
+  }
+
+  /** Null if it is not done to one broker. */
+  public Broker broker() {
+    return broker;
+  }
+
+  /** At least one, and at most one for a partition. */
+  public List<Target> targets() {
+    return targets;
+  }
+
+  /** Those of any of its targets. */
+  public List<Precondition> preconditions() {
+    return targets.stream().flatMap(target -> target.preconditions().stream()).distinct().toList();
+  }
+
+  @Override
+  public String toString() {
+    return type.id()
+        + (broker == null ? "" : " " + broker.name())
+        + " "
+        + targets.stream().map(Target::partition).toList();
+  }
+}

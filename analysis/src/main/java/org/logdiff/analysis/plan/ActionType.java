@@ -1,0 +1,30 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Locale;
+
+/** A kind of action. Each family has its own words. */
+public sealed interface ActionType permits ClusterAction, FileAction, Note {
+  /** What an action does to the cluster. */
+  enum Effect {
+    NONE,
+    /** It can be undone, or costs no record. */
+    CHANGES,
+    /** Records can be gone from the cluster afterwards. */
+    DESTROYS
+  }
+
+  String name();
+
+  Phase phase();
+
+  Effect effect();
+
+  /** What the operator checks at the time, whatever the partition. */
+  List<Precondition> preconditions();
+
+  /** As in {@code move-leadership}. It is public, and never changes. */
+  default String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,100 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.BROKER_RUNS;
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
+import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
+import static org.logdiff.analysis.plan.Precondition.DIRECTORY_DROPPED;
+import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
+import static org.logdiff.analysis.plan.Precondition.LISTED_AS_HANGING;
+import static org.logdiff.analysis.plan.Precondition.MIN_ISR_HOLDS;
+import static org.logdiff.analysis.plan.Precondition.NEW_LEADER_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.NOT_IN_ISR_OR_ELR;
+import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
+import static org.logdiff.analysis.plan.Precondition.REPLICAS_AS_LISTED;
+import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
+import static org.logdiff.analysis.plan.Precondition.SOURCE_LEADS;
+import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
+
+import java.util.List;
+
+/** What is done to the replicas of partitions, mostly with Kafka's own tools. */
+public enum ClusterAction implements ActionType {
+  KEEP_STOPPED(Phase.KEEP_STOPPED, Effect.NONE),
+  COPY_AGAIN(Phase.COPY_AGAIN, Effect.NONE),
+  MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),
+  /** Answer the question that tells which replica is correct. */
+  DECIDE(Phase.DECIDE, Effect.NONE),
+  /** Only one replica was examined. */
+  COMPARE_FIRST(Phase.DECIDE, Effect.NONE),
+  /** What was not examined keeps a replica from being called correct. */
+  COMPLETE_EVIDENCE(Phase.DECIDE, Effect.NONE),
+  PAUSE_COMPACTION(Phase.PRESERVE, Effect.CHANGES),
+  SAVE_COPIES(Phase.PRESERVE, Effect.NONE),
+  EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
+  CATCH_UP(Phase.CATCH_UP, Effect.CHANGES),
+  /** The rebuild would leave fewer in-sync replicas than min.insync.replicas. */
+  WIDEN_ISR(Phase.CATCH_UP, Effect.CHANGES),
+  REBUILD_BY_REASSIGNMENT(
+      Phase.REBUILD,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      COPIES_SAVED,
+      REPLICAS_AS_LISTED,
+      SOURCE_LEADS,
+      MIN_ISR_HOLDS,
+      BROKER_RUNS,
+      DIRECTORY_DROPPED),
+  REBUILD_ON_DISK(
+      Phase.REBUILD,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      MIN_ISR_HOLDS,
+      BROKER_STOPPED,
+      SOURCE_LEADS,
+      NOT_IN_ISR_OR_ELR),
+  /** With the files that it has. It truncates what the leader lacks. */
+  START_BROKER(Phase.START, Effect.DESTROYS),
+  WRITE_TOMBSTONES(
+      Phase.WRITE,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      ALL_REPLICAS_IN_ISR,
+      WRITERS_STOPPED,
+      KEYS_NOT_WRITTEN_SINCE),
+  /** The application's owner chooses among the replicas' values, and writes them again. */
+  CHOOSE_VALUES(Phase.WRITE, Effect.CHANGES, COPIES_SAVED, ALL_REPLICAS_IN_ISR),
+  /** No replica is correct, and writing keys again does not help: somebody picks one to keep. */
+  CHOOSE_REPLICA(Phase.WRITE, Effect.NONE, COPIES_SAVED),
+  ABORT_TRANSACTION(
+      Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING),
+  COMPARE(Phase.FINISH, Effect.NONE),
+  RESUME_COMPACTION(Phase.FINISH, Effect.DESTROYS, COMPARISON_CLEAN),
+  RESTORE_PREFERRED_LEADERS(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN);
+
+  private final Phase phase;
+  private final Effect effect;
+  private final List<Precondition> preconditions;
+
+  ClusterAction(Phase phase, Effect effect, Precondition... preconditions) {
+    this.phase = phase;
+    this.effect = effect;
+    this.preconditions = List.of(preconditions);
+  }
+
+  @Override
+  public Phase phase() {
+    return phase;
+  }
+
+  @Override
+  public Effect effect() {
+    return effect;
+  }
+
+  @Override
+  public List<Precondition> preconditions() {
+    return preconditions;
+  }
+}

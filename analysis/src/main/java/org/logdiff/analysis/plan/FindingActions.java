@@ -1,0 +1,329 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.ClusterAction.ABORT_TRANSACTION;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
+import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
+import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
+import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
+import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
+import static org.logdiff.analysis.plan.FileAction.CORRECT_LOG_START;
+import static org.logdiff.analysis.plan.FileAction.MOVE_BOOTSTRAP_CHECKPOINT;
+import static org.logdiff.analysis.plan.FileAction.MOVE_CHECKPOINT;
+import static org.logdiff.analysis.plan.FileAction.MOVE_CLEAN_SHUTDOWN_FILE;
+import static org.logdiff.analysis.plan.FileAction.MOVE_DIRECTORY_OF_OTHER_TOPIC;
+import static org.logdiff.analysis.plan.FileAction.MOVE_DUPLICATE_DIRECTORY;
+import static org.logdiff.analysis.plan.FileAction.MOVE_FOREIGN_DIRECTORY;
+import static org.logdiff.analysis.plan.FileAction.MOVE_FUTURE_DIRECTORY;
+import static org.logdiff.analysis.plan.FileAction.MOVE_METADATA_SNAPSHOT;
+import static org.logdiff.analysis.plan.FileAction.MOVE_PRODUCER_SNAPSHOT;
+import static org.logdiff.analysis.plan.FileAction.MOVE_QUORUM_STATE;
+import static org.logdiff.analysis.plan.FileAction.REBUILD_INDEXES;
+import static org.logdiff.analysis.plan.FileAction.REBUILD_LEADER_EPOCHS;
+import static org.logdiff.analysis.plan.FileAction.RECREATE_TOPICS;
+import static org.logdiff.analysis.plan.FileAction.REPLACE_METADATA_LOG;
+import static org.logdiff.analysis.plan.FileAction.REPLACE_METADATA_SNAPSHOT;
+import static org.logdiff.analysis.plan.FileAction.RESTORE_MISSING_FILES;
+import static org.logdiff.analysis.plan.FileAction.RESTORE_QUORUM;
+import static org.logdiff.analysis.plan.FileAction.RESTORE_STRAY_DIRECTORY;
+import static org.logdiff.analysis.plan.FileAction.SALVAGE;
+import static org.logdiff.analysis.plan.FileAction.SAVE_DISCARDED_DIRECTORIES;
+import static org.logdiff.analysis.plan.FileAction.WRITE_CLUSTER_ID;
+import static org.logdiff.analysis.plan.FileAction.WRITE_META_PROPERTIES;
+import static org.logdiff.analysis.plan.FileAction.WRITE_PARTITION_METADATA;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+
+/** What a finding needs by itself, apart from the repair of its replica from another. */
+final class FindingActions {
+
+  private final Assessment assessment;
+  private final PartitionActions actions;
+
+  FindingActions(Assessment assessment, PartitionActions actions) {
+    this.assessment = assessment;
+    this.actions = actions;
+  }
+
+  /**
+   * Whether nothing but another replica's log makes it good, or what can be salvaged of its own.
+   */
+  static boolean needsRebuild(Finding finding, boolean isCompared) {
+    if (finding.mayBeOfIncompleteCopy()) {
+      return false;
+    }
+    KindMeaning meaning = KindMeaning.of(finding);
+    boolean isByKind =
+        meaning.isLack()
+            || meaning == KindMeaning.AT_RISK
+            || meaning == KindMeaning.BROKEN_FILES
+            || (finding.kind() == FindingKind.HANGING_TRANSACTION
+                && finding.detail().has(Fact.MARKER_WAS_WRITTEN));
+    Hazard hazard = finding.detail().hazard();
+    return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
+  }
+
+  /** Whether it is damage, which can be cut out of the log. */
+  static boolean isSalvageable(Finding finding) {
+    return finding.kind() == FindingKind.DAMAGED_BATCH
+        || KindMeaning.of(finding) == KindMeaning.BROKEN_FILES
+        || finding.detail().hazard() != null;
+  }
+
+  private static boolean isOfBrokenLog(Hazard hazard) {
+    return switch (hazard.cause()) {
+      case UNREADABLE_BATCH, REPEATED_TRANSACTIONS, OFFSETS_GO_BACK, RECOVERY_TRUNCATES -> true;
+      case FATAL_PARTITION_FILE, MALFORMED_PARTITION_FILE ->
+          !hazard.path().endsWith(PartitionMetadata.FILE_NAME);
+      default -> false;
+    };
+  }
+
+  void addAll() {
+    for (Finding finding : assessment.findings()) {
+      AssessedReplica replica = assessment.replica(finding.replica()).orElse(null);
+      if (replica != null && KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START) {
+        actions.add(KEEP_STOPPED, replica, List.of(finding));
+      }
+      Hazard hazard = finding.detail().hazard();
+      for (ActionType type : hazard == null ? byKind(finding) : byHazard(finding, hazard)) {
+        add(type, replica, finding);
+      }
+      if (replica != null && actions.has(KEEP_STOPPED, replica) && !isRebuilt(replica)) {
+        actions.add(START_BROKER, replica, List.of(finding));
+      }
+    }
+  }
+
+  private boolean isRebuilt(AssessedReplica replica) {
+    return actions.has(REBUILD_BY_REASSIGNMENT, replica);
+  }
+
+  private void add(ActionType type, AssessedReplica replica, Finding finding) {
+    List<Finding> one = List.of(finding);
+    if (type instanceof FileAction) {
+      if (replica == null || isReplaced(replica, type)) {
+        return;
+      }
+      actions.add(type, replica, one).of(filesOf(type, finding));
+      if (type.preconditions().contains(Precondition.BROKER_STOPPED)) {
+        actions.add(START_BROKER, replica, one);
+      }
+    } else if (replica != null || type != KEEP_STOPPED) {
+      boolean isOfPartition =
+          type == SAVE_COPIES || type == COMPARE_FIRST || type == ABORT_TRANSACTION;
+      actions.add(type, isOfPartition ? null : replica, one);
+    }
+  }
+
+  /** Whether the directory in which it would repair a file is made anew anyway. */
+  private boolean isReplaced(AssessedReplica replica, ActionType type) {
+    return (type == REBUILD_INDEXES
+            || type == REBUILD_LEADER_EPOCHS
+            || type == MOVE_PRODUCER_SNAPSHOT
+            || type == REPLACE_METADATA_SNAPSHOT)
+        && (isRebuilt(replica)
+            || actions.has(SALVAGE, replica)
+            || actions.has(REPLACE_METADATA_LOG, replica));
+  }
+
+  private List<ActionType> byKind(Finding finding) {
+    return switch (finding.kind()) {
+      // PartitionPlanner has all that these need.
+      case LOST_TOMBSTONE,
+          LOST_ABORT_MARKER,
+          LOST_COMMIT_MARKER,
+          LOST_END_MARKER,
+          TOMBSTONE_GONE_BEFORE_CATCH_UP,
+          MARKER_GONE_BEFORE_CATCH_UP,
+          TOMBSTONE_AT_RISK,
+          MARKER_AT_RISK,
+          UNEXPLAINED_LOSS,
+          CONFLICTING_RECORD,
+          POSSIBLY_COMMITTED_TAIL,
+          DISPUTED_VALUE,
+          ONLY_COPY,
+          MISSING_SEGMENT,
+          TRANSACTION_INDEX_MISSING_ENTRY,
+          TRANSACTION_INDEX_UNFOUNDED_ENTRY,
+          TRANSACTION_INDEX_WRONG_ENTRY,
+          DAMAGED_TRANSACTION_INDEX,
+          OFFSET_OUT_OF_ORDER,
+          LEADER_EPOCH_OUT_OF_ORDER,
+          DAMAGED_LEADER_EPOCH_CHECKPOINT ->
+          List.of();
+      // The broker puts these right by itself.
+      case DAMAGED_SNAPSHOT,
+          CLEANER_CHECKPOINT_OUT_OF_RANGE,
+          LEFTOVER_FILES,
+          LINGERING_TOMBSTONES ->
+          List.of();
+      case DAMAGED_BATCH -> finding.mayBeOfIncompleteCopy() ? List.of() : List.of(Note.CHECK_DISK);
+      case DIVERGED_TAIL ->
+          assessment.isMetadataLog() ? List.of() : List.of(Note.KEEP_UNCOMMITTED_TAIL);
+      case TORN_TAIL,
+          UNFINISHED_SWAP,
+          SNAPSHOT_BEYOND_LOG_END,
+          HIGH_WATERMARK_BEYOND_LOG_END,
+          RECOVERY_POINT_BEYOND_LOG_END ->
+          List.of(Note.COPY_WHEN_STOPPED);
+      case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding);
+      case LONG_RUNNING_TRANSACTION, CLEANED_BEYOND_OPEN_TRANSACTION ->
+          List.of(Note.LIST_TRANSACTIONS);
+      case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH -> List.of(MOVE_PRODUCER_SNAPSHOT);
+      case LATE_TRANSACTIONAL_DATA, SPLIT_TRANSACTION -> List.of(Note.ASK_ABOUT_TRANSACTION);
+      case PRODUCER_EPOCH_BACKWARDS -> List.of(Note.CHECK_TRANSACTIONAL_IDS);
+      case COORDINATOR_EPOCH_BACKWARDS, UNDECODABLE_PAYLOAD -> List.of(Note.CHECK_OTHER_REPLICAS);
+      case UNDECODABLE_BATCH -> List.of(Note.SKIP_UNDECODABLE_BATCH);
+      case NULL_KEY_IN_COMPACTED_TOPIC -> List.of(Note.COPY_RECORDS_WITHOUT_KEY);
+      case LEADER_EPOCH_CHECKPOINT_MISMATCH -> List.of(REBUILD_LEADER_EPOCHS);
+      case OFFSET_OVERFLOW,
+          OFFSET_INDEX_WRONG_ENTRY,
+          TIME_INDEX_WRONG_ENTRY,
+          SPARSE_INDEX,
+          DAMAGED_INDEX ->
+          List.of(REBUILD_INDEXES);
+      case MISSING_INDEX ->
+          finding.detail().has(Fact.INDEX_IS_BUILT_AT_START)
+              ? List.of(Note.COPY_WHEN_STOPPED)
+              : List.of(COPY_AGAIN, REBUILD_INDEXES);
+      case DAMAGED_METADATA_SNAPSHOT -> List.of(REPLACE_METADATA_SNAPSHOT);
+      case DAMAGED_PARTITION_METADATA -> List.of(WRITE_PARTITION_METADATA);
+      case DAMAGED_META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
+      case LOG_START_BEYOND_LOG_END -> List.of(KEEP_STOPPED, SAVE_COPIES, CORRECT_LOG_START);
+      case DUPLICATE_PARTITION_DIRECTORY -> List.of(MOVE_DUPLICATE_DIRECTORY);
+      case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
+      case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
+      case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
+      case GROUP_AHEAD_OF_LOG -> List.of(Note.ASK_ABOUT_LOST_RECORDS, Note.CHECK_GROUP_OFFSETS);
+      case FUTURE_TIMESTAMP -> List.of(Note.CORRECT_PRODUCER_CLOCK);
+      // The steps depend on the cause, which only the replay of a start tells.
+      case DAMAGED_CHECKPOINT,
+          START_LOSES_RECORDS,
+          BROKER_DOES_NOT_START,
+          LOG_DIR_GOES_OFFLINE,
+          STRAY_HOLDS_RECORDS,
+          QUORUM_LOSES_METADATA,
+          QUORUM_HAS_NO_LEADER,
+          START_DISCARDS_DIRECTORY ->
+          List.of(Note.RUN_START);
+    };
+  }
+
+  /** Rows o and p. An ABORT goes to all replicas, and hides the records for good. */
+  private List<ActionType> ofOpenTransaction(Finding finding) {
+    if (!finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)) {
+      return List.of(Note.LIST_TRANSACTIONS);
+    }
+    if (finding.detail().has(Fact.COMMITTED)) {
+      return List.of(Note.KEEP_COMMITTED_TRANSACTION);
+    }
+    if (assessment.isCompared() || assessment.hasOneReplica()) {
+      return List.of(ABORT_TRANSACTION);
+    }
+    return finding.detail().has(Fact.MARKER_WAS_WRITTEN)
+        ? List.of()
+        : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
+  }
+
+  private static Note ofStalledCleaner(Finding finding) {
+    if (finding.detail().has(Fact.CLEANER_WAITS_FOR_TRANSACTION)) {
+      return Note.LIST_TRANSACTIONS;
+    }
+    if (finding.detail().has(Fact.CLEANER_MET_DAMAGE)) {
+      return Note.CHECK_DISK;
+    }
+    return finding.detail().has(Fact.CLEANER_MET_LARGE_BATCH)
+        ? Note.RAISE_MAX_MESSAGE_BYTES
+        : Note.CHECK_CLEANER;
+  }
+
+  /** The rows of docs/start.md. */
+  private static List<ActionType> byHazard(Finding finding, Hazard hazard) {
+    return switch (hazard.cause()) {
+      case UNREADABLE_BATCH, REPEATED_TRANSACTIONS, OFFSETS_GO_BACK -> List.of();
+      case RECOVERY_TRUNCATES -> List.of(Note.CHECK_DISK);
+      case FATAL_PARTITION_FILE, MALFORMED_PARTITION_FILE ->
+          isOfBrokenLog(hazard) ? List.of() : List.of(WRITE_PARTITION_METADATA);
+      case FOREIGN_NAME -> List.of(MOVE_FOREIGN_DIRECTORY);
+      case META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
+      case DUPLICATE_DIRECTORY -> List.of(MOVE_DUPLICATE_DIRECTORY);
+      case UNREADABLE_INDEX, INDEX_HIDES_END, EARLY_RETENTION -> List.of(REBUILD_INDEXES);
+      case APPENDS_BEHIND_DAMAGE -> List.of(COPY_AGAIN, SAVE_COPIES, REBUILD_INDEXES);
+      case MALFORMED_CHECKPOINT -> List.of(MOVE_CHECKPOINT);
+      case METADATA_TRUNCATED, METADATA_GAP, NO_METADATA_SNAPSHOT, DAMAGED_METADATA, CUT_SNAPSHOT ->
+          List.of(SAVE_COPIES, REPLACE_METADATA_LOG);
+      case DAMAGED_SPARE_SNAPSHOT, CUT_SPARE_SNAPSHOT -> List.of(MOVE_METADATA_SNAPSHOT);
+      case QUORUM_STATE -> List.of(MOVE_QUORUM_STATE);
+      case BOOTSTRAP_CHECKPOINT, DOUBTFUL_BOOTSTRAP_CHECKPOINT ->
+          List.of(MOVE_BOOTSTRAP_CHECKPOINT);
+      case METADATA_VERSION -> List.of(Note.USE_LAST_RELEASE);
+      case OTHER_CLUSTER_ID -> List.of(WRITE_CLUSTER_ID);
+      case LEADER_LACKS_METADATA, NO_ELECTABLE_VOTER -> List.of(SAVE_COPIES, RESTORE_QUORUM);
+      case UNKNOWN_TOPIC, METADATA_IS_GONE, STRAY_OF_UNKNOWN_TOPIC ->
+          List.of(Note.FIND_METADATA, RECREATE_TOPICS);
+      case TOPIC_NOT_CONFIRMED -> List.of(Note.FIND_METADATA);
+      case DELETED_TOPIC, MARKED_FOR_DELETION ->
+          List.of(SAVE_DISCARDED_DIRECTORIES, RECREATE_TOPICS);
+      case TOPIC_IS_GONE -> List.of(RECREATE_TOPICS);
+      case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, RESTORE_MISSING_FILES);
+      case LEADS_WITH_SHORT_LOG ->
+          finding.detail().has(Fact.MAY_START_UNCLEAN)
+              ? List.of(RESTORE_MISSING_FILES, MOVE_CLEAN_SHUTDOWN_FILE)
+              : List.of(RESTORE_MISSING_FILES);
+      case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
+          List.of(Note.COPY_WHEN_STOPPED);
+      case FATAL_PRODUCER_SNAPSHOT -> List.of(MOVE_PRODUCER_SNAPSHOT);
+      case LOG_START_BEYOND_END -> List.of(SAVE_COPIES, CORRECT_LOG_START);
+      case NO_TOPIC_ID, OTHER_TOPIC_ID -> List.of(WRITE_PARTITION_METADATA);
+      case SHORT_FUTURE_LOG -> List.of(MOVE_FUTURE_DIRECTORY);
+      case STRAY_HOLDS_RECORDS -> List.of(RESTORE_STRAY_DIRECTORY);
+      case FUTURE_TIMESTAMP -> List.of(Note.CORRECT_PRODUCER_CLOCK);
+      case SEGMENT_IS_SPLIT, ODD_SEGMENT_NAME, METADATA_OF_LATER_RELEASE -> List.of(SAVE_COPIES);
+    };
+  }
+
+  /** Relative to the log dir: the path that was read may be that of a copy. */
+  private String[] filesOf(ActionType type, Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    if (type == MOVE_CLEAN_SHUTDOWN_FILE) {
+      return new String[] {CleanShutdownMarker.FILE_NAME};
+    }
+    if (type == REBUILD_LEADER_EPOCHS) {
+      // With its recovery point, recovery reads only what lies above, and notes older epochs
+      // wrongly.
+      return new String[] {
+        assessment.partition() + "/" + LeaderEpochCheckpoint.FILE_NAME,
+        OffsetCheckpoint.Kind.RECOVERY_POINT.fileName(),
+        CleanShutdownMarker.FILE_NAME
+      };
+    }
+    if (hazard == null ? finding.exhibits().isEmpty() : !hazard.details().isEmpty()) {
+      return new String[0];
+    }
+    Path path = hazard == null ? finding.exhibits().get(0).file() : hazard.path();
+    String name = path.getFileName().toString();
+    if (type == REBUILD_INDEXES) {
+      // Only a missing .index makes a broker recover a segment (LogSegment.sanityCheck, Kafka
+      // 4.4.0).
+      name = name.replaceFirst("\\..*", "") + ".index";
+    }
+    return new String[] {
+      assessment.isLogDir() || name.equals(assessment.partition())
+          ? name
+          : assessment.partition() + "/" + name
+    };
+  }
+}

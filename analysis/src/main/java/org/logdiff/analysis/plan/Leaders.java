@@ -1,0 +1,89 @@
+package org.logdiff.analysis.plan;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.ReplicaState;
+
+/**
+ * Who is to lead a partition until it is repaired, and the order of replicas that brings it about.
+ */
+public record Leaders(Assessment assessment) {
+
+  /** The correct replicas; without any, those against which no more than a doubt speaks. */
+  public List<AssessedReplica> candidates() {
+    return !assessment.correct().isEmpty()
+        ? assessment.correct()
+        : assessment.replicas().stream()
+            .filter(
+                replica ->
+                    replica.state() == ReplicaState.NOT_RULED_OUT
+                        || replica.state() == ReplicaState.IN_DOUBT)
+            .toList();
+  }
+
+  /** Whether one of them could be elected now, as far as is known. */
+  public boolean hasCandidateInIsr() {
+    return candidates().stream()
+        .anyMatch(candidate -> !assessment.placement().isOutOfIsr(candidate.broker()));
+  }
+
+  /** Whether a replica that is not a candidate leads, or can come to lead by preference. */
+  boolean mustMove() {
+    Placement placement = assessment.placement();
+    List<AssessedReplica> lacking = assessment.lacking();
+    if (!assessment.isCompared() || candidates().isEmpty() || lacking.isEmpty()) {
+      return false;
+    }
+    // A stopped replica that is rebuilt is correct by the time it can lead.
+    boolean isRebuilt = !assessment.correct().isEmpty();
+    List<AssessedReplica> able =
+        lacking.stream().filter(replica -> !isRebuilt || !assessment.isStopped(replica)).toList();
+    if (!placement.isKnown()) {
+      return !able.isEmpty();
+    }
+    boolean leadsWrongly =
+        isRebuilt
+            ? candidates().stream().noneMatch(each -> placement.isLeader(each.broker()))
+            : lacking.stream().anyMatch(each -> placement.isLeader(each.broker()));
+    return leadsWrongly
+        || able.stream().anyMatch(replica -> placement.isPreferredLeader(replica.broker()));
+  }
+
+  /**
+   * Node ids as the cluster has them; if nothing tells, those of the replicas that were compared.
+   * Empty if they are unknown too.
+   */
+  public List<Integer> assigned() {
+    if (assessment.placement().isKnown()) {
+      return assessment.placement().replicas();
+    }
+    List<Integer> compared =
+        assessment.replicas().stream().map(replica -> replica.broker().nodeId()).toList();
+    return !assessment.isCompared() || compared.stream().anyMatch(Objects::isNull)
+        ? List.of()
+        : compared.stream().distinct().sorted().toList();
+  }
+
+  /** The assigned node ids during the repair: the first is to lead, the wrong ones come last. */
+  public List<Integer> order() {
+    return !mustMove()
+        ? assigned()
+        : assigned().stream().sorted(Comparator.comparingInt(this::rank)).toList();
+  }
+
+  private int rank(Integer node) {
+    Placement placement = assessment.placement();
+    if (has(candidates(), node)) {
+      return placement.leader() == node ? 0 : placement.isr().contains(node) ? 1 : 2;
+    }
+    return has(assessment.lacking(), node) ? 4 : 3;
+  }
+
+  private static boolean has(List<AssessedReplica> replicas, Integer node) {
+    return replicas.stream().anyMatch(replica -> node.equals(replica.broker().nodeId()));
+  }
+}

@@ -1,0 +1,46 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+
+/** Something to look at or to find out. It changes nothing, and has no command of Kafka's. */
+public enum Note implements ActionType {
+  RUN_START(Phase.DECIDE),
+  FIND_METADATA(Phase.DECIDE),
+  USE_LAST_RELEASE(Phase.REPAIR_FILES),
+  COPY_WHEN_STOPPED(Phase.REMARKS),
+  KEEP_UNCOMMITTED_TAIL(Phase.EXPORT),
+  KEEP_COMMITTED_TRANSACTION(Phase.WRITE),
+  LIST_TRANSACTIONS(Phase.REMARKS),
+  CHECK_DISK(Phase.REMARKS),
+  ASK_ABOUT_LOST_RECORDS(Phase.REMARKS),
+  ASK_ABOUT_TRANSACTION(Phase.REMARKS),
+  CHECK_GROUP_OFFSETS(Phase.REMARKS),
+  CHECK_TRANSACTIONAL_IDS(Phase.REMARKS),
+  CHECK_OTHER_REPLICAS(Phase.REMARKS),
+  SKIP_UNDECODABLE_BATCH(Phase.REMARKS),
+  COPY_RECORDS_WITHOUT_KEY(Phase.REMARKS),
+  CORRECT_PRODUCER_CLOCK(Phase.REMARKS),
+  CHECK_CLEANER(Phase.REMARKS),
+  RAISE_MAX_MESSAGE_BYTES(Phase.REMARKS);
+
+  private final Phase phase;
+
+  Note(Phase phase) {
+    this.phase = phase;
+  }
+
+  @Override
+  public Phase phase() {
+    return phase;
+  }
+
+  @Override
+  public Effect effect() {
+    return Effect.NONE;
+  }
+
+  @Override
+  public List<Precondition> preconditions() {
+    return List.of();
+  }
+}

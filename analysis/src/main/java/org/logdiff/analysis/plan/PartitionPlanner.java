@@ -1,0 +1,255 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.ClusterAction.CATCH_UP;
+import static org.logdiff.analysis.plan.ClusterAction.CHOOSE_REPLICA;
+import static org.logdiff.analysis.plan.ClusterAction.CHOOSE_VALUES;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
+import static org.logdiff.analysis.plan.ClusterAction.COMPLETE_EVIDENCE;
+import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
+import static org.logdiff.analysis.plan.ClusterAction.DECIDE;
+import static org.logdiff.analysis.plan.ClusterAction.EXPORT_RECORDS;
+import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
+import static org.logdiff.analysis.plan.ClusterAction.MOVE_LEADERSHIP;
+import static org.logdiff.analysis.plan.ClusterAction.PAUSE_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
+import static org.logdiff.analysis.plan.ClusterAction.RESTORE_PREFERRED_LEADERS;
+import static org.logdiff.analysis.plan.ClusterAction.RESUME_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
+import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
+import static org.logdiff.analysis.plan.ClusterAction.WIDEN_ISR;
+import static org.logdiff.analysis.plan.ClusterAction.WRITE_TOMBSTONES;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.RecordAtRisk;
+
+/** What one partition needs, by the lettered rows of docs/plan.md. */
+final class PartitionPlanner {
+  private final Assessment assessment;
+  private final PartitionActions actions;
+  private final boolean hasSource;
+
+  /** The findings that take another replica to repair, or a decision between replicas. */
+  private final List<Finding> grave;
+
+  PartitionPlanner(Assessment assessment) {
+    this.assessment = assessment;
+    actions = new PartitionActions(assessment);
+    hasSource = !assessment.correct().isEmpty();
+    // What is known is being dealt with; it is planned for only beside something new.
+    grave =
+        assessment.findings().stream().anyMatch(this::isGrave)
+            ? assessment.allFindings().stream().filter(this::isGrave).toList()
+            : List.of();
+  }
+
+  List<Action> actions() {
+    if (assessment.findings().isEmpty() && assessment.needed().isEmpty()) {
+      return List.of();
+    }
+    assessment.replicas().forEach(this::ofReplica);
+    if (!grave.isEmpty()) {
+      ofPartition();
+    }
+    ofNeededRecords();
+    new FindingActions(assessment, actions).addAll();
+    return actions.toList();
+  }
+
+  private boolean isGrave(Finding finding) {
+    return needsRebuild(finding)
+        || finding.mayBeOfIncompleteCopy()
+        || KindMeaning.of(finding) == KindMeaning.CONTRADICTION;
+  }
+
+  private boolean needsRebuild(Finding finding) {
+    return FindingActions.needsRebuild(finding, assessment.isCompared());
+  }
+
+  private List<Finding> grave(Predicate<Finding> which) {
+    return grave.stream().filter(which).toList();
+  }
+
+  private void ofReplica(AssessedReplica replica) {
+    List<Finding> own = grave(finding -> replica.name().equals(finding.replica()));
+    List<Finding> onlyHere =
+        own.stream().filter(each -> KindMeaning.of(each) == KindMeaning.CONTRADICTION).toList();
+    if (!onlyHere.isEmpty()) { // a
+      actions.add(KEEP_STOPPED, replica, onlyHere);
+      actions.add(assessment.isMetadataLog() ? Note.RUN_START : EXPORT_RECORDS, replica, onlyHere);
+      start(replica, onlyHere);
+    }
+    if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // b
+      actions.add(COPY_AGAIN, replica, grave(Finding::mayBeOfIncompleteCopy));
+    }
+    List<Finding> lacks = own.stream().filter(this::needsRebuild).toList();
+    if (!lacks.isEmpty()) {
+      repair(replica, lacks);
+    }
+  }
+
+  private void repair(AssessedReplica replica, List<Finding> lacks) {
+    boolean isBehind = lacks.stream().anyMatch(each -> KindMeaning.of(each).isOfReplicaBehind());
+    if (isBehind) {
+      actions.add(KEEP_STOPPED, replica, lacks);
+    }
+    if (assessment.isMetadataLog()) { // c
+      actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);
+      start(replica, lacks);
+    } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
+      actions
+          .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
+          .requiring(Precondition.SOURCE_COMPARED, !hasSource);
+      if (!hasSource) {
+        actions.add(COMPARE_FIRST, null, lacks);
+      } else if (leavesTooFewInSync(replica)) {
+        actions.add(WIDEN_ISR, null, lacks);
+      }
+    } else if (lacks.stream().allMatch(FindingActions::isSalvageable)) { // f
+      actions.add(FileAction.SALVAGE, replica, lacks);
+      start(replica, lacks);
+    } else if (assessment.hasOneReplica()) {
+      actions.add(Note.LIST_TRANSACTIONS, replica, lacks);
+    } else if (assessment.isStopped(replica) || replica.is(ReplicaState.UNSAFE_TO_START)) { // g
+      start(replica, lacks);
+    }
+  }
+
+  private void start(AssessedReplica replica, List<Finding> findings) {
+    actions.add(START_BROKER, replica, findings).requiring(Precondition.COPIES_SAVED, true);
+  }
+
+  /** Stopped replicas are rebuilt first, and are back by then. */
+  private boolean leavesTooFewInSync(AssessedReplica target) {
+    Placement placement = assessment.placement();
+    if (!placement.isKnown() || assessment.isStopped(target)) {
+      return false;
+    }
+    long returning =
+        assessment.replicas().stream()
+            .filter(replica -> placement.isOutOfIsr(replica.broker()))
+            .filter(replica -> replica.lacksSomething() || replica.is(ReplicaState.AT_RISK))
+            .count();
+    return placement.isr().size() + returning - 1 < assessment.minInSyncReplicas().orElse(1);
+  }
+
+  private void ofPartition() {
+    List<Finding> sure = grave(finding -> !finding.mayBeOfIncompleteCopy());
+    if (sure.isEmpty()) {
+      return;
+    }
+    actions.add(SAVE_COPIES, null, sure);
+    if (assessment.isMetadataLog() || !assessment.isCompared()) {
+      return;
+    }
+    actions.add(COMPARE, null, sure);
+    if (sure.stream().anyMatch(finding -> KindMeaning.of(finding).isWorsenedByCompaction())) {
+      pause(sure); // h
+    }
+    moveLeadership(sure);
+    if (!hasSource) {
+      decide(sure);
+    }
+  }
+
+  private void pause(List<Finding> findings) {
+    if (!assessment.isCompactionPaused()) {
+      actions.add(PAUSE_COMPACTION, null, findings);
+    }
+    actions.add(COMPARE, null, findings);
+    actions.add(RESUME_COMPACTION, null, findings);
+  }
+
+  /**
+   * Row i. A move loses no record, but a replica that catches up copies the new leader's faults.
+   */
+  private void moveLeadership(List<Finding> findings) {
+    Leaders leaders = new Leaders(assessment);
+    Placement placement = assessment.placement();
+    if (hasSource && !leaders.hasCandidateInIsr()) {
+      leaders.candidates().forEach(source -> actions.add(CATCH_UP, source, findings));
+    }
+    if (!leaders.mustMove() || (!hasSource && !placement.outOfIsr().isEmpty())) {
+      return;
+    }
+    actions
+        .add(MOVE_LEADERSHIP, null, findings)
+        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource)
+        .in(
+            leaders.hasCandidateInIsr()
+                ? Phase.MOVE_LEADERSHIP
+                : Phase.MOVE_LEADERSHIP_AFTER_CATCH_UP);
+    if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
+      actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
+    }
+  }
+
+  /** No replica is known to be correct. */
+  private void decide(List<Finding> findings) {
+    boolean hasQuestion =
+        assessment.question().filter(question -> !question.options().isEmpty()).isPresent();
+    if (hasQuestion) { // j
+      actions.add(DECIDE, null, findings);
+    } else if (assessment.hasGaps()) {
+      actions.add(COMPLETE_EVIDENCE, null, findings);
+    }
+    assessment.replicas(ReplicaState.BEHIND).forEach(each -> actions.add(CATCH_UP, each, findings));
+    List<Finding> deleted = assessment.isInternal() ? List.of() : assessment.deletedKeys();
+    if (!deleted.isEmpty()) { // k
+      actions.add(WRITE_TOMBSTONES, null, deleted);
+    }
+    Set<String> settled = deleted.stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    List<Finding> open =
+        findings.stream()
+            .filter(finding -> !settled.contains(finding.fingerprint()))
+            .filter(finding -> !isSettledByStart(finding))
+            .toList();
+    List<Finding> ofValues =
+        open.stream().filter(each -> !assessment.isInternal() && isOfValues(each)).toList();
+    if (!ofValues.isEmpty()) { // l
+      actions.add(CHOOSE_VALUES, null, ofValues);
+    }
+    if (ofValues.size() < open.size() || (!open.isEmpty() && assessment.hasStuckReplica())) { // m
+      actions.add(CHOOSE_REPLICA, null, open);
+    }
+  }
+
+  /** Its records are exported or its log is salvaged, or it only has to catch up. */
+  private boolean isSettledByStart(Finding finding) {
+    KindMeaning meaning = KindMeaning.of(finding);
+    return finding.replica() != null
+        && (meaning == KindMeaning.CONTRADICTION
+            || meaning == KindMeaning.AT_RISK
+            || actions.has(FileAction.SALVAGE, assessment.replica(finding.replica()).orElse(null)));
+  }
+
+  private static boolean isOfValues(Finding finding) {
+    return finding.key() != null || KindMeaning.of(finding).isWorsenedByCompaction();
+  }
+
+  /** Row n: what a replica that is behind still gets if it is back in time. */
+  private void ofNeededRecords() {
+    for (RecordAtRisk record : assessment.needed()) {
+      if (!record.isKept() || assessment.isCompactionPaused()) {
+        pause(List.of());
+      }
+      for (RecordAtRisk.Need need : record.needs()) {
+        assessment
+            .replica(need.replica())
+            .filter(replica -> need.reason() == RecordAtRisk.Reason.BEHIND)
+            .filter(replica -> !actions.has(REBUILD_BY_REASSIGNMENT, replica))
+            .filter(replica -> !actions.has(START_BROKER, replica))
+            .ifPresent(replica -> actions.add(CATCH_UP, replica, List.of()));
+      }
+    }
+  }
+}

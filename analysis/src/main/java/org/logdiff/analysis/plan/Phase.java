@@ -1,0 +1,30 @@
+package org.logdiff.analysis.plan;
+
+/** The parts of a plan, in the order in which they are carried out. */
+public enum Phase {
+  KEEP_STOPPED,
+  COPY_AGAIN,
+  MOVE_LEADERSHIP,
+  DECIDE,
+  PRESERVE,
+  EXPORT,
+  REPAIR_FILES,
+  CATCH_UP,
+  /** Where the correct replicas first have to rejoin the ISR. */
+  MOVE_LEADERSHIP_AFTER_CATCH_UP,
+  REBUILD,
+  START,
+  WRITE,
+  FINISH,
+  REMARKS;
+
+  /** Whether its actions make one step. */
+  boolean isOneStep() {
+    return this == PRESERVE || this == FINISH;
+  }
+
+  /** Whether it is to be done at once, before anything is repaired. */
+  public boolean isUrgent() {
+    return compareTo(PRESERVE) <= 0;
+  }
+}

@@ -1,0 +1,166 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
+import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
+import static org.logdiff.analysis.plan.ClusterAction.WRITE_TOMBSTONES;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.report.Finding;
+
+/**
+ * Makes one plan of what the partitions need: those that need the same of the same broker share an
+ * action, so that there is one reassignment or one restart for each broker.
+ */
+public final class Planner {
+  private final List<Action> actions;
+
+  /** By name, the brokers that are stopped, or have to be for some of their files. */
+  private final Set<String> stopped = new HashSet<>();
+
+  private Planner(List<Action> ofPartitions) {
+    actions = merged(ofPartitions);
+    for (Action action : actions) {
+      if (action.type() == START_BROKER
+          || (action.type() == REBUILD_BY_REASSIGNMENT
+              && action.targets().stream()
+                  .anyMatch(target -> target.assessment().isStopped(target.replica())))) {
+        stopped.add(action.broker().name());
+      }
+    }
+  }
+
+  public static Plan of(List<Assessment> partitions) {
+    List<Action> actions = new ArrayList<>();
+    for (Assessment partition : partitions) {
+      actions.addAll(new PartitionPlanner(partition).actions());
+    }
+    return actions.isEmpty() ? Plan.NONE : new Planner(actions).plan();
+  }
+
+  public static Plan of(Assessment partition) {
+    return of(List.of(partition));
+  }
+
+  private static List<Action> merged(List<Action> actions) {
+    Map<String, List<Action>> alike = new LinkedHashMap<>();
+    for (Action action : actions) {
+      String key = action.phase().name() + " " + action.type().name() + " " + nameOf(action);
+      alike.computeIfAbsent(key, any -> new ArrayList<>()).add(action);
+    }
+    return alike.values().stream()
+        .map(
+            same ->
+                new Action(
+                    same.get(0).type(),
+                    same.get(0).phase(),
+                    same.get(0).broker(),
+                    same.stream().flatMap(action -> action.targets().stream()).toList()))
+        .toList();
+  }
+
+  private static String nameOf(Action action) {
+    return action.broker() == null ? "" : action.broker().name();
+  }
+
+  private Plan plan() {
+    List<Action> sorted = new ArrayList<>(actions);
+    sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
+    sorted.sort(
+        Comparator.comparing(Action::phase)
+            .thenComparing(action -> action.type().getClass().getName())
+            .thenComparingInt(action -> ((Enum<?>) action.type()).ordinal())
+            // A stopped broker that is back lets the ISR do without the next one.
+            .thenComparing(action -> !stopped.contains(nameOf(action)))
+            .thenComparing(Planner::nameOf));
+    List<Plan.Step> steps = new ArrayList<>();
+    for (int i = 0; i < sorted.size(); ) {
+      Action first = sorted.get(i);
+      List<Action> together =
+          first.phase().isOneStep()
+              ? sorted.stream().filter(action -> action.phase() == first.phase()).toList()
+              : List.of(first);
+      steps.add(
+          first.type() == REBUILD_BY_REASSIGNMENT
+              ? rebuild(first)
+              : new Plan.Step(together, List.of()));
+      i += together.size();
+    }
+    return new Plan(steps);
+  }
+
+  /** A rebuild on its disk ends with its start. */
+  private boolean isRebuilt(Broker broker) {
+    return actions.stream()
+        .anyMatch(
+            action ->
+                action.type() == REBUILD_BY_REASSIGNMENT && nameOf(action).equals(broker.name()));
+  }
+
+  /** A reassignment while the broker is stopped repairs nothing: it starts on its old directory. */
+  private Plan.Step rebuild(Action byReassignment) {
+    boolean isStopped = stopped.contains(nameOf(byReassignment));
+    List<Action> ways = new ArrayList<>();
+    if (!isStopped) {
+      ways.add(byReassignment);
+    }
+    addAs(ways, byReassignment, REBUILD_ON_DISK, target -> true);
+    if (!isStopped) {
+      addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);
+    }
+    addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);
+    return new Plan.Step(ways.subList(0, 1), ways.subList(1, ways.size()));
+  }
+
+  private static void addAs(
+      List<Action> ways, Action rebuild, ActionType type, Predicate<Target> isRepaired) {
+    List<Target> targets =
+        rebuild.targets().stream()
+            .filter(isRepaired)
+            .map(target -> target.as(rebuild.type(), type))
+            .map(target -> type == WRITE_TOMBSTONES ? ofDeletedKeys(target) : target)
+            .toList();
+    if (!targets.isEmpty()) {
+      ways.add(new Action(type, rebuild.phase(), rebuild.broker(), targets));
+    }
+  }
+
+  private static Target ofDeletedKeys(Target rebuilt) {
+    return new Target(
+        rebuilt.assessment(),
+        rebuilt.replica(),
+        rebuilt.findings().stream().filter(finding -> finding.key() != null).toList(),
+        List.of(),
+        rebuilt.preconditions());
+  }
+
+  private static boolean isRepairedByTombstones(Target target) {
+    Assessment assessment = target.assessment();
+    Set<String> deleted =
+        assessment.deletedKeys().stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    return !assessment.isInternal()
+        && !assessment.hasUnlistedFindings()
+        && !deleted.isEmpty()
+        && assessment.allFindings().stream()
+            .filter(finding -> target.replica().name().equals(finding.replica()))
+            .filter(KindMeaning::asksWhoIsCorrect)
+            .allMatch(finding -> deleted.contains(finding.fingerprint()));
+  }
+
+  private static boolean mayBeTheOnlyReplica(Target target) {
+    return !target.assessment().isCompared()
+        && !target.assessment().placement().isKnown()
+        && target.findings().stream().allMatch(FindingActions::isSalvageable);
+  }
+}

@@ -1,0 +1,39 @@
+package org.logdiff.analysis.plan;
+
+import java.util.Locale;
+
+/**
+ * What the evidence cannot prove, since the cluster goes on: the operator checks it at the time.
+ */
+public enum Precondition {
+  /** The cluster and the topic are those of the evidence. */
+  SAME_TOPIC_ID,
+  /** The partition is assigned to just the brokers that the action lists. */
+  REPLICAS_AS_LISTED,
+  NEW_LEADER_IN_ISR,
+  ALL_REPLICAS_IN_ISR,
+  COPIES_SAVED,
+  /** The replicas were not compared, and a comparison finds nothing against the leader. */
+  SOURCE_COMPARED,
+  SOURCE_LEADS,
+  /** Without the replica, the ISR still has min.insync.replicas members. */
+  MIN_ISR_HOLDS,
+  BROKER_RUNS,
+  /** Between the two reassignments: the broker has deleted its directory. */
+  DIRECTORY_DROPPED,
+  BROKER_STOPPED,
+  /** Before it starts without its directory (KIP-966). */
+  NOT_IN_ISR_OR_ELR,
+  WRITERS_STOPPED,
+  KEYS_NOT_WRITTEN_SINCE,
+  OPEN_ON_ALL_REPLICAS,
+  LISTED_AS_HANGING,
+  /** The node is an observer, or a majority of the voters runs without it. */
+  QUORUM_RUNS_WITHOUT_NODE,
+  COMPARISON_CLEAN;
+
+  /** As in {@code source-leads}. It is public, and never changes. */
+  public String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,60 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.KeyEvidence;
+
+/**
+ * The part of an action that concerns one partition, or the files of a log dir itself.
+ *
+ * @param replica that it is done to; null if it is done to the partition
+ * @param findings that it is done for
+ * @param files relative to the log dir, as in {@code foo-0/leader-epoch-checkpoint}
+ * @param preconditions those of the action's type, and what this partition needs beyond them
+ */
+public record Target(
+    Assessment assessment,
+    AssessedReplica replica,
+    List<Finding> findings,
+    List<String> files,
+    List<Precondition> preconditions) {
+
+  /** As in {@code foo-0}. */
+  public String partition() {
+    return assessment.partition();
+  }
+
+  /** Those that a rebuild copies from. Empty if the replicas were not compared. */
+  public List<AssessedReplica> sources() {
+    return assessment.correct();
+  }
+
+  /** Who is to lead, and the lists for reassignments. */
+  public Leaders leaders() {
+    return new Leaders(assessment);
+  }
+
+  /** Of its findings, each once. */
+  public List<KeyEvidence> keys() {
+    return findings.stream().map(Finding::key).filter(Objects::nonNull).distinct().toList();
+  }
+
+  /** The same for another type of action. */
+  Target as(ActionType from, ActionType to) {
+    return new Target(
+        assessment,
+        replica,
+        findings,
+        files,
+        Stream.concat(
+                preconditions.stream()
+                    .filter(each -> !from.preconditions().contains(each))
+                    .filter(each -> to instanceof ClusterAction),
+                to.preconditions().stream())
+            .toList());
+  }
+}

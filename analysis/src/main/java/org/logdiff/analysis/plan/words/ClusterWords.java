@@ -1,0 +1,329 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
+import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
+import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
+import static org.logdiff.analysis.plan.Precondition.LISTED_AS_HANGING;
+import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
+import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
+import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.RecordAtRisk;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
+
+/** The words for what is done to the replicas of partitions. */
+record ClusterWords(Subject subject) {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+
+  Advice of(ClusterAction type) {
+    return switch (type) {
+      case KEEP_STOPPED -> keepStopped();
+      case COPY_AGAIN -> copyAgain();
+      case MOVE_LEADERSHIP -> new RebuildWords(subject).moveLeadership();
+      case DECIDE -> decide();
+      case COMPARE_FIRST ->
+          new AdviceBuilder("Compare " + subject.partitions() + " with the other replicas")
+              .say(
+                  "One replica does not show which is correct. Give the log dirs of all brokers, and follow the plan that the comparison prints. If it finds nothing against the others, go on here.",
+                  compare())
+              .build();
+      case COMPLETE_EVIDENCE ->
+          new AdviceBuilder("Supply what was not examined of " + subject.partitions())
+              .say(
+                  "A replica that was not examined whole is not called correct. The report lists what was missing; supply it, and compare again.")
+              .build();
+      case PAUSE_COMPACTION ->
+          new AdviceBuilder("Pause compaction of " + subject.topics())
+              .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
+              .say(
+                  "Set both compaction lags. A longer delete.retention.ms would not keep what has its delete horizon already.",
+                  TOOLS.pauseCompaction(subject.topicNames()))
+              .risk("The logs grow while compaction is paused.");
+      case SAVE_COPIES ->
+          new AdviceBuilder("Copy all replicas" + ofPartitions())
+              .say(
+                  "On each broker, and on a stopped one before it starts, copy "
+                      + subject.one("the directory", "the directories")
+                      + ". A slim copy is no backup.",
+                  BrokerFiles.copy(subject.directories()))
+              .build();
+      case EXPORT_RECORDS -> exportRecords();
+      case CATCH_UP -> catchUp();
+      case WIDEN_ISR ->
+          new AdviceBuilder("Get another replica of " + subject.partitions() + " into the ISR")
+              .say(
+                  "A rebuild would leave fewer in-sync replicas than min.insync.replicas, and producers with acks=all would fail. While a correct replica leads, start the broker that is out of the ISR, or add a replica on another broker. Then run logdiff again, for the new lists of replicas.")
+              .say(
+                  "If there is no other broker, lower min.insync.replicas of the topic until the rebuild is done.")
+              .build();
+      case REBUILD_BY_REASSIGNMENT -> new RebuildWords(subject).byReassignment();
+      case REBUILD_ON_DISK -> new RebuildWords(subject).onDisk();
+      case START_BROKER -> start();
+      case WRITE_TOMBSTONES ->
+          new AdviceBuilder("Write the lost tombstones of " + subject.partitions() + " again")
+              .say(
+                  "Kafka has no conditional write. "
+                      + subject.checks(WRITERS_STOPPED)
+                      + " Then run logdiff again with --remedy-script FILE, and look through the keys in that file.")
+              .say(
+                  subject.checks(SAME_TOPIC_ID, ALL_REPLICAS_IN_ISR, KEYS_NOT_WRITTEN_SINCE)
+                      + " The script does that by itself when you run it, and stops otherwise.")
+              .risk("A value that is written between the check and the tombstone is deleted too.");
+      case CHOOSE_VALUES ->
+          new AdviceBuilder(
+                  "Have the application's owner write the disputed keys of "
+                      + subject.partitions()
+                      + " again")
+              .say(
+                  "This needs no answer to which replica is correct. Run logdiff again with --disputed-keys FILE, which lists each key with what every replica has.")
+              .say(
+                  subject.checks(COPIES_SAVED, ALL_REPLICAS_IN_ISR)
+                      + " Then the owner chooses a value or a tombstone for each key, and writes it. All replicas agree on these keys from then on.")
+              .say(
+                  subject.findings().stream().allMatch(finding -> finding.key() != null)
+                      ? ""
+                      : "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
+              .build();
+      case CHOOSE_REPLICA -> chooseReplica();
+      case ABORT_TRANSACTION -> abort();
+      case COMPARE ->
+          new AdviceBuilder("Compare again")
+              .say("Take new copies when all replicas are in the ISR.", compare())
+              .build();
+      case RESUME_COMPACTION -> resume();
+      case RESTORE_PREFERRED_LEADERS -> new RebuildWords(subject).restorePreferredLeaders();
+    };
+  }
+
+  private String ofPartitions() {
+    return subject.directories().isEmpty() ? "" : " of " + subject.partitions();
+  }
+
+  private Command compare() {
+    return Command.of("logdiff DIR DIR...")
+        .and(subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList());
+  }
+
+  private Advice keepStopped() {
+    boolean mayRun =
+        subject.findings().stream()
+            .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START);
+    String onlyHere = subject.partitions(target -> target.replica().is(ReplicaState.ONLY_COPY));
+    String behind =
+        subject.partitions(
+            target ->
+                target.findings().stream()
+                    .anyMatch(finding -> KindMeaning.of(finding).isOfReplicaBehind()));
+    return new AdviceBuilder(
+            "Do not start " + (mayRun ? "or restart " : "") + subject.broker() + " yet")
+        .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
+        .say(
+            onlyHere.isEmpty()
+                ? ""
+                : "Its start destroys records of " + onlyHere + " that the leader does not have.")
+        .say(
+            behind.isEmpty()
+                ? ""
+                : "It would not get all tombstones and markers of "
+                    + behind
+                    + " that it has missed. If it is in the ISR, its copy was only older than the others: leave it running, and take new copies.")
+        .build();
+  }
+
+  private Advice copyAgain() {
+    List<String> files =
+        subject.targets().stream()
+            .flatMap(
+                target ->
+                    target.findings().stream()
+                        .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
+                        .flatMap(finding -> finding.exhibits().stream().limit(1))
+                        .map(
+                            end ->
+                                "%s/%s has %d bytes here"
+                                    .formatted(
+                                        target.partition(),
+                                        end.file().getFileName(),
+                                        end.position() + end.length())))
+            .distinct()
+            .toList();
+    return new AdviceBuilder("See whether the files of " + subject.broker() + " were copied whole")
+        .say(
+            "If these are copies, compare the names and sizes of the files"
+                + ofPartitions()
+                + " with the broker's own"
+                + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
+                + ". Copy again what differs, if possible while the broker is stopped, and run logdiff again. Do nothing to the broker before.")
+        .say(
+            subject.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy)
+                ? "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows."
+                : "")
+        .build();
+  }
+
+  private Advice decide() {
+    List<Premises.Question> questions =
+        subject.targets().stream().flatMap(each -> each.assessment().question().stream()).toList();
+    List<String> options =
+        questions.stream().flatMap(each -> each.options().stream()).distinct().sorted().toList();
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            "Decide "
+                + subject.partitions()
+                + " with "
+                + Words.and(options)
+                + ", if you know the answer");
+    advice.say(questions.get(0).text());
+    questions.stream()
+        .flatMap(question -> question.howToFindOut().stream())
+        .distinct()
+        .forEach(advice::say);
+    return advice
+        .say(
+            "Then compare again, and follow the new plan. Rebuild no replica before: the better data may be lost with it.")
+        .risk("An answer that is not true can make a wrong replica look correct.");
+  }
+
+  private Advice exportRecords() {
+    return new AdviceBuilder("Export the records that only " + subject.broker() + " has")
+        .say(
+            "Read them from its log dir, or from the copy.",
+            subject.targets().stream()
+                .map(
+                    target ->
+                        export(target)
+                            .and("--isolation read_uncommitted")
+                            .and(
+                                target.findings().stream()
+                                    .map(Finding::offset)
+                                    .filter(Objects::nonNull)
+                                    .sorted()
+                                    .limit(1)
+                                    .map(first -> "--offsets " + first + "..")
+                                    .toList())
+                            .and("--out " + Shell.path(target.partition() + ".jsonl")))
+                .toList())
+        .say("Ask the application's owner which of them are still wanted, and write these again.")
+        .risk("A record that is written again supersedes newer ones of its key.");
+  }
+
+  static Command export(Target target) {
+    return Command.of(
+        "logdiff export " + BrokerFiles.LOG_DIR, "-p " + Shell.word(target.partition()));
+  }
+
+  private Advice catchUp() {
+    String broker = subject.broker();
+    long untilMs =
+        subject.targets().stream()
+            .flatMap(target -> target.assessment().needed().stream())
+            .filter(record -> record.needs().stream().anyMatch(n -> n.replica().equals(broker)))
+            .mapToLong(RecordAtRisk::earliestRemovalMs)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return new AdviceBuilder("Let " + broker + " catch up with " + subject.partitions())
+        .say(
+            "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
+            TOOLS.describe(subject.topicNames()))
+        .risk(
+            untilMs == Long.MAX_VALUE
+                ? null
+                : "Unless compaction is paused, the others may remove what it needs from "
+                    + Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS)
+                    + " on.");
+  }
+
+  private Advice start() {
+    boolean truncates =
+        subject.targets().stream().anyMatch(each -> each.replica().is(ReplicaState.ONLY_COPY));
+    return new AdviceBuilder("Start " + subject.broker())
+        .say(
+            "Replay its start first, with the other nodes' log dirs after --beside. The replay must name nothing but what you have accepted above.",
+            Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+        .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
+        .risk(
+            truncates
+                ? "It truncates what the leader lacks. Compare again before it leads: its cleaner may have removed older values because of these records."
+                : null);
+  }
+
+  private Advice chooseReplica() {
+    return new AdviceBuilder("Choose which replica of " + subject.partitions() + " to keep")
+        .say(
+            "No replica is known to be correct, and writing keys again does not repair this. "
+                + subject.checks(COPIES_SAVED)
+                + " Then list what each replica has that the others lack.",
+            subject.targets().stream()
+                .map(target -> export(target).and("--not-on OTHER_DIR..."))
+                .toList())
+        .say(
+            "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.")
+        .say(
+            subject.targets().stream().allMatch(target -> target.assessment().isInternal())
+                ? "Write nothing to Kafka's own topics by hand. Set lost group offsets with kafka-consumer-groups.sh --reset-offsets."
+                : "Write again what is still wanted of the others' records.")
+        .risk("What only the other replicas have is gone from the cluster afterwards.");
+  }
+
+  private Advice abort() {
+    List<Command> find = new ArrayList<>();
+    List<Command> abort = new ArrayList<>();
+    for (Target target : subject.targets()) {
+      TopicPartition partition = target.assessment().topicPartition().orElseThrow();
+      find.add(TOOLS.findHanging(partition.topic(), partition.partition()));
+      target.findings().stream()
+          .map(finding -> TOOLS.abort(partition.topic(), partition.partition(), finding.offset()))
+          .forEach(abort::add);
+    }
+    return new AdviceBuilder(
+            "Abort the open transaction in " + subject.partitions() + ", if it hangs")
+        .say(
+            subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
+                + " If another replica has its marker, or none of its data, abort nothing.")
+        .say(
+            "A running transaction ends by itself, after transaction.timeout.ms at the latest. "
+                + subject.checks(LISTED_AS_HANGING),
+            find)
+        .say("Only then abort it.", abort)
+        .risk(
+            "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first.");
+  }
+
+  private Advice resume() {
+    Map<Map<String, String>, List<String>> topicsByLags =
+        subject.targets().stream()
+            .collect(
+                Collectors.groupingBy(
+                    target -> target.assessment().lagsBeforePause(),
+                    LinkedHashMap::new,
+                    Collectors.mapping(each -> each.assessment().topic(), Collectors.toList())));
+    return new AdviceBuilder("Resume compaction")
+        .say(
+            subject.checks(COMPARISON_CLEAN)
+                + " Then undo the pause. Where you have noted down other values, set those.",
+            topicsByLags.entrySet().stream()
+                .map(
+                    same ->
+                        TOOLS.resumeCompaction(
+                            same.getValue().stream().distinct().toList(), same.getKey()))
+                .toList())
+        .risk("What a replica still lacks then can be lost for good.");
+  }
+}

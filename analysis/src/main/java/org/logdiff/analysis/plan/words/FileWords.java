@@ -1,0 +1,238 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+import static org.logdiff.analysis.plan.Precondition.QUORUM_RUNS_WITHOUT_NODE;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.slim.SlimCopies;
+
+/** The words for what is done to the files of a stopped broker. */
+record FileWords(Subject subject) {
+  private static final String KEEP_METADATA =
+      "Do not clear __cluster_metadata-0 or format a node to make it start: it may be the last copy of the metadata.";
+  private static final String WRITE_TOPIC_ID =
+      "Copy partition.metadata from another replica of the topic, or write its two lines: 'version: 0' and 'topic_id: ID'.";
+
+  Advice of(FileAction type) {
+    String broker = subject.broker();
+    return switch (type) {
+      case RESTORE_QUORUM -> restoreQuorum();
+      case REPLACE_METADATA_LOG ->
+          new AdviceBuilder("Replace the metadata log of " + broker + " with the latest intact one")
+              .say(
+                  subject.checks(QUORUM_RUNS_WITHOUT_NODE)
+                      + " If it is the only voter, the cluster has no controller meanwhile.",
+                  KafkaTools.WITH_VARIABLES.describeQuorum())
+              .say(
+                  "Find the latest intact copy: logdiff start names it, with the other controllers and brokers after --beside. Stop that node while you copy.")
+              .say(
+                  subject.checks(BROKER_STOPPED)
+                      + " In its __cluster_metadata-0, replace all files but quorum-state with those of that copy.")
+              .say(
+                  "If no node and no backup has one, the topics must be created again over their directories; see docs/start.md.")
+              .risk(
+                  KEEP_METADATA
+                      + " An observer would only fetch it again, but a voter without it can elect a leader that lacks topics.");
+      case REPLACE_METADATA_SNAPSHOT ->
+          stopped("Replace the damaged metadata snapshot of " + broker)
+              .say(
+                  "Keep a copy of it, and put the snapshot of the same name from another controller or broker in its place.")
+              .risk(
+                  "Do not only remove it while the log begins at its offset: it holds all that came before.");
+      case MOVE_METADATA_SNAPSHOT ->
+          move(
+                  "Move the damaged metadata snapshot of " + broker + " away",
+                  "The log reaches back far enough to do without it. Move only this file.")
+              .build();
+      case MOVE_QUORUM_STATE ->
+          move("Move quorum-state of " + broker + " away", "It is written anew.")
+              .say(
+                  "A voter forgets its last vote with it. "
+                      + subject.checks(QUORUM_RUNS_WITHOUT_NODE)
+                      + " Otherwise start it while the other voters are stopped.")
+              .build();
+      case MOVE_BOOTSTRAP_CHECKPOINT ->
+          move(
+                  "Move bootstrap.checkpoint of " + broker + " away",
+                  "Only a quorum that has never run needs it. Move it if the metadata log has records.")
+              .build();
+      case WRITE_CLUSTER_ID ->
+          stopped("Find out why " + broker + " has another cluster id than the voters")
+              .say(
+                  "Do not format or clear it. See first whether its settings name the right controllers, and whether this volume is the right one.")
+              .say(
+                  "If both are right, write the voters' cluster.id into meta.properties of each of its log dirs.")
+              .risk("Directories of topics that the voters do not have become stray.");
+      case WRITE_META_PROPERTIES ->
+          stopped("Write meta.properties of " + broker + " again")
+              .say(
+                  "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
+              .build();
+      case MOVE_FOREIGN_DIRECTORY ->
+          move("Move " + files() + " out of the log dir of " + broker, "It is no partition.")
+              .build();
+      case MOVE_DUPLICATE_DIRECTORY ->
+          stopped("Keep one directory of each partition on " + broker + ", and save the other")
+              .say(
+                  "The finding says which was in use last. That one stays, as the other replicas follow its leader epochs. Move the other out of its log dir.",
+                  BrokerFiles.moveAway(
+                      subject.files().isEmpty() ? subject.directories() : subject.files()))
+              .say(
+                  "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export, and write again what is still wanted.")
+              .build();
+      case MOVE_FUTURE_DIRECTORY ->
+          move(
+                  "Move the -future directory of " + broker + " away",
+                  "Leave the replica itself where it is.")
+              .build();
+      case MOVE_DIRECTORY_OF_OTHER_TOPIC ->
+          stopped("Move the directory with the wrong topic id on " + broker + " away")
+              .say(
+                  "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
+              .build();
+      case MOVE_CHECKPOINT ->
+          move("Move " + files() + " of " + broker + " away", "It is written anew.")
+              .risk(
+                  "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
+      case CORRECT_LOG_START ->
+          stopped("Correct the stored log start of " + subject.partitions() + " on " + broker)
+              .say(
+                  "If the records were not meant to be deleted, correct the partition's line in log-start-offset-checkpoint.")
+              .build();
+      case WRITE_PARTITION_METADATA ->
+          stopped("Write partition.metadata of " + subject.partitions() + " on " + broker)
+              .say(
+                  "If this is a copy, see first whether the broker's own file is sound. If the records are of an earlier topic of that name, do nothing.")
+              .say(WRITE_TOPIC_ID)
+              .risk("Do not only delete the file: the directory would be taken for stray.");
+      case RESTORE_MISSING_FILES ->
+          stopped("Give " + broker + " the records of " + subject.partitions() + " back")
+              .say(
+                  "Put the directory or its missing files back, if they were moved away or are in a backup. If they are in another log dir, give that one to logdiff too.")
+              .say(
+                  "Otherwise start the brokers that have these records first, and this one only when one of them is the leader.",
+                  KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
+              .say(
+                  "If a partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.")
+              .say("If no replica has the records, they are lost: tell the topic's consumers.")
+              .build();
+      case MOVE_CLEAN_SHUTDOWN_FILE ->
+          move(
+                  "If the records cannot be put back, make " + broker + " leave the ELR",
+                  "Without .kafka_cleanshutdown the broker leaves every ELR, and recovers all logs. By the replay, no other partition loses records or its last eligible leader.")
+              .build();
+      case RESTORE_STRAY_DIRECTORY ->
+          new AdviceBuilder("Keep " + files() + " on " + broker + ", and put it back if needed")
+              .say("If a leader has the records, the broker copies them by itself.")
+              .say(
+                  "If none has: "
+                      + subject.checks(BROKER_STOPPED)
+                      + " Move the directory in use out of the log dir, and give this one its name. "
+                      + WRITE_TOPIC_ID)
+              .build();
+      case SAVE_DISCARDED_DIRECTORIES ->
+          new AdviceBuilder("If the deletion was not meant, save the directories on " + broker)
+              .say(
+                  "Copy the directories that the finding lists out of the log dir before the broker starts. If the deletion was meant, only start it.")
+              .build();
+      case RECREATE_TOPICS ->
+          new AdviceBuilder("If the topics on " + broker + " are still wanted, create them again")
+              .say(
+                  "Do not delete their directories. logdiff export reads the records from there without any broker.")
+              .say(
+                  "To have them served, start the broker and create each topic again: the same partitions, one replica on the broker that has the directory, and retention.ms=-1.")
+              .say(
+                  "Stop the broker. Move each new, empty directory out of the log dir, put the old one in its place under its name, and copy the new partition.metadata into it.")
+              .say("Run logdiff start again, and start the broker.")
+              .risk(
+                  "The old batches keep their leader epochs and producer ids. Copy the records into a fresh topic before you add replicas or producers.");
+      case SALVAGE ->
+          stopped(
+                  "If no other replica has the records, salvage "
+                      + subject.partitions()
+                      + " on "
+                      + broker)
+              .say(
+                  "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. Other replicas after --beside fill holes.",
+                  subject.directories().stream()
+                      .map(
+                          name ->
+                              Command.of(
+                                  "logdiff salvage " + BrokerFiles.LOG_DIR,
+                                  "-p " + Shell.word(name),
+                                  "--out \"${BACKUP_DIR:?}\"/" + Shell.word("salvaged/" + name)))
+                      .toList())
+              .build();
+      case MOVE_PRODUCER_SNAPSHOT ->
+          move(
+                  "Move the wrong producer snapshot of " + subject.partitions() + " away",
+                  "The broker then reads the log from the snapshot before.")
+              .say(
+                  "If there is none before it, move .kafka_cleanshutdown away too. Otherwise the broker forgets all producers and open transactions of the partition.")
+              .build();
+      case REBUILD_INDEXES ->
+          move(
+                  "Have " + broker + " rebuild indexes of " + subject.partitions(),
+                  "Without its .index, the broker recovers a segment and builds all its indexes anew.")
+              .risk(
+                  "Recovery truncates a log at damage. A .timeindex or .txnindex that is moved away alone is not built anew.");
+      case REBUILD_LEADER_EPOCHS ->
+          move(
+                  "Have " + broker + " rebuild the leader epochs of " + subject.partitions(),
+                  "Move all of these files, as far as they are there. With the recovery point left in place, the broker notes older epochs wrongly.")
+              .risk(
+                  "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
+    };
+  }
+
+  private AdviceBuilder stopped(String title) {
+    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
+  }
+
+  private AdviceBuilder move(String title, String why) {
+    return stopped(title).say(why, BrokerFiles.moveAway(subject.files()));
+  }
+
+  private String files() {
+    return subject.files().isEmpty() ? "the files" : Subject.few(subject.files(), "entries");
+  }
+
+  private Advice restoreQuorum() {
+    AdviceBuilder advice =
+        new AdviceBuilder("Give the voters the latest metadata log, and their ids")
+            .say("Stop all nodes.");
+    List<Hazard.Restore> restores =
+        subject.findings().stream()
+            .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
+            .map(Hazard::restore)
+            .filter(Objects::nonNull)
+            .limit(1)
+            .toList();
+    for (Hazard.Restore restore : restores) {
+      if (restore.from() != null) {
+        advice
+            .say(
+                "Give every other node to logdiff start too, in case one has a later copy. If topics that you need were created since the loss, stop here: the next step drops them from the metadata.")
+            .say(
+                "On the nodes of %s, replace all files but quorum-state with those of %s, the latest copy."
+                    .formatted(
+                        Words.and(
+                            restore.to().stream()
+                                .map(path -> Shell.path(SlimCopies.originalOf(path)))
+                                .toList()),
+                        Shell.path(SlimCopies.originalOf(restore.from()))));
+      }
+      if (!restore.identities().isEmpty()) {
+        advice.say("In meta.properties, set " + Words.and(restore.identities()) + ".");
+      }
+    }
+    return advice
+        .say("Run logdiff start --beside again for each node, and start the voters first.")
+        .risk(KEEP_METADATA);
+  }
+}

@@ -1,0 +1,162 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.format.TopicPartition;
+
+/** Command lines for the tools of Kafka 3.x and 4.x. */
+public final class KafkaTools {
+  /** The cluster is named by BOOTSTRAP_SERVER, and the client's properties by COMMAND_CONFIG. */
+  public static final KafkaTools WITH_VARIABLES =
+      new KafkaTools("\"$BOOTSTRAP_SERVER\"", "\"${COMMAND_CONFIG:-/dev/null}\"");
+
+  /** For the commands that the library hands out. */
+  public static final KafkaTools WITH_PLACEHOLDER = new KafkaTools("HOST:PORT", null);
+
+  /** Both are set, since the least may not exceed the greatest, wherever that is set. */
+  private static final List<String> LAGS =
+      List.of("min.compaction.lag.ms", "max.compaction.lag.ms");
+
+  private final String server;
+  private final String properties;
+
+  private KafkaTools(String server, String properties) {
+    this.server = server;
+    this.properties = properties;
+  }
+
+  private Command tool(String name, String propertiesOption) {
+    Command command = Command.of(name + ".sh", "--bootstrap-server " + server);
+    return properties == null ? command : command.and(propertiesOption + " " + properties);
+  }
+
+  private Command tool(String name) {
+    return tool(name, "--command-config");
+  }
+
+  /** Shows topic ids, leaders, replicas, ISR and ELR. Its option takes a regular expression. */
+  public Command describe(Collection<String> topics) {
+    return tool("kafka-topics").and("--describe", "--topic " + Shell.word(pattern(topics)));
+  }
+
+  private static String pattern(Collection<String> names) {
+    return names.stream()
+        .map(name -> name.replaceAll("[^\\w-]", "\\\\$0"))
+        .collect(Collectors.joining("|"));
+  }
+
+  public Command describeConfig(Collection<String> topics) {
+    return forEach(topics, "--describe", List.of());
+  }
+
+  public Command pauseCompaction(Collection<String> topics) {
+    Map<String, String> lags = new LinkedHashMap<>();
+    LAGS.forEach(name -> lags.put(name, Long.toString(KafkaCommands.NO_CLEANING_MS)));
+    return alterConfig(topics, lags, List.of());
+  }
+
+  /**
+   * @param before by name, those of the two lags that the topics had
+   */
+  public Command resumeCompaction(Collection<String> topics, Map<String, String> before) {
+    return alterConfig(
+        topics, before, LAGS.stream().filter(name -> !before.containsKey(name)).toList());
+  }
+
+  /**
+   * @param set values by name
+   * @param deleted names
+   */
+  public Command alterConfig(
+      Collection<String> topics, Map<String, String> set, Collection<String> deleted) {
+    List<String> changes = new ArrayList<>();
+    if (!set.isEmpty()) {
+      changes.add("--add-config");
+      changes.add(
+          Shell.word(
+              set.entrySet().stream()
+                  .map(entry -> entry.getKey() + "=" + entry.getValue())
+                  .collect(Collectors.joining(","))));
+    }
+    if (!deleted.isEmpty()) {
+      changes.add("--delete-config " + String.join(",", deleted));
+    }
+    return forEach(topics, "--alter", changes);
+  }
+
+  /** kafka-configs.sh takes one topic at a time. */
+  private Command forEach(Collection<String> topics, String mode, List<String> rest) {
+    List<String> names = topics.stream().map(Shell::word).toList();
+    Command one =
+        tool("kafka-configs")
+            .and(mode, "--entity-type topics")
+            .and("--entity-name " + (names.size() == 1 ? names.get(0) : "\"$topic\""))
+            .and(rest);
+    return names.size() == 1
+        ? one
+        : Command.of("for topic in").and(names).and("; do").and(one.parts()).and("; done");
+  }
+
+  /** Writes the file that a reassignment and an election take. */
+  Command writeAssignment(String file, Map<TopicPartition, List<Integer>> replicas) {
+    List<String> entries = new ArrayList<>();
+    replicas.forEach(
+        (partition, nodes) ->
+            entries.add(
+                Shell.quoted(
+                    "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":%s}"
+                        .formatted(
+                            entries.isEmpty() ? "" : ",",
+                            partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
+                            partition.partition(),
+                            nodes.toString().replace(" ", "")))));
+    return Command.of("echo", "'{\"version\":1,\"partitions\":['")
+        .and(entries)
+        .and("']}' >" + file);
+  }
+
+  /** Without --additional the tool refuses while any other partition is being reassigned. */
+  Command reassign(String file) {
+    return tool("kafka-reassign-partitions")
+        .and("--execute --additional", "--reassignment-json-file " + file);
+  }
+
+  /** Up to Kafka 4.1 this tool knows its properties as --admin.config only. */
+  Command electPreferred(String file) {
+    return tool("kafka-leader-election", "--admin.config")
+        .and("--election-type preferred", "--path-to-json-file " + file);
+  }
+
+  /** Prints those of the partitions of which a broker has a directory. */
+  Command listDirectories(int nodeId, Collection<TopicPartition> partitions) {
+    return tool("kafka-log-dirs")
+        .and("--describe", "--broker-list " + nodeId)
+        .and("| grep -oE")
+        .and(
+            Shell.quoted(
+                "\"(" + pattern(partitions.stream().map(Object::toString).toList()) + ")\""));
+  }
+
+  Command describeQuorum() {
+    return tool("kafka-metadata-quorum").and("describe --replication");
+  }
+
+  public Command findHanging(String topic, int partition) {
+    return tool("kafka-transactions")
+        .and("find-hanging", "--topic " + Shell.word(topic), "--partition " + partition);
+  }
+
+  /**
+   * @param startOffset of the transaction's first record
+   */
+  public Command abort(String topic, int partition, long startOffset) {
+    return tool("kafka-transactions")
+        .and("abort", "--topic " + Shell.word(topic), "--partition " + partition)
+        .and("--start-offset " + startOffset);
+  }
+}

@@ -1,0 +1,121 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.List;
+import org.logdiff.analysis.plan.Note;
+
+/** The words for what is only to be looked at or found out. */
+record NoteWords(Subject subject) {
+
+  Advice of(Note note) {
+    String broker = subject.broker();
+    String partitions = subject.partitions();
+    return switch (note) {
+      case RUN_START ->
+          note(
+              "See what logdiff start says of " + broker,
+              "It replays the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
+      case FIND_METADATA ->
+          note(
+              "Look for a metadata log that has the topics of " + broker,
+              "It may be in metadata.log.dir, on a controller, on another broker or in a backup. If this is a copy, see whether it was left out. Give it to logdiff start with --beside: restoring it brings back all topics with their settings.",
+              "Do not delete the topics' directories. They survive a start as -stray.");
+      case USE_LAST_RELEASE ->
+          note(
+              "Start " + broker + " with the Kafka release that has run last",
+              "An older release cannot read newer metadata. Before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
+              "After raising it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
+      case COPY_WHEN_STOPPED ->
+          note(
+              "If " + broker + " was copied while it ran, or only in part, copy it again",
+              "If the broker's own files are like this, it puts them right when it starts. Let it catch up from another replica before it leads. Where its log has lost records that you did not remove, check its disk.");
+      case KEEP_UNCOMMITTED_TAIL ->
+          new AdviceBuilder(
+                  "If records written with acks=1 matter, copy "
+                      + partitions
+                      + " before "
+                      + broker
+                      + " starts")
+              .say(
+                  "They were never committed, and the broker truncates them. It is safe to start.",
+                  BrokerFiles.copy(subject.directories()))
+              .build();
+      case KEEP_COMMITTED_TRANSACTION ->
+          new AdviceBuilder("Do not abort the open transaction in " + partitions)
+              .say(
+                  "By the coordinator's log it was committed. An ABORT would hide committed records for good.")
+              .say(
+                  "If no replica has its COMMIT, save its records. The same producer's next COMMIT in this partition then releases them.",
+                  subject.targets().stream()
+                      .map(
+                          target ->
+                              ClusterWords.export(target)
+                                  .and("--isolation read_uncommitted")
+                                  .and("--offsets " + target.findings().get(0).offset() + ".."))
+                      .toList())
+              .build();
+      case LIST_TRANSACTIONS ->
+          new AdviceBuilder("See what would end the open transaction in " + partitions)
+              .say(
+                  "Abort nothing before: it may have been committed.",
+                  subject.directories().stream()
+                      .map(
+                          name ->
+                              Command.of("logdiff txns DIR", "-p " + Shell.word(name), "--open"))
+                      .toList())
+              .build();
+      case CHECK_DISK ->
+          note(
+              "Check the disk of " + broker,
+              "Look into the logs of the broker and of its host. Keep the damaged files.");
+      case ASK_ABOUT_LOST_RECORDS ->
+          note(
+              "Find out from the producers what " + partitions + " may have lost",
+              "If a broker has been down since then, copy its directory before it starts: it may still have the records. Write again what is missing, and then give the fingerprint to --known.");
+      case ASK_ABOUT_TRANSACTION ->
+          note(
+              "Check what applications have made of the transactions in " + partitions,
+              "Consumers may have got part of a transaction, or records that were to be aborted. logdiff txns DIR DIR... --producer ID shows all of it.");
+      case CHECK_GROUP_OFFSETS ->
+          note(
+              "Check the committed offsets of the groups that read " + partitions,
+              "New records get the lost offsets, and a group may skip them.");
+      case CHECK_TRANSACTIONAL_IDS ->
+          note(
+              "Find out why a producer's epoch went back in " + partitions,
+              "Two instances may share a transactional id, or producers may pause for longer than producer.id.expiration.ms.");
+      case CHECK_OTHER_REPLICAS ->
+          note(
+              "See whether the other replicas of " + partitions + " have the same",
+              "Keep a copy, and run logdiff check on the other brokers too.");
+      case SKIP_UNDECODABLE_BATCH ->
+          note(
+              "Compare the undecodable batch in " + partitions + " with the other replicas",
+              "If they have the same bytes, a producer wrote them, and consumers must seek past the batch. If they have others, the comparison prints the plan.");
+      case COPY_RECORDS_WITHOUT_KEY ->
+          note(
+              "If the records without a key in " + partitions + " matter, export them",
+              "The cleaner removes them with its next pass. logdiff export reads them.");
+      case CORRECT_PRODUCER_CLOCK ->
+          note(
+              "Correct the clock of the producer to " + partitions,
+              "Set message.timestamp.after.max.ms, so that brokers refuse such records. retention.bytes or DeleteRecords still removes the segment.");
+      case CHECK_CLEANER ->
+          note(
+              "Find out why the cleaner of " + broker + " has stopped",
+              "Look for \"uncleanable\" in the broker's log, and whether log.cleaner.enable is false there. Restart the broker if its cleaner thread has died.");
+      case RAISE_MAX_MESSAGE_BYTES ->
+          note(
+              "If "
+                  + broker
+                  + " is older than Kafka 2.0, raise max.message.bytes of "
+                  + subject.topics(),
+              "It must exceed the size of the batch that the finding names. Then restart the broker.");
+    };
+  }
+
+  private static Advice note(String title, String... sentences) {
+    AdviceBuilder advice = new AdviceBuilder(title);
+    List.of(sentences).forEach(advice::say);
+    return advice.build();
+  }
+}

@@ -1,0 +1,74 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.report.Words;
+
+/** A plan in English, with its commands. */
+public final class PlanWords {
+  private static final Map<String, String> VARIABLES =
+      new TreeMap<>(
+          Map.of(
+              "BOOTSTRAP_SERVER", "HOST:PORT of a broker",
+              "COMMAND_CONFIG", "the client's properties file, if the cluster needs one",
+              "BROKER_LOG_DIR", "the broker's own log dir that holds the partition, not a copy",
+              "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
+
+  private PlanWords() {}
+
+  public static Advice of(Action action) {
+    Subject subject = new Subject(action);
+    if (action.type() instanceof ClusterAction type) {
+      return new ClusterWords(subject).of(type);
+    }
+    if (action.type() instanceof FileAction type) {
+      return new FileWords(subject).of(type);
+    }
+    return new NoteWords(subject).of((Note) action.type());
+  }
+
+  /** A step as one sentence, without its full stop. */
+  public static String title(Plan.Step step) {
+    List<String> clauses = new ArrayList<>();
+    for (Action action : step.actions()) {
+      String title = of(action).title();
+      clauses.add(clauses.isEmpty() ? title : asClause(title));
+    }
+    return clauses.size() < 2
+        ? clauses.get(0)
+        : clauses.get(0)
+            + (step.phase().isUrgent() ? ", and " : ", then ")
+            + Words.and(clauses.subList(1, clauses.size()));
+  }
+
+  /** A title as the middle of a sentence. Every title begins with an ordinary word. */
+  public static String asClause(String title) {
+    return Character.toLowerCase(title.charAt(0)) + title.substring(1);
+  }
+
+  /** A precondition of an action, as a sentence that says what to check. */
+  public static String of(Precondition precondition, Action action) {
+    return PreconditionWords.of(precondition, new Subject(action));
+  }
+
+  /** By name, what the shell variables in a plan's commands stand for. */
+  public static Map<String, String> variables(Plan plan) {
+    List<String> commands =
+        plan.actionsAndAlternatives().stream()
+            .flatMap(action -> of(action).instructions().stream())
+            .flatMap(instruction -> instruction.commands().stream())
+            .map(Command::text)
+            .toList();
+    Map<String, String> used = new TreeMap<>(VARIABLES);
+    used.keySet().removeIf(name -> commands.stream().noneMatch(text -> text.contains(name)));
+    return used;
+  }
+}

@@ -1,0 +1,78 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
+
+/** What the operator checks before an action, as a sentence. */
+final class PreconditionWords {
+  private PreconditionWords() {}
+
+  static String of(Precondition precondition, Subject subject) {
+    Predicate<Target> hasIt = target -> target.preconditions().contains(precondition);
+    String clause = clause(precondition, subject);
+    return subject.targets().stream().allMatch(hasIt)
+        ? "Check that " + clause + "."
+        : "For " + subject.partitions(hasIt) + ", check that " + clause + ".";
+  }
+
+  static String clause(Precondition precondition, Subject subject) {
+    String broker = subject.broker();
+    return switch (precondition) {
+      case SAME_TOPIC_ID ->
+          "this is the cluster of the evidence"
+              + (subject.topicNames().size() == 1
+                      && subject.targets().get(0).assessment().topicId() != null
+                  ? ", where the TopicId is " + subject.targets().get(0).assessment().topicId()
+                  : ", and that no topic was created again since");
+      case REPLICAS_AS_LISTED -> "the replicas are just " + subject.ofEach(PreconditionWords::ids);
+      case NEW_LEADER_IN_ISR ->
+          "the ISR has " + subject.ofEach(target -> any(target.leaders().candidates()));
+      case ALL_REPLICAS_IN_ISR -> "all replicas are in the ISR";
+      case COPIES_SAVED -> "the copies are saved";
+      case SOURCE_COMPARED -> "the comparison has found nothing against the leader's replica";
+      case SOURCE_LEADS ->
+          "the leader is "
+              + subject.ofEach(
+                  target -> target.sources().isEmpty() ? "another broker" : any(target.sources()));
+      case MIN_ISR_HOLDS ->
+          "the ISR has at least min.insync.replicas members without " + broker + minIsr(subject);
+      case BROKER_RUNS -> broker + " is running";
+      case DIRECTORY_DROPPED ->
+          broker + " no longer has " + subject.one("the directory", "any of the directories");
+      case BROKER_STOPPED -> broker + " is stopped";
+      case NOT_IN_ISR_OR_ELR -> broker + " has left both the ISR and the ELR";
+      case WRITERS_STOPPED -> "the applications that write these keys are stopped";
+      case KEYS_NOT_WRITTEN_SINCE -> "none of the keys was written since the evidence was taken";
+      case OPEN_ON_ALL_REPLICAS -> "the transaction is open on all replicas";
+      case LISTED_AS_HANGING -> "the leader lists the transaction as hanging";
+      case QUORUM_RUNS_WITHOUT_NODE ->
+          broker + " is an observer, or that a majority of the voters runs without it";
+      case COMPARISON_CLEAN -> "a new comparison finds nothing";
+    };
+  }
+
+  private static String ids(Target target) {
+    List<Integer> assigned = target.leaders().assigned();
+    return assigned.isEmpty()
+        ? "those that you write into the file"
+        : assigned.stream().sorted().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private static String any(List<AssessedReplica> replicas) {
+    return Words.or(replicas.stream().map(replica -> Subject.withId(replica.broker())).toList());
+  }
+
+  private static String minIsr(Subject subject) {
+    List<Integer> counts =
+        subject.targets().stream()
+            .map(target -> target.assessment().minInSyncReplicas().orElse(0))
+            .distinct()
+            .toList();
+    return counts.size() == 1 && counts.get(0) > 0 ? " (it is " + counts.get(0) + ")" : "";
+  }
+}

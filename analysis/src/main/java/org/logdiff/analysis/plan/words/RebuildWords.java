@@ -1,0 +1,215 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.BROKER_RUNS;
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
+import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
+import static org.logdiff.analysis.plan.Precondition.DIRECTORY_DROPPED;
+import static org.logdiff.analysis.plan.Precondition.MIN_ISR_HOLDS;
+import static org.logdiff.analysis.plan.Precondition.NEW_LEADER_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.NOT_IN_ISR_OR_ELR;
+import static org.logdiff.analysis.plan.Precondition.REPLICAS_AS_LISTED;
+import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
+import static org.logdiff.analysis.plan.Precondition.SOURCE_COMPARED;
+import static org.logdiff.analysis.plan.Precondition.SOURCE_LEADS;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
+
+/** Moving leadership, and making a replica anew from the leader. */
+record RebuildWords(Subject subject) {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+
+  Advice moveLeadership() {
+    List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().lacking()));
+    List<Broker> next = subject.brokers(RebuildWords::newLeader);
+    boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
+    String file = "leaders.json";
+    String title =
+        next.size() == 1 && isKnown
+            ? "Move the leadership of " + subject.partitions() + " to " + next.get(0).name()
+            : "Move the leadership of "
+                + subject.partitions()
+                + " away from "
+                + Words.and(wrong)
+                + (isKnown ? "" : ", if it is there");
+    return new AdviceBuilder(title)
+        .say(present())
+        .say(
+            subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
+                + " If the replicas are others, correct the lists in all steps.",
+            describe())
+        .say(
+            "Make that broker the preferred leader, and elect it. No data is copied."
+                + byHand("it first"),
+            reassign(file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
+        .risk(
+            subject.targets().stream().allMatch(target -> !target.sources().isEmpty())
+                ? null
+                : "Where no replica is known to be correct, this follows the most likely cause. It loses no record, and can be undone.");
+  }
+
+  private static List<AssessedReplica> newLeader(Target target) {
+    List<Integer> order = target.leaders().order();
+    return target.leaders().candidates().stream()
+        .filter(replica -> order.isEmpty() || order.get(0).equals(replica.broker().nodeId()))
+        .toList();
+  }
+
+  private static boolean isPlaced(Target target) {
+    return target.assessment().placement().isKnown();
+  }
+
+  /** Who leads, by the evidence. */
+  private String present() {
+    List<String> sentences = new ArrayList<>();
+    for (Broker broker : subject.brokers(target -> target.assessment().lacking())) {
+      Predicate<Target> isWrong =
+          target ->
+              target.assessment().lacking().stream()
+                  .anyMatch(replica -> replica.name().equals(broker.name()));
+      String led = subject.partitions(isWrong.and(each -> placement(each).isLeader(broker)));
+      String preferred =
+          subject.partitions(isWrong.and(each -> placement(each).isPreferredLeader(broker)));
+      if (!led.isEmpty() || !preferred.isEmpty()) {
+        sentences.add(
+            broker.name()
+                + " is "
+                + (led.isEmpty() ? "" : "the leader of " + led)
+                + (led.isEmpty() || preferred.isEmpty() ? "" : " and ")
+                + (preferred.isEmpty() ? "" : "the preferred leader of " + preferred));
+      }
+    }
+    String asOf =
+        subject.targets().stream()
+            .map(target -> placement(target).asOfMs())
+            .filter(Objects::nonNull)
+            .min(Long::compare)
+            .map(ms -> "As of " + Instant.ofEpochMilli(ms).truncatedTo(ChronoUnit.SECONDS) + ", ")
+            .orElse("By the description that was given, ");
+    String unknown = subject.partitions(target -> !isPlaced(target));
+    return (sentences.isEmpty() ? "" : asOf + String.join("; ", sentences) + ".")
+        + (unknown.isEmpty() ? "" : " The evidence does not tell who leads " + unknown + ".");
+  }
+
+  private static Placement placement(Target target) {
+    return target.assessment().placement();
+  }
+
+  Advice restorePreferredLeaders() {
+    String file = "original.json";
+    String unknown = subject.partitions(target -> !isPlaced(target));
+    return new AdviceBuilder("Restore the preferred " + subject.one("leader", "leaders"))
+        .say(
+            subject.checks(COMPARISON_CLEAN)
+                + " Then put the replicas back in their earlier order."
+                + (unknown.isEmpty()
+                    ? ""
+                    : " The first reassignment has printed that of "
+                        + unknown
+                        + "; correct the list by it."),
+            reassign(file, target -> target.leaders().assigned(), TOOLS.electPreferred(file)))
+        .build();
+  }
+
+  Advice byReassignment() {
+    Integer node = subject.action().broker().nodeId();
+    String id = node == null ? "broker" : node.toString();
+    List<TopicPartition> partitions =
+        subject.targets().stream().flatMap(Subject::topicPartition).toList();
+    return new AdviceBuilder(title() + " by reassignment, without a restart")
+        .say(
+            subject.checks(
+                COPIES_SAVED,
+                SAME_TOPIC_ID,
+                REPLICAS_AS_LISTED,
+                SOURCE_COMPARED,
+                SOURCE_LEADS,
+                MIN_ISR_HOLDS,
+                BROKER_RUNS),
+            describe())
+        .say(
+            "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
+            reassign(
+                "without-" + id + ".json",
+                target ->
+                    target.leaders().order().stream().filter(each -> !each.equals(node)).toList()))
+        .say(
+            subject.checks(DIRECTORY_DROPPED)
+                + " Otherwise it keeps its old log."
+                + (node == null ? "" : " Wait until this prints nothing."),
+            node == null ? List.of() : List.of(TOOLS.listDirectories(node, partitions)))
+        .say(
+            "Add it again." + byHand("its id last"),
+            reassign("with-" + id + ".json", target -> target.leaders().order()))
+        .say("Wait until it is back in the ISR.", describe())
+        .risk(
+            "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too.");
+  }
+
+  Advice onDisk() {
+    String broker = subject.broker();
+    return new AdviceBuilder(title() + " on its disk, while it is stopped")
+        .say(subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, MIN_ISR_HOLDS), describe())
+        .say("Stop " + broker + " if it runs. " + subject.checks(BROKER_STOPPED, SOURCE_LEADS))
+        .say(
+            "On its host, move " + subject.one("the directory", "the directories") + " away.",
+            BrokerFiles.moveAway(subject.directories()))
+        .say(
+            subject.checks(NOT_IN_ISR_OR_ELR)
+                + " If it has not, move the "
+                + subject.one("directory", "directories")
+                + " back: it could be elected with an empty log, and the others would truncate theirs.",
+            describe())
+        .say("Start " + broker + ", and wait until it is back in the ISR.")
+        .risk(
+            "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away.");
+  }
+
+  private String title() {
+    return "Rebuild " + subject.partitions() + " on " + subject.broker();
+  }
+
+  private Command describe() {
+    return TOOLS.describe(subject.topicNames());
+  }
+
+  /** For the partitions whose replicas nothing tells. */
+  private String byHand(String order) {
+    String unknown = subject.partitions(target -> target.leaders().assigned().isEmpty());
+    return unknown.isEmpty()
+        ? ""
+        : " The evidence does not tell the replicas of "
+            + unknown
+            + ": fill the empty list, with "
+            + order
+            + ".";
+  }
+
+  private List<Command> reassign(
+      String file, Function<Target, List<Integer>> replicas, Command... then) {
+    Map<TopicPartition, List<Integer>> assignment = new LinkedHashMap<>();
+    for (Target target : subject.targets()) {
+      Subject.topicPartition(target).forEach(each -> assignment.put(each, replicas.apply(target)));
+    }
+    List<Command> commands = new ArrayList<>();
+    commands.add(TOOLS.writeAssignment(file, assignment));
+    commands.add(TOOLS.reassign(file));
+    commands.addAll(List.of(then));
+    return commands;
+  }
+}

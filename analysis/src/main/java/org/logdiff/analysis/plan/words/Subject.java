@@ -1,0 +1,125 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
+
+/** What an action is about, as it stands in sentences. */
+record Subject(Action action) {
+  private static final int NAMED = 3;
+  private static final int NAMED_CHARACTERS = 40;
+
+  List<Target> targets() {
+    return action.targets();
+  }
+
+  /** The name of the action's broker. */
+  String broker() {
+    return action.broker() == null ? "the broker" : action.broker().name();
+  }
+
+  /** As in {@code foo-0 and bar-1}, or {@code 12 partitions}. */
+  String partitions() {
+    return partitions(target -> true);
+  }
+
+  String partitions(Predicate<Target> which) {
+    return few(
+        targets().stream().filter(which).map(Target::partition).distinct().toList(), "partitions");
+  }
+
+  /** One of two words, by whether it is about one partition. */
+  String one(String ofOne, String ofSeveral) {
+    return targets().size() == 1 ? ofOne : ofSeveral;
+  }
+
+  List<String> topicNames() {
+    return targets().stream().map(target -> target.assessment().topic()).distinct().toList();
+  }
+
+  String topics() {
+    return few(topicNames(), "topics");
+  }
+
+  static String few(List<String> names, String plural) {
+    return names.size() == 1
+            || (names.size() <= NAMED && String.join("", names).length() <= NAMED_CHARACTERS)
+        ? Words.and(names)
+        : names.size() + " " + plural;
+  }
+
+  List<Finding> findings() {
+    return targets().stream().flatMap(target -> target.findings().stream()).toList();
+  }
+
+  List<String> files() {
+    return targets().stream().flatMap(target -> target.files().stream()).distinct().toList();
+  }
+
+  /** The directories of its partitions in a log dir. */
+  List<String> directories() {
+    return targets().stream()
+        .filter(target -> !target.assessment().isLogDir())
+        .map(Target::partition)
+        .toList();
+  }
+
+  /** Empty for the files of a log dir. */
+  static Stream<TopicPartition> topicPartition(Target target) {
+    return target.assessment().topicPartition().stream();
+  }
+
+  /** The brokers that some of the targets have in a role, each once. */
+  List<Broker> brokers(Function<Target, List<AssessedReplica>> role) {
+    return targets().stream()
+        .flatMap(target -> role.apply(target).stream())
+        .map(AssessedReplica::broker)
+        .distinct()
+        .toList();
+  }
+
+  static List<String> names(List<Broker> brokers) {
+    return brokers.stream().map(Broker::name).distinct().sorted().toList();
+  }
+
+  /** With the id by which Kafka's tools show it. */
+  static String withId(Broker broker) {
+    return broker.name() + (broker.nodeId() == null ? "" : " (id " + broker.nodeId() + ")");
+  }
+
+  /** What is said of each partition; once if it is the same for all. */
+  String ofEach(Function<Target, String> words) {
+    Map<String, List<String>> alike =
+        targets().stream()
+            .collect(
+                Collectors.groupingBy(
+                    words,
+                    LinkedHashMap::new,
+                    Collectors.mapping(Target::partition, Collectors.toList())));
+    return alike.size() == 1
+        ? alike.keySet().iterator().next()
+        : alike.entrySet().stream()
+            .map(entry -> entry.getKey() + " for " + Words.and(entry.getValue()))
+            .collect(Collectors.joining("; "));
+  }
+
+  /** The sentences for those of the preconditions that the action has. */
+  String checks(Precondition... preconditions) {
+    return Stream.of(preconditions)
+        .filter(action.preconditions()::contains)
+        .map(precondition -> PreconditionWords.of(precondition, this))
+        .collect(Collectors.joining(" "));
+  }
+}
