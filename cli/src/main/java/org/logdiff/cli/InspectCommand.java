@@ -9,6 +9,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.browse.TransactionOutcomes;
+import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
@@ -21,6 +24,7 @@ import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.decode.Decoder;
 import org.logdiff.cli.decode.ProgramDecoder;
 import org.logdiff.cli.inspect.ExaminedPlaces;
+import org.logdiff.cli.inspect.FormattedRecords;
 import org.logdiff.cli.inspect.SelectionOptions;
 import org.logdiff.cli.json.DecodedForm;
 import org.logdiff.cli.json.InspectionJson;
@@ -29,8 +33,10 @@ import org.logdiff.cli.option.InternalTopicName;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.record.RecordFormat;
 import org.logdiff.cli.text.InspectionStyle;
 import org.logdiff.cli.text.InspectionText;
+import org.logdiff.cli.text.SummaryText;
 import org.logdiff.format.message.InternalTopic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +53,7 @@ import picocli.CommandLine.Parameters;
       "logdiff inspect PATH... [--offsets A..B] [--time A..B] [--key KEY]",
       "               [--producer ID [--epoch N]] [--leader-epoch N]",
       "               [--kind KIND[,KIND]] [--grep REGEX] [--limit N] [--tail N]",
-      "               [--reverse] [--scan]",
+      "               [--reverse] [--scan] [--summary | --long | --format FORMAT]",
       "               [--batches | --records] [--show-keys] [--show-values]",
       "               [--decode HOW] [--hex] [--explain] [--json FILE] ..."
     },
@@ -135,6 +141,25 @@ final class InspectCommand extends ConsoleCommand {
       description = "Show all files of a directory, indexes and leftovers included.")
   private boolean allFiles;
 
+  @Option(
+      names = {"-s", "--summary"},
+      description =
+          "Sum up each segment, partition or topic: offsets, times, records, transactions, producers, codecs and sizes.")
+  private boolean summary;
+
+  @Option(
+      names = {"-l", "--long"},
+      description =
+          "Show every field of each batch and record, not one line for each. --hex and --explain do so too.")
+  private boolean isLong;
+
+  @Option(
+      names = {"-f", "--format"},
+      paramLabel = "FORMAT",
+      converter = RecordFormat.Converter.class,
+      description = "Print only the records, aborted ones too. " + RecordFormat.HELP)
+  private RecordFormat format;
+
   private boolean hasFailed;
 
   InspectCommand(Console console) {
@@ -146,6 +171,7 @@ final class InspectCommand extends ConsoleCommand {
     if (cut < 0) {
       throw new ParameterException(spec.commandLine(), "--cut: " + cut + " is not 0 or more");
     }
+    requireOneForm();
     String objection = output.objection(List.of(examined()));
     if (objection != null) {
       return refuse(objection);
@@ -158,6 +184,24 @@ final class InspectCommand extends ConsoleCommand {
       hasFailed |= !written || program.hasFailed();
     }
     return (hasFailed ? ExitStatus.NOT_DONE : ExitStatus.CLEAN).code();
+  }
+
+  private void requireOneForm() {
+    boolean isDetailed = isLong || hex || explain;
+    if (Stream.of(summary, format != null, isDetailed).filter(given -> given).count() > 1) {
+      throw problem("--summary, --format and --long (or --hex, --explain): give one of them");
+    }
+    if ((summary || format != null) && "-".equals(spec.findOption("--json").getValue())) {
+      throw problem(
+          (summary ? "--summary" : "--format")
+              + " and --json - both write to standard output; give --json a file");
+    }
+    if (summary && selection.detail() != Detail.BATCHES_AND_RECORDS) {
+      throw problem("--summary counts both batches and records; leave out --batches and --records");
+    }
+    if (format != null && selection.detail() == Detail.BATCHES) {
+      throw problem("--format prints records; leave out --batches");
+    }
   }
 
   private List<Path> examined() {
@@ -182,18 +226,7 @@ final class InspectCommand extends ConsoleCommand {
       renderers.add(lines);
     }
     if (text != null) {
-      renderers.add(
-          new InspectionText(
-              text,
-              output.paint(console),
-              console.printable(),
-              new InspectionStyle(
-                  output.showsKeys(),
-                  showsValues,
-                  form(builtIn) == DecodedForm.PLAIN_TEXT,
-                  cut,
-                  atMs,
-                  selection.selection(spec.commandLine()).isNarrowed())));
+      renderers.add(forPeople(text, builtIn, showsValues, atMs));
     }
     boolean showsDecoded = showsValues && (text != null || form(builtIn) != DecodedForm.PLAIN_TEXT);
     boolean isDecoded = showsDecoded || selection.searchesValues();
@@ -207,11 +240,38 @@ final class InspectCommand extends ConsoleCommand {
             allFiles,
             hex,
             explain,
-            Optional.ofNullable(payload));
+            Optional.ofNullable(payload),
+            summary || format != null);
     Inspection.run(request, new Showing(renderers, json != null && text != null));
     for (ItemRenderer renderer : renderers) {
       renderer.finished();
     }
+  }
+
+  private ItemRenderer forPeople(
+      Writer text, Optional<Decoder> builtIn, boolean showsValues, long atMs) {
+    if (format != null) {
+      return new FormattedRecords(console, format);
+    }
+    TransactionOutcomes outcomes = new TransactionOutcomes(console::wantsResults);
+    if (summary) {
+      return new SummaryText(text, output.paint(console), console.printable(), outcomes);
+    }
+    InspectionText lines =
+        new InspectionText(
+            text,
+            output.paint(console),
+            console.printable(),
+            new InspectionStyle(
+                output.showsKeys(),
+                showsValues,
+                form(builtIn) == DecodedForm.PLAIN_TEXT,
+                cut,
+                atMs,
+                selection.selection(spec.commandLine()).isNarrowed()));
+    return isLong || hex || explain
+        ? lines
+        : lines.asTable(outcomes, selection.detail() == Detail.BATCHES);
   }
 
   private static boolean isAutoOrNone(Optional<Decoder> builtIn) {
@@ -247,11 +307,11 @@ final class InspectCommand extends ConsoleCommand {
 
     @Override
     public boolean takes(WholeBatch batch) {
-      if (renderers.size() > 1 || !(renderers.get(0) instanceof InspectionJson lines)) {
-        return false;
+      try {
+        return renderers.size() == 1 && renderers.get(0).takes(batch);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
-      each(renderer -> lines.render(batch));
-      return true;
     }
 
     @Override

@@ -65,6 +65,21 @@ class InspectCommandTest {
   }
 
   @Test
+  void norDoesItThroughTheTable() throws IOException {
+    String table = run(hostilePartition().toString(), "--show-keys", "--show-values").out();
+    assertTrue(
+        table
+            .lines()
+            .allMatch(
+                line ->
+                    Printable.columns(line) <= 80
+                        && line.chars().noneMatch(Character::isISOControl)),
+        table);
+    assertFalse(table.contains("\u202e"));
+    assertTrue(table.contains("quotes"), table);
+  }
+
+  @Test
   void whatStandsWhereAFileBelongsIsNotPassedOver() throws IOException {
     Path partition = Files.createDirectory(scratch.resolve("foo-0"));
     Files.createDirectory(partition.resolve("00000000000000000000.log"));
@@ -112,9 +127,9 @@ class InspectCommandTest {
   @Test
   void valuesAreCutAtTheWidthAskedFor() throws IOException {
     String partition = partition(values(text("x".repeat(5000)))).toString();
-    String cut = run(partition, "--show-values", "--cut", "10", "--tail", "1").out();
+    String cut = run(partition, "--long", "--show-values", "--cut", "10", "--tail", "1").out();
     assertTrue(cut.contains("\"xxxxxxxxxx\"... (10 of 5000 bytes)"), cut);
-    String whole = run(partition, "--show-values", "--cut", "0", "--tail", "1").out();
+    String whole = run(partition, "--long", "--show-values", "--cut", "0", "--tail", "1").out();
     assertEquals(
         5000,
         whole
@@ -140,7 +155,7 @@ class InspectCommandTest {
             new SimpleRecord(1, key, cutOff),
             new SimpleRecord(1, new byte[] {0}, cutOff),
             new SimpleRecord(1, key, null));
-    String text = String.join(" ", run(partition.toString()).out().split("\\s+"));
+    String text = String.join(" ", run(partition.toString(), "--long").out().split("\\s+"));
     assertTrue(text.contains("key type 99, which Kafka 4.4 does not know"), text);
     assertTrue(
         text.contains("OffsetCommitValue 17, a version that Kafka 4.4 does not know (up to 4)"),
@@ -151,7 +166,8 @@ class InspectCommandTest {
         text);
     assertTrue(text.contains("key damaged: type at position 0"), text);
     assertTrue(text.contains("4 1970-01-01T00:00:00.001Z tombstone"), text);
-    List<JsonNode> records = ofType(run(partition.toString(), "--json", "-").out(), "record");
+    List<JsonNode> records =
+        ofType(run(partition.toString(), "--long", "--json", "-").out(), "record");
     List<String> troubles =
         records.stream()
             .map(item -> item.get("value").path("message").path("trouble").asText("-"))
@@ -170,13 +186,14 @@ class InspectCommandTest {
       0, 0, 16, 0, 0
     };
     Path partition = partition("__cluster_metadata-0", new SimpleRecord(1, null, scram));
-    String hidden = run(partition.toString()).out();
+    String hidden = run(partition.toString(), "--long").out();
     assertTrue(hidden.contains("salt=(hidden)"), hidden);
     assertFalse(hidden.contains("srv"), hidden);
-    String json = run(partition.toString(), "--json", "-").out();
+    String json = run(partition.toString(), "--long", "--json", "-").out();
     assertTrue(json.contains("\"salt\":{\"hidden\":true}"), json);
     assertFalse(json.contains("c2FsdA"), json);
-    assertTrue(run(partition.toString(), "--show-values").out().contains("salt=\"salt\""));
+    assertTrue(
+        run(partition.toString(), "--long", "--show-values").out().contains("salt=\"salt\""));
   }
 
   @Test
@@ -305,7 +322,7 @@ class InspectCommandTest {
     Path partition = partition(values(text("one")));
     Path logDir = partition.getParent();
     for (Path path : List.of(logDir, partition, partition.resolve("%020d.log".formatted(0)))) {
-      assertEquals("Nothing of the kind was found.\n", run(path.toString(), "--key", "none").out());
+      assertEquals("No matching records.\n", run(path.toString(), "--key", "none").out());
     }
     assertTrue(run(partition.toString(), "--limit", "1").out().startsWith(partition.toString()));
   }
@@ -316,7 +333,7 @@ class InspectCommandTest {
     assertEquals(
         List.of("\"<b25l>\"", "\"<dHdv>\""),
         decoded(partition, "while read -r line; do echo \"<$line>\"; done"));
-    String shown = run(partition.toString(), "--decode", "sed -u s/^/got-/").out();
+    String shown = run(partition.toString(), "--long", "--decode", "sed -u s/^/got-/").out();
     assertTrue(shown.contains("value  got-b25l"), shown);
   }
 

@@ -138,7 +138,7 @@ public final class Inspection {
     if (partition.isEmpty()) {
       return; // it has vanished
     }
-    if (request.showsAllFiles() || request.selection().isNarrowed()) {
+    if (request.showsAllFiles() || request.readsAllLogs() || request.selection().isNarrowed()) {
       partition(partition.get());
       return;
     }

@@ -14,6 +14,7 @@ import org.logdiff.format.message.InternalTopic;
  * @param showsBytes whether the fields' own bytes are wanted
  * @param explains whether transactions and later records of the same key are looked for
  * @param payload as what records are read if their directory's name does not tell
+ * @param readsAllLogs whether the partitions of a log dir are read, even if nothing is looked for
  */
 public record InspectionRequest(
     List<String> paths,
@@ -24,7 +25,32 @@ public record InspectionRequest(
     boolean showsAllFiles,
     boolean showsBytes,
     boolean explains,
-    Optional<InternalTopic> payload) {
+    Optional<InternalTopic> payload,
+    boolean readsAllLogs) {
+  /** One that only lists the partitions of a log dir, unless something is looked for. */
+  public InspectionRequest(
+      List<String> paths,
+      Selection selection,
+      Detail detail,
+      Optional<ValueDecoder> decoder,
+      boolean readsPayloads,
+      boolean showsAllFiles,
+      boolean showsBytes,
+      boolean explains,
+      Optional<InternalTopic> payload) {
+    this(
+        paths,
+        selection,
+        detail,
+        decoder,
+        readsPayloads,
+        showsAllFiles,
+        showsBytes,
+        explains,
+        payload,
+        false);
+  }
+
   public InspectionRequest {
     paths = List.copyOf(paths);
   }

@@ -2,8 +2,13 @@ package org.logdiff.analysis.inspect;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.logdiff.analysis.key.DecodedKey;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.message.MessageText;
+import org.logdiff.format.message.RecordReading;
 
 /** Which keys are looked for: one by its bytes, or those whose text a pattern finds. */
 public final class KeyFilter {
@@ -31,6 +36,22 @@ public final class KeyFilter {
       return new KeyFilter(null, Pattern.compile(text.substring(1, text.length() - 1)));
     }
     return new KeyFilter(Bytes.ofUtf8(text), null);
+  }
+
+  /**
+   * A key of an internal topic is also found as it is shown, and by the group or id that it names.
+   */
+  boolean matches(RecordReading reading) {
+    Optional<DecodedKey> key = DecodedKey.of(reading);
+    if (key.isEmpty()) {
+      return false;
+    }
+    return pattern == null
+        ? Stream.concat(Stream.of(key.get().text()), key.get().parts().stream().limit(1))
+            .map(Bytes::ofUtf8)
+            .anyMatch(exact::equals)
+        : pattern.matcher(key.get().text()).find()
+            || pattern.matcher(MessageText.of(reading.key().orElseThrow(), true)).find();
   }
 
   boolean matches(byte[] array, int at, int length) {

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.logdiff.format.batch.RecordBatchHeader;
 
 /**
  * What is to be shown of a log.
@@ -79,6 +80,16 @@ public record Selection(
   /** Whether anything at all is asked for. */
   public boolean isNarrowed() {
     return !equals(ALL);
+  }
+
+  /**
+   * Whether a batch covers the first offset that is wanted, and nothing else is asked of records.
+   */
+  boolean asksOnlyForOffsetsFrom(RecordBatchHeader batch) {
+    return batch.baseOffset() <= firstOffset
+        && firstOffset <= batch.lastOffset()
+        && kinds.isEmpty()
+        && !asksForRecords();
   }
 
   boolean allows(RecordKind kind) {

@@ -175,6 +175,12 @@ final class SpanItems {
         return false;
       }
     }
+    if (!isTold
+        && records.trouble() == null
+        && request.detail().showsBatches()
+        && selection.asksOnlyForOffsetsFrom(header)) {
+      return sink.entry(batchItem(cursor, gapBefore, false));
+    }
     return records.trouble() == null
         || !selection.allows(RecordKind.DAMAGED)
         || trouble(cursor, header, gapBefore, isTold, sink);
@@ -219,11 +225,12 @@ final class SpanItems {
         && selection.allowsOffset(records.offset())
         && selection.allowsTime(records.timestamp())
         && (selection.key().isEmpty()
-            || kind != RecordKind.MARKER
-                && selection
-                    .key()
-                    .get()
-                    .matches(records.array(), records.keyAt(), records.keyLength()));
+            || (kind != RecordKind.MARKER && hasKey(selection.key().get())));
+  }
+
+  private boolean hasKey(KeyFilter filter) {
+    return filter.matches(records.array(), records.keyAt(), records.keyLength())
+        || (topic.isPresent() && filter.matches(topic.get().read(records.key(), Optional.empty())));
   }
 
   private Optional<RecordReading> reading(
@@ -249,6 +256,12 @@ final class SpanItems {
   private boolean isFound(
       Record record, Optional<RecordReading> reading, Optional<String> decoded) {
     if (selection.grep().isEmpty()) {
+      return true;
+    }
+    if (reading
+        .flatMap(RecordReading::key)
+        .filter(key -> selection.grep().get().matcher(MessageText.of(key, true)).find())
+        .isPresent()) {
       return true;
     }
     if (record.value().isEmpty()) {

@@ -63,9 +63,11 @@ public final class InspectionJson implements ItemRenderer {
   }
 
   /** Renders a batch and all of its records. */
-  public void render(WholeBatch batch) throws IOException {
+  @Override
+  public boolean takes(WholeBatch batch) throws IOException {
     current.add(batch);
     handOver();
+    return true;
   }
 
   private void handOver() throws IOException {

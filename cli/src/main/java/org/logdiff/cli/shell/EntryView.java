@@ -1,6 +1,7 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
+import org.logdiff.analysis.browse.TransactionOutcomes;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.cli.text.InspectionStyle;
@@ -18,19 +19,16 @@ final class EntryView {
     this.session = session;
   }
 
-  /**
-   * An entry of one replica, with its batch; of a partition on all brokers, what all have there.
-   */
+  /** An entry of one replica; of a partition on all brokers, what all have there. */
   void show(LogEntry entry) throws NotHere, IOException {
     if (session.position().broker().isEmpty() && session.replicas().size() > 1) {
       around(entry.offset(), ROWS_BESIDE, ROWS_BESIDE);
       return;
     }
-    InspectionText text = text();
-    if (entry.batch().isPresent() && entry.batch().get() != entry.item()) {
-      text.render(entry.batch().get());
-    }
+    InspectionText text =
+        text().asTable(new TransactionOutcomes(session.console()::wantsResults), false);
     text.render(entry.item());
+    text.finished();
   }
 
   /** Damage. */

@@ -43,7 +43,7 @@ final class ShowCommand extends ShowingCommand {
           case "record" -> "--records";
           default -> throw problem("'" + what + "' is neither batch nor record");
         };
-    return inspect(session(), runner, session().offset(offset), List.of(detail));
+    return inspect(session(), runner, session().offset(offset), List.of(detail, "--long"));
   }
 
   /** Inspects an offset on each replica that the position means. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.logdiff.analysis.browse.TransactionOutcomes;
+import org.logdiff.analysis.inspect.FileKind;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Paint;
@@ -22,8 +24,17 @@ public final class InspectionText implements ItemRenderer {
   private final InspectionStyle style;
   private final HexLines hex;
   private final LogLines logLines;
+  private final ShownBytes bytes;
+
+  /** Null for the long form. */
+  private LogTable table;
+
+  /** Indexes and snapshots of the directory that the table does not name. */
+  private int unnamedFiles;
+
   private Path directory;
   private boolean isInFile;
+  private boolean isInLog;
   private boolean isAnythingFound;
   private boolean hasFailed;
 
@@ -34,7 +45,14 @@ public final class InspectionText implements ItemRenderer {
     this.page = new Page(out, paint, printable);
     this.hex = new HexLines(page, HEX_INDENT);
     this.style = style;
-    this.logLines = new LogLines(page, style, new ShownBytes(printable, style.cut()));
+    this.bytes = new ShownBytes(printable, style.cut());
+    this.logLines = new LogLines(page, style, bytes);
+  }
+
+  /** The same with one line for each record, or for each batch. */
+  public InspectionText asTable(TransactionOutcomes outcomes, boolean isOfBatches) {
+    table = new LogTable(page, style, bytes, outcomes, isOfBatches);
+    return this;
   }
 
   @Override
@@ -44,7 +62,11 @@ public final class InspectionText implements ItemRenderer {
 
   @Override
   public void render(Item item) throws IOException {
+    if (table != null && !(item instanceof Item.LogRecord)) {
+      table.flush();
+    }
     if (item instanceof Item.DirectoryStart found) {
+      countUnnamed();
       startPending();
       pending = found;
       return;
@@ -66,14 +88,39 @@ public final class InspectionText implements ItemRenderer {
 
   @Override
   public void finished() throws IOException {
+    if (table != null) {
+      table.finished();
+    }
+    countUnnamed();
     startPending();
     if (style.isSearch() && !isAnythingFound && !hasFailed) {
-      page.paragraph(0, "Nothing of the kind was found.");
+      page.paragraph(0, "No matching records.");
+    }
+  }
+
+  private void countUnnamed() throws IOException {
+    if (unnamedFiles > 0) {
+      page.blank();
+      page.paragraph(
+          0,
+          "("
+              + Phrases.count(
+                  unnamedFiles, "index or snapshot file is", "index and snapshot files are")
+              + " not shown without --all-files)");
+      unnamedFiles = 0;
     }
   }
 
   private void content(Item item) throws IOException {
-    if (item instanceof Item.LogRecord found) {
+    if (table != null && item instanceof Item.LogRecord found) {
+      table.record(found);
+    } else if (table != null && item instanceof Item.Batch found) {
+      table.batch(found);
+    } else if (table != null
+        && item instanceof Item.Listed found
+        && found.kind() != FileKind.UNRECOGNISED) {
+      unnamedFiles++;
+    } else if (item instanceof Item.LogRecord found) {
       logLines.record(found);
     } else if (item instanceof Item.Batch found) {
       logLines.batch(found);
@@ -118,6 +165,9 @@ public final class InspectionText implements ItemRenderer {
 
   private void start(Item.DirectoryStart item) throws IOException {
     directory = item.file();
+    if (table != null) {
+      table.restart();
+    }
     isInFile = false;
     page.blank();
     page.heading(0, Style.STRONG, item.file().toString());
@@ -132,7 +182,11 @@ public final class InspectionText implements ItemRenderer {
   }
 
   private void start(Item.FileStart item) throws IOException {
-    page.blank();
+    boolean isLog = item.kind() == FileKind.LOG;
+    if (table == null || !isLog || !isInLog) {
+      page.blank();
+    }
+    isInLog = isLog;
     listed(
         name(item.file()),
         size(item.kind().words(), item.sizeBytes())

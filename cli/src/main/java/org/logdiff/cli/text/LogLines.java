@@ -169,7 +169,7 @@ final class LogLines {
     return kind == RecordKind.MARKER ? "an unreadable control record" : Phrases.name(kind);
   }
 
-  private static String control(ControlRecord control) {
+  static String control(ControlRecord control) {
     String name =
         control.type() == ControlRecord.Type.UNKNOWN
             ? "control record of unknown type " + control.typeId()

@@ -9,6 +9,7 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.Neighbourhood.Cell;
 import org.logdiff.analysis.inspect.Neighbourhood.Row;
+import org.logdiff.analysis.key.DecodedKey;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -140,7 +141,16 @@ public final class NeighbourhoodText {
   }
 
   private String key(Item.LogRecord record) {
-    return showsKeys ? record.record().key().map(key -> " " + bytes.shown(key)).orElse("") : "";
+    if (!showsKeys) {
+      return "";
+    }
+    return record
+        .reading()
+        .flatMap(DecodedKey::of)
+        .map(DecodedKey::text)
+        .or(() -> record.record().key().map(bytes::shown))
+        .map(key -> " " + key)
+        .orElse("");
   }
 
   private static String damage(Item item) {

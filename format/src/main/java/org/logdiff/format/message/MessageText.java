@@ -1,6 +1,7 @@
 package org.logdiff.format.message;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.format.internal.UnknownTaggedField;
 
@@ -11,17 +12,44 @@ import org.logdiff.format.internal.UnknownTaggedField;
 public final class MessageText {
   private static final String HIDDEN = "(hidden)";
 
-  private final boolean showsPrivate;
+  /**
+   * {@code RecordState}, Kafka 4.4.0. The schemas leave it a number, as which JSON has always had
+   * it.
+   */
+  private static final List<String> DELIVERY_STATES =
+      List.of("AVAILABLE", "ACQUIRED", "ACKNOWLEDGED", "ARCHIVING", "ARCHIVED");
 
-  private MessageText(boolean showsPrivate) {
+  /** {@code MemberState} of consumer and share groups, Kafka 4.4.0; likewise. */
+  private static final List<String> MEMBER_STATES =
+      List.of("STABLE", "UNREVOKED_PARTITIONS", "UNRELEASED_PARTITIONS");
+
+  private static final Map<String, Map<String, List<String>>> STATE_NAMES =
+      Map.of(
+          "ShareSnapshotValue",
+          Map.of("deliveryState", DELIVERY_STATES),
+          "ShareUpdateValue",
+          Map.of("deliveryState", DELIVERY_STATES),
+          "ShareGroupCurrentMemberAssignmentValue",
+          Map.of("state", MEMBER_STATES),
+          "ConsumerGroupCurrentMemberAssignmentValue",
+          Map.of("state", MEMBER_STATES));
+
+  private final boolean showsPrivate;
+  private final Map<String, List<String>> stateNames;
+
+  private MessageText(MessageReading reading, boolean showsPrivate) {
     this.showsPrivate = showsPrivate;
+    stateNames =
+        reading instanceof MessageReading.Read read
+            ? STATE_NAMES.getOrDefault(read.name(), Map.of())
+            : Map.of();
   }
 
   /**
    * @param showsPrivate whether fields that may hold secrets or data of users are shown
    */
   public static String of(MessageReading reading, boolean showsPrivate) {
-    return new MessageText(showsPrivate).text(reading);
+    return new MessageText(reading, showsPrivate).text(reading);
   }
 
   private String text(MessageReading reading) {
@@ -65,6 +93,12 @@ public final class MessageText {
   }
 
   private String shown(MessageValue.Entry entry) {
+    List<String> names = stateNames.getOrDefault(entry.name(), List.of());
+    if (entry.value() instanceof MessageValue.Whole state
+        && state.value() >= 0
+        && state.value() < names.size()) {
+      return names.get((int) state.value());
+    }
     boolean isHidden = entry.isPrivate() && !showsPrivate;
     return isHidden && !(entry.value() instanceof MessageValue.Null) ? HIDDEN : text(entry.value());
   }
