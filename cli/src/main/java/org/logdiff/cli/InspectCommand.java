@@ -35,8 +35,8 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.record.RecordFormat;
 import org.logdiff.cli.text.InspectionStyle;
+import org.logdiff.cli.text.InspectionSummary;
 import org.logdiff.cli.text.InspectionText;
-import org.logdiff.cli.text.SummaryText;
 import org.logdiff.format.message.InternalTopic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -255,7 +255,7 @@ final class InspectCommand extends ConsoleCommand {
     }
     TransactionOutcomes outcomes = new TransactionOutcomes(console::wantsResults);
     if (summary) {
-      return new SummaryText(text, output.paint(console), console.printable(), outcomes);
+      return new InspectionSummary(text, output.paint(console), console.printable(), outcomes);
     }
     InspectionText lines =
         new InspectionText(

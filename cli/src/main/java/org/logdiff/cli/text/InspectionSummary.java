@@ -19,7 +19,7 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 
 /** An inspection as a summary of each segment, partition or topic. */
-public final class SummaryText implements ItemRenderer {
+public final class InspectionSummary implements ItemRenderer {
   private static final int LABEL_COLUMNS = 14;
 
   private final Page page;
@@ -27,7 +27,7 @@ public final class SummaryText implements ItemRenderer {
   private final List<Item.Note> notes = new ArrayList<>();
   private boolean hasFailed;
 
-  public SummaryText(
+  public InspectionSummary(
       Appendable out, Paint paint, Printable printable, TransactionOutcomes outcomes) {
     page = new Page(out, paint, printable);
     summaries = new LogSummaries(outcomes);
