@@ -121,13 +121,6 @@
         <directory>${project.basedir}/../docs/schema</directory>
         <targetPath>org/logdiff/cli/schema</targetPath>
       </resource>
-      <resource>
-        <directory>${project.basedir}/../docs</directory>
-        <targetPath>org/logdiff/cli/html</targetPath>
-        <includes>
-          <include>semantics.md</include>
-        </includes>
-      </resource>
     </resources>
     <!-- Without a version: bin/logdiff need not search for it. -->
     <finalName>logdiff-cli</finalName>

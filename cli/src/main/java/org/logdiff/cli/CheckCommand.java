@@ -10,6 +10,7 @@ import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.CheckJson;
 import org.logdiff.cli.option.ConfigOption;
@@ -83,7 +84,7 @@ final class CheckCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     CheckRequest request = request();
     String objection = form.objection(examined(request));
     if (objection != null) {
@@ -99,7 +100,8 @@ final class CheckCommand extends ConsoleCommand {
             console,
             json -> CheckJson.of(report, tool()).write(json),
             text ->
-                new CheckRenderer(form.paint(console), console.printable()).render(report, text));
+                new CheckRenderer(form.paint(console), console.printable(), detail)
+                    .render(report, text));
     return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 

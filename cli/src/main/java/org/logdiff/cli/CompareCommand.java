@@ -12,6 +12,7 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.html.HtmlReport;
 import org.logdiff.cli.json.JsonRenderer;
@@ -140,7 +141,7 @@ final class CompareCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     ComparisonRequest request = request();
     String objection = output.objection(request.directories());
     if (objection != null) {
@@ -160,11 +161,15 @@ final class CompareCommand extends ConsoleCommand {
     evidence.unrevealed(unknown, keys).ifPresent(console::complain);
     Redaction redaction =
         privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
-    return ExitStatus.of(unknown).and(write(redaction, unknown, keys, start)).code();
+    return ExitStatus.of(unknown).and(write(redaction, unknown, keys, start, detail)).code();
   }
 
   private ExitStatus write(
-      Redaction redaction, ComparisonReport report, KeyDisclosure keys, Instant start) {
+      Redaction redaction,
+      ComparisonReport report,
+      KeyDisclosure keys,
+      Instant start,
+      Detail detail) {
     ComparisonReport shown = redaction.of(report);
     ToolJson tool = Build.current().tool(redaction.ofArguments(arguments()));
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
@@ -173,7 +178,7 @@ final class CompareCommand extends ConsoleCommand {
             console,
             json -> new JsonRenderer(tool, run, keys).render(shown, json),
             text ->
-                new TextRenderer(output.paint(console), console.printable(), keys, showsAll)
+                new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
                     .render(shown, text));
     boolean allWritten =
         pages.write(

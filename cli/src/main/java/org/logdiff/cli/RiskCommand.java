@@ -12,6 +12,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.key.KeyDisclosure;
@@ -112,7 +113,7 @@ final class RiskCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     RiskRequest request = request();
     String objection = output.objection(request.comparison().directories());
     if (objection != null) {
@@ -123,10 +124,10 @@ final class RiskCommand extends ConsoleCommand {
       report = assessment.apply(request, progress);
     }
     report.failures().forEach(console::complain);
-    return ExitStatus.of(report).and(write(report)).code();
+    return ExitStatus.of(report).and(write(report, detail)).code();
   }
 
-  private ExitStatus write(RiskReport report) {
+  private ExitStatus write(RiskReport report, Detail detail) {
     KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
     boolean written =
         output.write(
@@ -138,7 +139,7 @@ final class RiskCommand extends ConsoleCommand {
                         keys)
                     .write(json),
             text ->
-                new RiskRenderer(output.paint(console), console.printable(), keys)
+                new RiskRenderer(output.paint(console), console.printable(), keys, detail)
                     .render(report, text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }

@@ -15,6 +15,7 @@ import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.start.StartRequest;
 import org.logdiff.analysis.start.Starts;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.StartJson;
@@ -97,7 +98,7 @@ final class StartCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     Optional<MetadataVersions> readable =
         release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
     if (readable.isEmpty()) {
@@ -125,7 +126,8 @@ final class StartCommand extends ConsoleCommand {
             console,
             json -> JsonDocument.write(StartJson.of(report, tool), json),
             text ->
-                new StartRenderer(form.paint(console), console.printable()).render(report, text));
+                new StartRenderer(form.paint(console), console.printable(), detail)
+                    .render(report, text));
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 

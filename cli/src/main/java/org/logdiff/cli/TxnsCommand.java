@@ -11,6 +11,7 @@ import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
@@ -58,6 +59,9 @@ final class TxnsCommand extends ConsoleCommand {
   /** Each listed transaction is kept on the heap, some hundred bytes. */
   private static final int MOST_LISTED = 100_000;
 
+  private static final int ENDED_ON_SCREEN = 5;
+  private static final int WHOLE_ON_SCREEN = 3;
+
   @Parameters(
       paramLabel = "DIR",
       arity = "1..*",
@@ -94,7 +98,7 @@ final class TxnsCommand extends ConsoleCommand {
       paramLabel = "N",
       defaultValue = "100",
       description =
-          "How many ended transactions to list, the last ones; open ones always are. Default: 100.")
+          "How many ended transactions to list, the last ones; open ones always are. Default: what fits a screen; 100 with --verbose and in JSON.")
   private int limit;
 
   @Mixin private DetailOptions details;
@@ -109,10 +113,10 @@ final class TxnsCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    details.given(spec.commandLine(), console);
+    Detail detail = details.given(spec.commandLine(), console);
     TransactionsRequest request = request();
     if (directories.size() > 1 || transactionalId != null) {
-      return acrossPartitions(request.filter()).code();
+      return acrossPartitions(request.filter(), detail).code();
     }
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
@@ -126,10 +130,10 @@ final class TxnsCommand extends ConsoleCommand {
     if (report.failures().isEmpty() && report.isIncomplete()) {
       console.complain("not all could be read; what is listed may be wrong");
     }
-    return ExitStatus.of(report).and(write(report, request)).code();
+    return ExitStatus.of(report).and(write(report, request, detail)).code();
   }
 
-  private ExitStatus acrossPartitions(TransactionFilter filter) {
+  private ExitStatus acrossPartitions(TransactionFilter filter, Detail detail) {
     if (transactionalId == null && producerId == null) {
       throw problem("several directories need --transactional-id ID or --producer N");
     }
@@ -150,20 +154,35 @@ final class TxnsCommand extends ConsoleCommand {
             console,
             json -> WholeTransactionsJson.of(report, tool()).write(json),
             text ->
-                new WholeTransactionsRenderer(output.paint(console), console.printable())
+                new WholeTransactionsRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, WHOLE_ON_SCREEN))
                     .render(report, text));
     return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private ExitStatus write(TransactionsReport report, TransactionsRequest request) {
+  private ExitStatus write(TransactionsReport report, TransactionsRequest request, Detail detail) {
     boolean written =
         output.write(
             console,
             json -> TransactionsJson.of(report, tool()).write(json),
             text ->
-                new TransactionsRenderer(output.paint(console), console.printable())
+                new TransactionsRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, ENDED_ON_SCREEN))
                     .render(report, request.filter(), text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+  }
+
+  private int listed(Detail detail, int onScreen) {
+    return detail == Detail.VERBOSE
+            || spec.commandLine().getParseResult().hasMatchedOption("--limit")
+        ? limit
+        : onScreen;
   }
 
   private TransactionsRequest request() {

@@ -41,7 +41,7 @@ class BroughtEvidenceIT {
         "healthy-transactions-tv2"
       })
   void eachFormGivesTheFindingsOfCleanDirectories(String sample) throws Exception {
-    String compare = "; logdiff \"$@\" -p foo-0 | grep -E '^foo-0: |Fingerprint'";
+    String compare = "; logdiff \"$@\" -p foo-0 | grep -E '^foo-0: [a-zA-Z]+(,|$)|Fingerprint'";
     String clean = run(sample, "set kafka?" + compare);
     assertTrue(clean.startsWith("foo-0: "), clean);
     for (String form : FORMS) {
@@ -58,7 +58,7 @@ class BroughtEvidenceIT {
         "lost-tombstone # tar czf 2.tgz kafka2; truncate -s 900 2.tgz; rm -r kafka2; logdiff . -t __c*s # 2.tgz # 3",
         "healthy # tar cf 2.tar kafka2; truncate -s 20480 2.tar; logdiff kafka1 2.tar kafka3 # 2.tar: the archive is damaged or cut short # 2",
         "healthy # gzip kafka2/foo-0/*592.log; truncate -s -5 kafka2/foo-0/*.gz; logdiff kafka? # 592.log.gz: the archive is damaged # 2",
-        "healthy # gzip kafka2/foo-0/*592.log; logdiff check kafka2/foo-0/*.gz # sound # 0",
+        "healthy # gzip kafka2/foo-0/*592.log; logdiff check kafka2/foo-0/*.gz # Verdict: no errors # 0",
         "lost-tombstone # mkdir d; cp -r kafka2/{foo-0,meta*} d; rm d/foo-0/*18.*; logdiff kafka1 kafka2,d -p foo-0 # kafka2/foo-0 counts # 1",
         "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff kafka? --remedy-script s.sh; cat s.sh # no deletions # 0",
         "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff check kafka2 # was this copied whole? # 3",
@@ -95,7 +95,7 @@ class BroughtEvidenceIT {
     Files.write(folder.resolve("large"), file.putInt(2, (int) crc.getValue()).array());
     String said =
         run("healthy", "cp ../large kafka1/foo-0/*690.snapshot; logdiff check kafka1/foo-0");
-    assertTrue(said.contains("foo-0 on kafka1: sound"), said);
+    assertTrue(said.contains("foo-0 on kafka1: OK"), said);
   }
 
   private String run(String sample, String script) throws IOException, InterruptedException {
@@ -109,6 +109,7 @@ class BroughtEvidenceIT {
     builder
         .environment()
         .put("XDG_CACHE_HOME", Path.of("cli/target/cache").toAbsolutePath().toString());
+    builder.environment().put("LOGDIFF_VERBOSE", "1");
     Process process =
         builder
             .directory(Files.createTempDirectory(folder, "evidence").toFile())

@@ -84,8 +84,8 @@ class CoverageTest {
             folder.resolve("r.json"));
     assertEquals(0, run.status());
     assertEquals(
-        "foo-0: consistent; 2 of 3 replicas compared, missing node 2 (out of the ISR)",
-        run.out().strip().lines().findFirst().orElseThrow());
+        "foo-0: consistent; 2 of 3 replicas compared, missing broker 2 (out of the ISR).",
+        run.out().strip().lines().findFirst().orElseThrow().replaceFirst("(?<=\\.) .*", ""));
     assertTrue(
         Files.readString(folder.resolve("m.prom"))
             .matches("(?s).*\nlogdiff_replicas_not_compared\\{[^}]*} 1\n.*"));
@@ -107,15 +107,15 @@ class CoverageTest {
     Path three = copy("kafka3", "zk", "__.*|.*snapshot");
     assertRun(
         0,
-        "consistent Compared without: producer snapshots (kafka3), __cluster_metadata. It is not known whether there are more",
+        "compared. Compared without: producer snapshots (kafka3), __cluster_metadata. There may be more replicas",
         run(one, three));
     assertRun(3, "nothing tells how many", run(one, three, "--require-all-replicas"));
     Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
-    assertRun(0, "missing node 2 (out of the ISR)", run(one, three, "--config", description));
+    assertRun(0, "missing broker 2 (out of the ISR)", run(one, three, "--config", description));
     Files.delete(one.resolve(".kafka_cleanshutdown"));
     assertRun(
         3,
-        "node 2 is out of the ISR. From 2027-01-02T00:00:00Z",
+        "node 2 is out of the ISR. Unless it catches up by 2027-01-02 00:00:00 UTC",
         run("risk", one, three, "--config", description, "--at", "2027-01-01T00:00:00Z"));
   }
 
@@ -209,7 +209,7 @@ class CoverageTest {
     Path one = copy("kafka1", "tiered", "__.*|foo-0/0{20}\\..*");
     assertRun(2, "files are missing", run("txns", one));
     Files.writeString(one.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 0\n");
-    assertRun(0, "tiered storage, log start 0, local log start", run("txns", one));
+    assertRun(0, "tiered storage, log start offset 0, local log start offset", run("txns", one));
     assertRun(0, "serves them from remote storage", run("txns", one));
   }
 }

@@ -85,7 +85,6 @@ class LauncherIT {
             "LICENSE",
             "NOTICE",
             "README.md",
-            "docs/semantics.md",
             "share/man/man1/logdiff.1",
             "share/man/man1/logdiff-shell.1",
             "share/bash-completion/completions/logdiff",
@@ -161,7 +160,7 @@ class LauncherIT {
   void theUsersLanguageChangesNothing() throws Exception {
     String broker = distribution.resolve("samples/captured/healthy/kafka1").toString();
     Outcome usual = launch("check", broker);
-    assertTrue(usual.out().contains("foo-0 on kafka1: sound"), usual.out());
+    assertTrue(usual.out().contains("Checked 7 replicas"), usual.out());
     environment.put("LOGDIFF_OPTS", "-Duser.language=ar -Duser.country=EG");
     assertEquals(usual, launch("check", broker));
   }

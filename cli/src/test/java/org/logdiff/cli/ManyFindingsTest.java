@@ -81,7 +81,7 @@ class ManyFindingsTest {
     Golden.check(
         "text/fleet-first-screen.txt",
         text.lines().limit(24).collect(Collectors.joining("\n", "", "\n")));
-    assertEquals(1, text.lines().filter(line -> line.contains("Pause compaction first")).count());
+    assertEquals(1, text.lines().filter(line -> line.contains(". Pause compaction of")).count());
     assertTrue(text.contains("225 partitions are consistent"));
     run(0, "--known", known(text));
     Golden.check("text/fleet-markdown.txt", Files.readString(results.resolve("md")));
@@ -153,7 +153,7 @@ class ManyFindingsTest {
         test::err);
     // Paths differ from run to run, and so do the places where their lines are broken.
     return test.out()
-        .replaceAll("(?s)\n  Exhibits\n.*?\n\n", "\n")
+        .replaceAll("(?s)\n  Evidence\n.*?\n\n", "\n")
         .replaceAll("(?s)mv .*?BACKUP_DIR/", "mv ...");
   }
 

@@ -36,7 +36,7 @@ class PageOptionsTest {
     assertTrue(test.out().contains("error: lost-tombstone"), test.out());
     String page = Files.readString(report);
     assertTrue(page.startsWith("<!DOCTYPE html>"));
-    assertTrue(page.contains("Inconsistent: the replicas do not agree"));
+    assertTrue(page.contains("<h1>foo-0: INCONSISTENT. "));
     assertTrue(page.contains("<figure>"));
     assertFalse(page.contains("user-17"), "a key that was not asked for");
     assertTrue(Files.readString(script).contains("\nuser-17|NULL\n"));
@@ -87,7 +87,7 @@ class PageOptionsTest {
     compare(0, "lost-tombstone", "--report", report, "--remedy-script", script, "--known", known);
     page = Files.readString(report);
     assertTrue(page.contains("1 known and left out"));
-    assertTrue(page.contains("No findings but 1 known one."));
+    assertTrue(page.contains("No findings except 1 known one."));
     assertFalse(page.contains("<article"));
     assertFalse(Files.readString(script).contains("user-17"));
   }

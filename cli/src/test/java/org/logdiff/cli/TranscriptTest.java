@@ -39,8 +39,15 @@ class TranscriptTest {
     String actual = command + "\n" + test.out() + complaints(test) + "[exit " + status + "]\n";
     Golden.check("transcripts/" + file.getFileName(), actual);
     if (!command.contains("--json -")) {
-      test.out().lines().forEach(line -> assertTrue(Printable.columns(line) <= 80, line));
+      test.out()
+          .lines()
+          .forEach(line -> assertTrue(Printable.columns(line) <= 80 || isOneWord(line), line));
     }
+  }
+
+  /** Of a command: broken in two it could not be pasted. */
+  private static boolean isOneWord(String line) {
+    return line.strip().matches("(--\\S+ )?\\S+( \\\\)?");
   }
 
   private static String complaints(TestConsole test) {

@@ -51,7 +51,7 @@ class TxnsCommandTest {
     assertTrue(text.contains("Not examined"), text);
     assertTrue(text.contains("[what is listed may be wrong]"), text);
     assertTrue(text.contains("bytes: damaged: "), text);
-    assertTrue(text.contains("both stop at offset "), text);
+    assertTrue(text.contains("All consumers stop at offset "), text);
     assertTrue(test.err().contains("what is listed may be wrong"), test::err);
   }
 
@@ -80,7 +80,7 @@ class TxnsCommandTest {
     copy(CAPTURED.resolve("stuck-lso-tv2-killed/kafka2/foo-0"), "foo-0");
     assertEquals(0, run(temporary.resolve("foo-0").toString(), "--open"));
     assertTrue(test.out().contains("1 transaction is open"), test::out);
-    assertTrue(test.out().contains("hold no __transaction_state"), test::out);
+    assertTrue(test.out().contains("have no __transaction_state"), test::out);
   }
 
   @Test

@@ -99,7 +99,7 @@ class UntouchedEvidenceIT {
     Outcome outcome = run(List.of("unshare", "-m", "sh", "-c", script), folder);
     assumeTrue(outcome.status != 99, "this system does not let mounts be made");
     assertEquals(1, outcome.status, outcome.text);
-    assertTrue(outcome.text.contains("lost-tombstone on kafka2"), outcome.text);
+    assertTrue(outcome.text.contains("logdiff explain lost-tombstone"), outcome.text);
   }
 
   @Test

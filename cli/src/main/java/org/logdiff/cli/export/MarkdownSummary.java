@@ -2,86 +2,61 @@ package org.logdiff.cli.export;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.logdiff.analysis.report.Brief;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Overview;
-import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.text.CoverageLines;
-import org.logdiff.cli.text.OverviewLines;
-import org.logdiff.cli.text.Phrases;
+import org.logdiff.cli.text.ComparisonSummary;
+import org.logdiff.cli.text.Summary;
 
 /** A comparison short enough for a chat or a ticket. It has no keys. */
 public final class MarkdownSummary {
   private static final int MOST_LINES = 10;
+  private static final int MOST_FINGERPRINTS = 30;
 
   private MarkdownSummary() {}
 
   public static void write(ComparisonReport report, Appendable out) throws IOException {
-    Overview overview = Overview.of(report.partitions());
-    out.append(
-        "**logdiff: "
-            + CoverageLines.verdict(report.verdict(), report.partitions())
-            + ".** "
-            + OverviewLines.counts(report.partitions())
-            + "\n");
-    for (String line : CoverageLines.of(report)) {
+    Summary summary = ComparisonSummary.of(report, null);
+    out.append("**logdiff: " + text(summary.verdict().replaceFirst("^Verdict: ", "")) + "**\n");
+    for (String line : summary.coverage()) {
       out.append(text(line) + "\n");
     }
-    out.append(overview.consequence().map(sentence -> "\n" + text(sentence) + "\n").orElse(""));
-    list("Now", overview.now(), out);
-    list("Brokers", overview.brokers().stream().map(OverviewLines::of).toList(), out);
-    list("Partitions", overview.gravestFirst().stream().map(MarkdownSummary::line).toList(), out);
-    list(
-        "Evidence",
-        report.notExamined().stream()
-            .filter(NotExamined::isRemark)
-            .map(note -> note.what() + ": " + note.why())
-            .toList(),
-        out);
-    list("Not done", report.failures(), out);
-    list(
-        "Not examined",
-        Stream.concat(
-                report.notExamined().stream(),
-                report.partitions().stream().flatMap(partition -> partition.notExamined().stream()))
-            .filter(gap -> !gap.isRemark())
-            .map(gap -> gap.what() + ": " + gap.why())
-            .distinct()
-            .toList(),
-        out);
-  }
-
-  private static String line(PartitionReport partition) {
-    return partition.partition()
-        + ": "
-        + FindingGroup.of(partition.findings()).stream()
-            .findFirst()
-            .map(group -> Phrases.tally(partition.findings()) + ". " + group.summary())
-            .orElse(Phrases.name(partition.verdict()))
-        + Brief.of(partition).map(brief -> ". Wrong: " + brief.who()).orElse("")
-        + fingerprints(partition.findings());
-  }
-
-  /** So that the summary can be given to {@code --known}. */
-  static String fingerprints(List<Finding> findings) {
-    List<FindingGroup> groups = FindingGroup.of(findings);
-    return groups.isEmpty()
-        ? ""
-        : groups.stream()
-            .map(FindingGroup::fingerprint)
-            .collect(Collectors.joining(", ", " (fingerprint ", ")"));
+    for (Summary.Paragraph paragraph : summary.paragraphs()) {
+      out.append("\n" + text(paragraph.text()) + (paragraph.points().isEmpty() ? "\n" : "\n\n"));
+      items(paragraph.points(), out);
+    }
+    out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
+    List<Plan.Step> steps = Plans.of(report).steps();
+    if (!steps.isEmpty()) {
+      out.append("\n**What to do** (logdiff --plan prints the checks and commands)\n\n");
+    }
+    for (int i = 0; i < steps.size(); i++) {
+      out.append((i + 1) + ". " + text(PlanWords.title(steps.get(i))) + ".\n");
+    }
+    list("Not done", summary.failures(), out);
+    list("Not examined, which leaves the verdict open", summary.notExamined().open(), out);
+    list("Notes", summary.notExamined().others(), out);
+    out.append(
+        summary.causes().certainty().map(words -> "\nHow sure: " + words + ".\n").orElse(""));
+    List<String> fingerprints = summary.causes().fingerprints();
+    if (!fingerprints.isEmpty()) {
+      out.append("\nFindings: " + String.join(", ", summary.causes().ids()) + ". ");
+      out.append("Fingerprints, for --known: " + Words.some(fingerprints, MOST_FINGERPRINTS));
+      out.append(fingerprints.size() > MOST_FINGERPRINTS + 1 ? " (the JSON has all)\n" : "\n");
+    }
   }
 
   private static void list(String title, List<String> lines, Appendable out) throws IOException {
     if (!lines.isEmpty()) {
       out.append("\n**" + title + "**\n\n");
     }
+    items(lines, out);
+  }
+
+  private static void items(List<String> lines, Appendable out) throws IOException {
     for (String line : lines.stream().limit(MOST_LINES).toList()) {
       out.append("- " + text(line) + "\n");
     }

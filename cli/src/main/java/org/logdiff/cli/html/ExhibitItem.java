@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.cli.json.DumpCommand;
-import org.logdiff.cli.text.Phrases;
+import org.logdiff.cli.text.FindingWords;
 import org.logdiff.cli.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -27,14 +27,8 @@ final class ExhibitItem {
     html.begin("li");
     html.element("p", exhibit.shows(), "class", "shows");
     html.begin("p", "class", "place");
-    html.text(
-        (exhibit.replica() == null ? "" : exhibit.replica() + ", ")
-            + (exhibit.offset() == null ? "" : "offset " + exhibit.offset() + ", ")
-            + "position "
-            + exhibit.position()
-            + ", "
-            + Phrases.count(exhibit.length(), "byte", "bytes")
-            + " of ");
+    String place = FindingWords.place(exhibit);
+    html.text(place.isEmpty() ? "" : place + ", in ");
     html.element("code", exhibit.file().toString()).end();
     ExhibitContent content = exhibit.content();
     if (content != null) {
@@ -85,7 +79,7 @@ final class ExhibitItem {
     } else if (content.header().isPresent()) {
       byte[] head = HeaderBytes.of(content.header().get());
       html.lines("pre", HexDump.of(head, head.length, position), "class", "hex");
-      note("The header alone; with --show-values the records too.");
+      note("Only the batch header is shown; --show-values adds the records.");
     }
   }
 

@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.cli.text.EffectLines;
+import org.logdiff.cli.text.FindingWords;
 import org.logdiff.cli.text.ImpactSection;
 import org.logdiff.cli.text.KeyLine;
 import org.logdiff.cli.text.Phrases;
@@ -53,7 +54,6 @@ final class FindingArticle {
     facts(finding);
     picture(finding.picture());
     reasoning(finding);
-    list("What to do", "ol", finding.remedy());
     exhibits(finding);
     html.end();
     html.endLine();
@@ -106,9 +106,9 @@ final class FindingArticle {
       fact("producer id", Long.toString(finding.producerId()));
     }
     if (finding.hasAssumedPlace()) {
-      fact("place", "probably" + place(finding));
+      fact("offset", "probably" + place(finding));
     }
-    fact("how sure", certainty(finding.confidence()));
+    fact("how sure", FindingWords.certainty(finding.confidence()));
     fact("fingerprint", finding.fingerprint());
     html.endLine();
   }
@@ -117,24 +117,16 @@ final class FindingArticle {
     html.begin("div").element("dt", name).element("dd", value).end();
   }
 
-  private static String certainty(Confidence confidence) {
-    return switch (confidence) {
-      case OBSERVED -> "observed: it was read from the files";
-      case DERIVED -> "derived: it follows by Kafka's own rules from what was read";
-      case INFERRED -> "inferred: it follows if the assumptions hold";
-    };
-  }
-
   private void picture(Picture picture) throws IOException {
     if (picture == null) {
       return;
     }
-    html.element("h5", "Who has what");
+    html.element("h5", "Which replica has what");
     boolean inWords = picture.replicas().size() <= MOST_COLUMNS;
     if (!inWords) {
       html.element(
           "p",
-          "| has it, _ lacks it, X damaged or different, . outside; from left to right: "
+          "# has it, - lacks it, X different or damaged, . outside its log; from left to right: "
               + String.join(", ", picture.replicas()),
           "class",
           "note");
@@ -151,9 +143,9 @@ final class FindingArticle {
       StringBuilder marks = new StringBuilder();
       for (Picture.Cell cell : row.cells()) {
         if (inWords) {
-          html.element("td", word(cell), "class", Phrases.name(cell));
+          html.element("td", Phrases.cell(cell), "class", Phrases.name(cell));
         }
-        marks.append(mark(cell));
+        marks.append(Phrases.mark(cell));
       }
       if (!inWords) {
         html.element("td", marks.toString(), "class", "marks");
@@ -169,58 +161,32 @@ final class FindingArticle {
         : range.first() + "\u2013" + range.last();
   }
 
-  private static String word(Picture.Cell cell) {
-    return switch (cell) {
-      case PRESENT -> "has it";
-      case ABSENT -> "lacks it";
-      case DIFFERENT -> "differs";
-      case DAMAGED -> "damaged";
-      case OUTSIDE -> "outside";
-    };
-  }
-
-  private static char mark(Picture.Cell cell) {
-    return switch (cell) {
-      case PRESENT -> '|';
-      case ABSENT -> '_';
-      case DIFFERENT, DAMAGED -> 'X';
-      case OUTSIDE -> '.';
-    };
-  }
-
   private void reasoning(Finding finding) throws IOException {
     if (!finding.reasoning().isEmpty()) {
-      html.element("h5", "Why we say so").begin("ol", "class", "reasoning");
+      html.element("h5", "Reasoning").begin("ol", "class", "reasoning");
       for (Step step : finding.reasoning()) {
         html.begin("li").text(step.statement() + " ");
-        confidence(html, step.confidence(), step.rule());
+        confidence(html, step.confidence());
         html.end();
       }
       html.endLine();
     }
-    list("It rests on", "ul", finding.assumptions());
+    list("Kafka's rules behind this", "ul", FindingWords.rules(finding));
+    list("Assumptions", "ul", finding.assumptions());
     for (Reading reading : finding.readings()) {
       list(
-          (finding.replica() == null
-                  ? "Reading: "
-                  : finding.readings().indexOf(reading) == 0
-                      ? "Likeliest reading: "
-                      : "Other reading: ")
-              + reading.kind().id()
-              + (reading.replica() == null ? "" : " on " + reading.replica())
-              + (reading.assumptions().isEmpty() ? "" : ", if"),
+          FindingWords.cause(finding, reading),
           "ul",
-          reading.assumptions().isEmpty() ? List.of("nothing else") : reading.assumptions());
+          reading.assumptions().isEmpty()
+              ? List.of("This needs no further assumption.")
+              : reading.assumptions());
     }
   }
 
   /** How a statement is known, after it. */
-  static void confidence(HtmlWriter html, Confidence confidence, String rule) throws IOException {
+  static void confidence(HtmlWriter html, Confidence confidence) throws IOException {
     String word = confidence.name().toLowerCase(Locale.ROOT);
     html.begin("span", "class", "how " + word).text(word);
-    if (rule != null) {
-      Rules.link(html, rule);
-    }
     html.end();
   }
 
@@ -239,7 +205,7 @@ final class FindingArticle {
     if (finding.exhibits().isEmpty()) {
       return;
     }
-    html.element("h5", "Exhibits (" + finding.exhibits().size() + ")")
+    html.element("h5", "Evidence (" + finding.exhibits().size() + ")")
         .begin("ul", "class", "exhibits");
     for (Exhibit exhibit : finding.exhibits()) {
       exhibits.write(exhibit);

@@ -42,7 +42,7 @@ final class FindingLanes {
       return;
     }
     html.begin("div", "class", "track-label").element("strong", "findings");
-    html.text(left == 0 ? "" : " (" + left + " more find no place)").endLine();
+    html.text(left == 0 ? "" : " (" + left + " more do not fit)").endLine();
     html.begin(
         "svg",
         "class",
@@ -54,7 +54,7 @@ final class FindingLanes {
         "role",
         "img",
         "aria-label",
-        "findings by offset; they are told below");
+        "findings by offset; they are listed below");
     for (int i = 0; i < lane.length; i++) {
       if (lane[i] >= 0) {
         draw(findings.get(i), numbers.get(i), lane[i] * LANE_HEIGHT);

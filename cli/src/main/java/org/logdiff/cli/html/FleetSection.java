@@ -8,12 +8,9 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TopicSummary;
-import org.logdiff.cli.text.OverviewLines;
 import org.logdiff.cli.text.Phrases;
 
-/**
- * Several partitions at a glance: which brokers, what to do now, and findings by broker and topic.
- */
+/** Several partitions at a glance: findings by broker and topic. */
 final class FleetSection {
   /** More do not fit on a phone. Those with most errors come first. */
   private static final int MOST_BROKERS = 5;
@@ -23,10 +20,7 @@ final class FleetSection {
   private FleetSection() {}
 
   static void write(HtmlWriter html, Overview overview) throws IOException {
-    html.begin("section").begin("dl", "class", "brief");
-    lines(html, "Where", overview.brokers().stream().map(OverviewLines::of).toList());
-    lines(html, "Now", overview.now());
-    html.endLine();
+    html.begin("section");
     List<String> brokers =
         Stream.concat(
                 overview.brokers().stream().map(Overview.Broker::name),
@@ -38,7 +32,7 @@ final class FleetSection {
             .sorted()
             .toList();
     html.begin("table", "class", "matrix")
-        .element("caption", "Findings by topic and broker, for those with the most")
+        .element("caption", "Findings by topic and broker (those with the most errors)")
         .begin("thead")
         .begin("tr")
         .element("th", "topic");
@@ -64,14 +58,5 @@ final class FleetSection {
       html.endLine();
     }
     html.end().end().endLine();
-  }
-
-  private static void lines(HtmlWriter html, String name, List<String> lines) throws IOException {
-    if (!lines.isEmpty()) {
-      html.element("dt", name);
-    }
-    for (String line : lines) {
-      html.element("dd", line);
-    }
   }
 }

@@ -12,9 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
@@ -23,11 +23,14 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.text.ComparisonSummary;
 import org.logdiff.cli.text.CoverageLines;
-import org.logdiff.cli.text.ImpactSection;
 import org.logdiff.cli.text.KeyLine;
 import org.logdiff.cli.text.OverviewLines;
 import org.logdiff.cli.text.Phrases;
+import org.logdiff.cli.text.PlacedFinding;
+import org.logdiff.cli.text.Summary;
+import org.logdiff.cli.text.Times;
 
 /**
  * A comparison as one page for a browser. It needs no network and no script; a policy in it forbids
@@ -61,14 +64,15 @@ public final class HtmlReport {
     html.begin("body");
     patterns(html);
     Overview overview = Overview.of(report.partitions());
-    banner(html, report, overview);
+    KeyLine keyLine = new KeyLine(new Printable(true), keys);
+    Summary summary = ComparisonSummary.of(report, keyLine);
+    banner(html, report, summary);
     html.begin("main");
-    if (report.partitions().size() > 1 && !overview.gravestFirst().isEmpty()) {
-      FleetSection.write(html, overview);
-    }
+    String gravest = summary.causes().gravest().map(PlacedFinding::partition).orElse("");
     List<PartitionReport> ordered =
         Stream.concat(
-                overview.gravestFirst().stream(),
+                overview.gravestFirst().stream()
+                    .sorted(Comparator.comparing(each -> !each.partition().equals(gravest))),
                 report.partitions().stream()
                     .filter(
                         partition ->
@@ -79,15 +83,25 @@ public final class HtmlReport {
         ordered.size() <= FEW_PARTITIONS
             ? ordered.size()
             : Math.min(MOST_SECTIONS, overview.gravestFirst().size());
-    overview(html, ordered, sections);
+    PartitionReport pictured =
+        sections == 0 ? null : PartitionSection.withFirstOfGroups(ordered.get(0));
     failures(html, report.failures());
-    sections(html, ordered.subList(0, sections));
+    new FirstScreen(html)
+        .write(
+            summary,
+            pictured,
+            pictured == null ? List.of() : numbers(1, pictured.findings().size()),
+            Plans.of(report));
+    if (report.partitions().size() > 1 && !overview.gravestFirst().isEmpty()) {
+      FleetSection.write(html, overview);
+    }
+    overview(html, ordered, sections);
+    sections(html, ordered.subList(0, sections), keyLine);
     html.begin("section");
     if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
       new NotExaminedList(html).write("h2", report.notExamined());
     }
     html.endLine();
-    Rules.write(html, ordered.subList(0, sections));
     run(html);
     html.endLine().endLine().endLine();
   }
@@ -156,38 +170,22 @@ public final class HtmlReport {
     html.empty("path", "class", "stroke", "d", path).end();
   }
 
-  private void banner(HtmlWriter html, ComparisonReport report, Overview overview)
+  private void banner(HtmlWriter html, ComparisonReport report, Summary summary)
       throws IOException {
     html.begin("header", "class", Phrases.name(report.verdict()));
-    html.element(
-        "p",
-        "logdiff report on replicas of Apache Kafka partitions, " + run.finishedAt(),
-        "class",
-        "kind");
-    html.element("h1", headline(report));
-    for (String line : CoverageLines.of(report)) {
+    html.element("h1", summary.verdict());
+    for (String line : summary.coverage()) {
       html.element("p", line);
     }
-    if (overview.consequence().isPresent()) {
-      html.element("p", overview.consequence().get(), "class", "consequence");
-    }
-    List<String> failing = ImpactSection.failingCoordinators(overview.gravestFirst());
-    for (String line : failing.subList(0, Math.min(failing.size(), FindingGroup.FEW))) {
-      html.element("p", line, "class", "consequence");
-    }
-    html.element("p", counts(report.partitions()));
+    html.element(
+        "p",
+        counts(report.partitions())
+            + " Kafka replicas compared by logdiff, "
+            + Times.readableIn(run.finishedAt())
+            + ".",
+        "class",
+        "kind");
     html.endLine();
-  }
-
-  private static String headline(ComparisonReport report) {
-    return switch (report.verdict()) {
-      case CONSISTENT ->
-          report.partitions().stream().allMatch(partition -> partition.findingsKnown() == 0)
-              ? "Consistent: the replicas agree"
-              : "No new errors: known findings are left out";
-      case INCONSISTENT -> "Inconsistent: the replicas do not agree";
-      case UNDETERMINED -> "Undetermined: it cannot be said whether the replicas agree";
-    };
   }
 
   private static String counts(List<PartitionReport> partitions) {
@@ -205,10 +203,6 @@ public final class HtmlReport {
         + (tally.isEmpty() ? "no findings" : tally)
         + (known == 0 ? "" : "; " + known + " known and left out")
         + ".";
-  }
-
-  private static long count(Verdict verdict, List<PartitionReport> partitions) {
-    return partitions.stream().filter(partition -> partition.verdict() == verdict).count();
   }
 
   /** Which partitions there are; nothing for one alone. */
@@ -257,7 +251,7 @@ public final class HtmlReport {
     html.endLine();
     more(html, ordered.size() - listed, "partition", "partitions");
     if (sections < ordered.size()) {
-      html.element("p", "Those without a link are not told in full on this page.", "class", "note");
+      html.element("p", "Those without a link have no section on this page.", "class", "note");
     }
     html.endLine();
   }
@@ -283,36 +277,42 @@ public final class HtmlReport {
     html.endLine();
   }
 
-  private void sections(HtmlWriter html, List<PartitionReport> partitions) throws IOException {
-    KeyLine keyLine = new KeyLine(new Printable(true), keys);
+  private static void sections(HtmlWriter html, List<PartitionReport> partitions, KeyLine keyLine)
+      throws IOException {
     PartitionSection section =
         new PartitionSection(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
     int next = 1;
     for (int i = 0; i < partitions.size(); i++) {
       int findings = PartitionSection.withFirstOfGroups(partitions.get(i)).findings().size();
-      List<Integer> numbers = IntStream.range(next, next + findings).boxed().toList();
+      List<Integer> numbers = numbers(next, findings);
       int shown = Math.max(0, Math.min(findings, MOST_FINDINGS - next + 1));
       section.write(partitions.get(i), i + 1, numbers, shown);
       next += findings;
     }
   }
 
+  private static List<Integer> numbers(int first, int count) {
+    return IntStream.range(first, first + count).boxed().toList();
+  }
+
   private void run(HtmlWriter html) throws IOException {
-    html.begin("details", "class", "run").element("summary", "How this was made").begin("dl");
+    html.begin("details", "class", "run")
+        .element("summary", "How this report was made")
+        .begin("dl");
     fact(html, "tool", tool.name() + " " + tool.version());
     fact(html, "build", tool.build() == null ? "unknown" : tool.build());
     fact(html, "command line", "logdiff " + String.join(" ", tool.commandLine()));
     fact(html, "started", run.startedAt());
     fact(html, "finished", run.finishedAt());
-    fact(html, "user", run.user() == null ? "not told" : run.user());
-    fact(html, "host", run.host() == null ? "not told" : run.host());
+    fact(html, "user", run.user() == null ? "not recorded" : run.user());
+    fact(html, "host", run.host() == null ? "not recorded" : run.host());
     fact(html, "system", run.system() + ", Java " + run.java());
     html.end();
     html.element(
         "p",
-        "Observed: read from the files. Derived: follows by Kafka's own rules from what was read."
-            + " Inferred: follows if the assumptions named hold. The rules are those of"
-            + " docs/semantics.md; logdiff explain ID tells of each kind of finding.",
+        "Observed: read from the files. Derived: follows from the files by Kafka's own rules."
+            + " Inferred: follows if the listed assumptions hold. logdiff explain ID describes each"
+            + " kind of finding. logdiff itself never changes anything.",
         "class",
         "note");
     html.endLine();

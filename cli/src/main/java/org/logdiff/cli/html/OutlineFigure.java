@@ -85,9 +85,11 @@ final class OutlineFigure {
       facts.set(0, "empty, at offset " + summary.logStartOffset());
     }
     facts.add(
-        summary.cleanedTo() == null ? "never cleaned" : "cleaned below " + summary.cleanedTo());
+        summary.cleanedTo() == null
+            ? "no cleaner checkpoint"
+            : "compacted up to " + summary.cleanedTo());
     if (ReplicaTrack.isHeldUp(summary)) {
-      facts.add("last stable offset " + summary.lastStableOffset());
+      facts.add("LSO stuck at " + summary.lastStableOffset());
     }
     if (summary.damagedBytes() > 0) {
       facts.add(Phrases.count(summary.damagedBytes(), "byte", "bytes") + " damaged");
@@ -141,7 +143,7 @@ final class OutlineFigure {
             ? "Each column is one offset."
             : "Each column stands for "
                 + outline.offsetsPerCell()
-                + " offsets; it is as high as the share of them that is there.");
+                + " offsets. Its height is the share of them that still have a record.");
     html.begin("ul", "class", "legend");
     if (outline.replicas().stream().anyMatch(replica -> replica.segments().size() > 1)) {
       entry("segment", "segment");
@@ -155,21 +157,21 @@ final class OutlineFigure {
       entry("commit", "COMMIT marker", Cell::commits);
       entry("abort", "ABORT marker", Cell::aborts);
       entry("control", "other control record", Cell::otherControls);
-      entry("emptied", "batch without records", Cell::emptied);
+      entry("emptied", "empty batch", Cell::emptied);
     }
-    entry("hidden", "hidden by damage", Cell::hidden);
+    entry("hidden", "unreadable", Cell::hidden);
     if (partition.replicas().stream().anyMatch(replica -> replica.cleanedTo() != null)) {
-      entry("cleaned", "cleaned up to here");
+      entry("cleaned", "compacted up to here");
     }
     if (partition.replicas().stream().anyMatch(ReplicaTrack::isHeldUp)) {
       entry("stable", "last stable offset");
     }
     if (!accused.isEmpty()) {
-      entry("accused", "what a finding blames");
+      entry("accused", "differs from the other replicas");
     }
     entry("transaction committed", "committed", Outcome.COMMITTED);
     entry("transaction aborted", "aborted", Outcome.ABORTED);
-    entry("transaction unproven", "ended, how is not proven", Outcome.UNPROVEN);
+    entry("transaction unproven", "ended, outcome unknown", Outcome.UNPROVEN);
     entry("transaction open", "open", Outcome.OPEN);
     html.end().endLine();
   }

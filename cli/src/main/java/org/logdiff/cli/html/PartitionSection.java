@@ -14,7 +14,6 @@ import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -24,7 +23,6 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.text.EffectLines;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.ReadersSection;
-import org.logdiff.cli.text.SharedPlans;
 import org.logdiff.cli.text.Times;
 
 /** All about one partition, in the order in which a reader asks. */
@@ -36,7 +34,6 @@ final class PartitionSection {
 
   private final HtmlWriter html;
   private final FindingArticle article;
-  private final SharedPlans plans = new SharedPlans();
 
   PartitionSection(HtmlWriter html, FindingArticle article) {
     this.html = html;
@@ -58,12 +55,18 @@ final class PartitionSection {
     VerdictBadge.write(html, partition);
     html.endLine();
     brief(whole);
+    if (number > 1 && partition.outline() != null) { // the first is on the first screen
+      new OutlineFigure(html, partition).draw(numbers);
+    }
     article.impacts(whole);
     for (FindingGroup group : FindingGroup.of(whole.findings())) {
       if (group.isMany()) {
         html.element(
             "p",
-            group.summary() + ". The first " + FindingGroup.FEW + " are shown; the JSON has all.",
+            Times.readableIn(group.summary())
+                + ". The first "
+                + FindingGroup.FEW
+                + " are shown; the JSON has all.",
             "class",
             "summary");
       }
@@ -71,23 +74,8 @@ final class PartitionSection {
     html.element("p", extent(partition), "class", "extent");
     findingList(partition, numbers, shown);
     new TimelineSection(html).write(partition, numbers);
-    OverallRemedy remedy = OverallRemedy.of(whole);
-    if (remedy != null) {
-      Optional<String> same = plans.toldBefore(whole, remedy);
-      if (same.isPresent()) {
-        html.begin("details").element("summary", "What to do: as for " + same.get());
-        remedy(remedy);
-        html.end();
-      } else {
-        remedy(remedy);
-      }
-    }
     if (partition.background().readers() != null && !partition.findings().isEmpty()) {
       readers(partition.background().readers());
-    }
-    html.element("h3", "The replicas");
-    if (partition.outline() != null) {
-      new OutlineFigure(html, partition).draw(numbers);
     }
 
     if (shown > 0) {
@@ -118,7 +106,7 @@ final class PartitionSection {
             ? "no offsets in common"
             : Phrases.offsets(partition.compared()) + " compared";
     return (partition.background().coverage().isTiered()
-            ? "Tiered storage, so the log starts are local ones. "
+            ? "Tiered storage: the log start offsets are the local ones. "
             : "")
         + replicas
         + ", "
@@ -138,7 +126,7 @@ final class PartitionSection {
           new Property("log end offset", ReplicaSummary::logEndOffset),
           new Property("high watermark", ReplicaSummary::highWatermark),
           new Property("last stable offset", ReplicaSummary::lastStableOffset),
-          new Property("cleaned below", ReplicaSummary::cleanedTo),
+          new Property("compacted up to", ReplicaSummary::cleanedTo),
           new Property("segments", ReplicaSummary::segments),
           new Property("bytes of logs", ReplicaSummary::bytes),
           new Property("bytes damaged", ReplicaSummary::damagedBytes));
@@ -175,7 +163,7 @@ final class PartitionSection {
                 + Phrases.count(beyond.batches(), "batch", "batches")
                 + ", "
                 + Phrases.count(beyond.bytes(), "byte", "bytes")
-                + ", at or above the last stable offset "
+                + ", are held back behind the LSO at "
                 + replica.lastStableOffset()
                 + ".",
             "class",
@@ -192,7 +180,7 @@ final class PartitionSection {
           "p",
           partition.findingsKnown() == 0
               ? "No findings."
-              : "No findings but "
+              : "No findings except "
                   + Phrases.count(partition.findingsKnown(), "known one", "known ones")
                   + ".");
       return;
@@ -219,7 +207,7 @@ final class PartitionSection {
     }
     html.endLine();
     if (shown < partition.findings().size()) {
-      note("Those without a link are not told in full on this page; the JSON has them.");
+      note("Those without a link have no proof on this page; the JSON has it.");
     }
     if (partition.findingsNotListed() > 0) {
       note(
@@ -243,26 +231,6 @@ final class PartitionSection {
     if (first.isPresent()) {
       html.element("div", EffectLines.of(finding, first.get()), "class", "harm");
     }
-  }
-
-  private void remedy(OverallRemedy remedy) throws IOException {
-    html.element("h3", "What to do").element("p", remedy.truth(), "class", "truth");
-    for (OverallRemedy.Action action : remedy.actions()) {
-      html.begin("div", "class", "action").element("h4", action.title()).begin("ol");
-      for (OverallRemedy.Step step : action.steps()) {
-        html.begin("li").text(step.text());
-        if (step.command() != null) {
-          html.element("pre", step.command(), "class", "command");
-        }
-        html.end();
-      }
-      html.end();
-      html.begin("p", "class", "risk").element("strong", "Risk: ").text(action.risk()).end();
-      html.endLine();
-    }
-    note(
-        "HOST:PORT is any broker. If the cluster needs authentication, give each command"
-            + " --command-config CLIENT.PROPERTIES too. logdiff itself never changes anything.");
   }
 
   private void transactions(TouchedTransactions transactions) throws IOException {
@@ -297,28 +265,28 @@ final class PartitionSection {
                 Phrases.offsets(transaction.data()),
                 String.join(", ", transaction.dataOn())));
     if (end == null) {
-      text.append("no end on any replica");
+      text.append("no marker on any replica");
     } else {
-      text.append(end.kind() == null ? "emptied end marker" : end.kind().name());
-      text.append(" at ").append(end.offset());
+      text.append(end.kind() == null ? "empty control batch" : end.kind().name());
+      text.append(" at offset ").append(end.offset());
       if (!end.fullOn().isEmpty()) {
         text.append(" on ").append(String.join(", ", end.fullOn()));
       }
       if (end.kind() != null && !end.emptiedOn().isEmpty()) {
-        text.append(", emptied");
+        text.append(", an empty control batch");
       }
       if (!end.emptiedOn().isEmpty()) {
         text.append(" on ").append(String.join(", ", end.emptiedOn()));
       }
       if (end.timestampMs() >= 0) {
-        text.append(", written at ").append(Times.of(end.timestampMs()));
+        text.append(", written at ").append(Times.readable(end.timestampMs()));
       }
     }
     if (!transaction.endLostOn().isEmpty()) {
-      text.append("; its end is lost on ").append(String.join(", ", transaction.endLostOn()));
+      text.append("; its marker is missing on ").append(String.join(", ", transaction.endLostOn()));
     }
     if (!transaction.isCertainlyOne()) {
-      text.append("; may have been several");
+      text.append("; it may have been several transactions");
     }
     return text.append('.').toString();
   }
@@ -335,7 +303,7 @@ final class PartitionSection {
       if (same.getKey().isEmpty()) {
         continue;
       }
-      html.element("h3", "Configuration gone by on " + String.join(", ", same.getValue()));
+      html.element("h3", "Settings used for " + String.join(", ", same.getValue()));
       html.begin("ul", "class", "files");
       for (ReplicaEvidence.Setting setting : same.getKey()) {
         html.begin("li").element("code", setting.name() + "=" + setting.value());
@@ -392,7 +360,7 @@ final class PartitionSection {
     for (GroupStanding reader : readers) {
       html.begin("li")
           .element("strong", ReadersSection.lead(reader))
-          .element("div", reader.statement(), "class", "what")
+          .element("div", Times.readableIn(reader.statement()), "class", "what")
           .end();
     }
     html.endLine();
@@ -422,11 +390,11 @@ final class PartitionSection {
         .element("dt", "Wrong")
         .element("dd", isPlain ? Words.and(brief.wrong()) : brief.who());
     if (isPlain) {
-      html.element("dt", "Right").element("dd", Words.and(brief.right()));
+      html.element("dt", "Correct").element("dd", Words.and(brief.right()));
     }
     if (brief.since() != null) {
-      html.element("dt", "Since").element("dd", brief.since().statement());
+      html.element("dt", "Since").element("dd", Times.readableIn(brief.since().statement()));
     }
-    html.element("dt", "Now").element("dd", brief.now()).endLine();
+    html.endLine();
   }
 }

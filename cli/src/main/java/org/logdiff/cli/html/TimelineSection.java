@@ -12,9 +12,9 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.Times;
 
-/** When it happened, as far as the disks tell: a line for each moment, in their order. */
+/** When it happened, as far as the logs tell: a line for each moment, in their order. */
 final class TimelineSection {
-  private static final int MOST_MOMENTS = 100;
+  private static final int MOST_MOMENTS = 20;
   private static final int MOST_NUMBERS = 6;
   private static final int HEIGHT = 12;
   private static final int MIDDLE = 6;
@@ -41,19 +41,21 @@ final class TimelineSection {
     html.element(
         "p",
         "The bars are to scale, from "
-            + Times.of(times.get(0))
-            + " to "
-            + Times.of(times.get(times.size() - 1))
-            + ". Each time is by its own clock.",
+            + Times.readable(times.get(0), times.get(times.size() - 1))
+            + ". The clocks of brokers and producers may differ.",
         "class",
         "note");
     html.begin("ol", "class", "timeline");
     for (Moment moment : shown) {
       html.begin("li");
-      html.element("time", Times.of(moment.entry().fromMs()));
+      html.element(
+          "time",
+          Times.readable(moment.entry().fromMs()),
+          "datetime",
+          Times.of(moment.entry().fromMs()));
       bar(moment, times);
-      html.begin("p").text(moment.entry().statement() + " ");
-      FindingArticle.confidence(html, moment.entry().confidence(), moment.entry().rule());
+      html.begin("p").text(Times.readableIn(moment.entry().statement()) + " ");
+      FindingArticle.confidence(html, moment.entry().confidence());
       numbers(moment.findings(), numbers);
       html.end().endLine();
     }
@@ -61,7 +63,7 @@ final class TimelineSection {
     if (all.size() > shown.size()) {
       html.element(
           "p",
-          Phrases.count(all.size() - shown.size(), "later moment is", "later moments are")
+          Phrases.count(all.size() - shown.size(), "later event is", "later events are")
               + " not shown.",
           "class",
           "note");
@@ -78,10 +80,7 @@ final class TimelineSection {
     }
   }
 
-  /**
-   * The times on the scale. Those of files may be of a copy made long after, and the first leader
-   * may have led for years: these stand at its ends.
-   */
+  /** The times on the scale. The first leader may have led for years: it stands at the left end. */
   private static List<Long> times(List<Moment> moments) {
     TreeSet<Long> times = new TreeSet<>();
     for (Moment moment : moments) {

@@ -34,7 +34,7 @@ final class TransactionLanes {
       left += lane[i] < 0 ? 1 : 0;
     }
     html.begin("div", "class", "track-label").element("strong", "transactions");
-    html.text(left == 0 ? "" : " (" + left + " more find no place)").endLine();
+    html.text(left == 0 ? "" : " (" + left + " more do not fit)").endLine();
     html.begin(
         "svg",
         "class",

@@ -11,6 +11,7 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.text.TransactionsRenderer;
@@ -91,7 +92,8 @@ final class TxnCommand extends SessionCommand {
             report.coordinator(),
             report.failures(),
             report.notExamined());
-    new TransactionsRenderer(session().paint(), session().console().printable())
+    new TransactionsRenderer(
+            session().paint(), session().console().printable(), Detail.VERBOSE, MOST_LISTED)
         .render(one, filter, session().console().out());
     return report.failures().isEmpty();
   }

@@ -35,7 +35,7 @@ final class BeyondStableLines {
         + Phrases.count(beyond.batches(), "batch", "batches")
         + ", "
         + Phrases.count(beyond.bytes(), "byte", "bytes")
-        + ", at or above the last stable offset "
+        + ", are held back behind the LSO at "
         + replica.lastStableOffset();
   }
 }

@@ -3,31 +3,91 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.text.Summary.Paragraph;
 
-/** A check for people, at 80 columns: a line for what is sound, all about what is not. */
+/** A check for people: one screen; or that, a line for each replica that is OK, and the proof. */
 public final class CheckRenderer {
   private final Paint paint;
   private final Printable printable;
+  private final Detail detail;
 
-  public CheckRenderer(Paint paint, Printable printable) {
+  public CheckRenderer(Paint paint, Printable printable, Detail detail) {
     this.paint = paint;
     this.printable = printable;
+    this.detail = detail;
   }
 
   public void render(CheckReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
+    SummaryText screen = new SummaryText(page, detail);
+    screen.render(summary(report), Plans.of(report), false);
+    if (detail == Detail.VERBOSE) {
+      page.blank();
+      proof(report, page);
+      screen.failures(report.failures());
+    }
+  }
+
+  private static Summary summary(CheckReport report) {
+    List<PlacedFinding> findings = new ArrayList<>();
+    NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    report
+        .logDirs()
+        .forEach(logDir -> findings.addAll(PlacedFinding.of(null, logDir.findings(), null)));
+    for (CheckedPartition partition : report.partitions()) {
+      findings.addAll(PlacedFinding.of(partition.partition(), partition.findings(), null));
+      gaps.add(partition.partition(), partition.notExamined());
+    }
+    Causes causes = new Causes(findings);
+    List<Finding> all = findings.stream().map(PlacedFinding::finding).toList();
+    boolean hasErrors = Overview.errors(all) > 0;
+    boolean isOpen = !gaps.open().isEmpty() || !report.failures().isEmpty();
+    List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, true));
+    long unlisted =
+        report.partitions().stream().mapToLong(CheckedPartition::findingsNotListed).sum();
+    if (unlisted > 0) {
+      paragraphs.add(
+          new Paragraph(
+              Phrases.count(unlisted, "more finding is", "more findings are") + " not listed."));
+    }
+    String tally =
+        Phrases.tally(all.stream().filter(each -> each.severity() != Severity.INFO).toList());
+    return new Summary(
+        hasErrors ? Style.BAD : isOpen || causes.hasErrorsOrWarnings() ? Style.WARNING : Style.GOOD,
+        "Verdict: "
+            + (hasErrors
+                ? tally
+                : (isOpen ? "undetermined" : "no errors") + (tally.isEmpty() ? "" : ", " + tally))
+            + "."
+            + causes.consequence(),
+        List.of(
+            "Checked "
+                + Phrases.count(report.partitions().size(), "replica", "replicas")
+                + " ("
+                + depth(report.level())
+                + "), without comparing brokers."),
+        paragraphs,
+        causes,
+        report.failures(),
+        gaps);
+  }
+
+  private void proof(CheckReport report, Page page) throws IOException {
     FindingSection findings =
         new FindingSection(page, new KeyLine(printable, KeyDisclosure.of(false)));
     for (CheckedLogDir logDir : report.logDirs()) {
@@ -58,7 +118,7 @@ public final class CheckRenderer {
       page.heading(
           0,
           isOpen ? Style.WARNING : Style.GOOD,
-          title(partition) + (isOpen ? "open" : "sound") + "; " + extent(partition.replica()));
+          title(partition) + (isOpen ? "undetermined" : "OK") + "; " + extent(partition.replica()));
       new NotExaminedSection(page).renderBelow(partition.notExamined());
       return;
     }
@@ -92,11 +152,11 @@ public final class CheckRenderer {
 
   private static String extent(ReplicaSummary replica) {
     if (replica == null) {
-      return "not opened";
+      return "could not be opened";
     }
     return (replica.logEndOffset() > replica.logStartOffset()
             ? "offsets " + replica.logStartOffset() + " to " + (replica.logEndOffset() - 1)
-            : "no offsets")
+            : "empty")
         + ", "
         + Phrases.count(replica.segments(), "segment", "segments")
         + ", "
@@ -112,7 +172,7 @@ public final class CheckRenderer {
     List<Finding> all = new ArrayList<>();
     report.logDirs().forEach(logDir -> all.addAll(logDir.findings()));
     report.partitions().forEach(partition -> all.addAll(partition.findings()));
-    long sound = report.partitions().stream().filter(p -> p.findings().isEmpty()).count();
+    long withoutFindings = report.partitions().stream().filter(p -> p.findings().isEmpty()).count();
     page.blank();
     page.heading(
         0,
@@ -121,18 +181,10 @@ public final class CheckRenderer {
             + " checked, "
             + depth(report.level())
             + ": "
-            + sound
+            + withoutFindings
             + " without findings; "
             + (all.isEmpty() ? "no findings" : Phrases.tally(all))
             + ".");
-    if (!report.failures().isEmpty()) {
-      page.heading(
-          0,
-          Style.BAD,
-          "Not done: "
-              + Phrases.count(report.failures().size(), "thing that was", "things that were")
-              + " asked for; the messages say why.");
-    }
   }
 
   private static String depth(CheckLevel level) {

@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
@@ -86,7 +84,7 @@ public final class CoverageLines {
 
   private static String node(List<Coverage.MissingReplica> replicas) {
     long out = replicas.stream().filter(replica -> !replica.isInIsr()).count();
-    return "node "
+    return "broker "
         + replicas.get(0).nodeId()
         + (out == 0
             ? replicas.stream().anyMatch(Coverage.MissingReplica::hasLeftIsr)
@@ -134,18 +132,8 @@ public final class CoverageLines {
             .allMatch(
                 coverage ->
                     coverage.replicasAssigned() == null && !coverage.equals(Coverage.NONE))) {
-      lines.add("It is not known whether there are more replicas than these.");
+      lines.add("There may be more replicas: the files do not say.");
     }
     return lines;
-  }
-
-  /** Both of a whole run, as sentences. */
-  public static List<String> of(ComparisonReport report) {
-    return Stream.concat(
-            replicas(report.partitions(), report.otherReplicasNotCompared())
-                .map(words -> words + ".")
-                .stream(),
-            caveats(report.verdict(), report.partitions()).stream())
-        .toList();
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Effect;
@@ -44,8 +45,15 @@ public final class EffectLines {
   }
 
   public static String of(Finding finding, Effect effect) {
+    if (effect.seen() == null
+        && effect.isolationLevel() == null
+        && Objects.equals(effect.replica(), finding.replica())) {
+      return "Effect: " + effect.statement(); // of a broken file, whichever broker is the leader
+    }
     String when =
-        effect.replica() == null ? "Whoever leads" : "If " + Words.or(effect.replicas()) + " leads";
+        effect.replica() == null
+            ? "With any leader"
+            : "If " + Words.or(effect.replicas()) + " is the leader";
     String level = effect.isolationLevel();
     String statement = effect.statement();
     Effect.Seen seen = effect.seen();

@@ -2,10 +2,7 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -15,14 +12,10 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.console.Paint.Style;
 
 /**
- * Everything about one finding, in the order in which a reader asks: what it does, since when, what
- * to do; then how it is known.
+ * Everything about one finding, in the order in which a reader asks: what it does and since when,
+ * then how it is known.
  */
 final class FindingSection {
-  /** A step that ends in a command. A path broken after a slash would name the directory above. */
-  private static final Pattern WITH_COMMAND =
-      Pattern.compile("(?s)(.*?:) ((?:mv|cp -a) .* BACKUP_DIR/)");
-
   private final Page page;
   private final KeyLine keys;
   private final PictureDrawing pictures;
@@ -44,7 +37,7 @@ final class FindingSection {
     page.heading(0, Phrases.style(finding.severity()), title(finding));
     page.paragraph(2, finding.summary());
     if (finding.hasAssumedPlace()) {
-      page.item(2, "Place: ", "probably" + where(finding) + ", if the assumptions below hold");
+      page.item(2, "Offset: ", "probably" + where(finding) + ", if the assumptions below hold");
     }
     if (finding.key() != null) {
       page.item(2, "Key: ", keys.of(finding.key()));
@@ -52,14 +45,14 @@ final class FindingSection {
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());
     }
-    effects(finding);
+    bullets("What consumers see", EffectLines.of(finding));
     timeline(finding.timeline());
-    numbered("What to do", finding.remedy());
     if (finding.picture() != null) {
-      title("Who has what");
+      title("Which replica has what");
       pictures.render(finding.picture());
     }
     reasoning(finding.reasoning());
+    bullets("Kafka's rules behind this", FindingWords.rules(finding));
     certainty(finding);
     exhibits(finding.exhibits());
   }
@@ -80,7 +73,7 @@ final class FindingSection {
         "- ",
         "and "
             + (group.findings().size() - FindingGroup.FEW)
-            + " more: --all and --json have each. The first follows in full.");
+            + " more: --all and --json list each. The proof of the first follows.");
     page.paragraph(2, "Fingerprint: " + group.fingerprint());
     body(group.first());
   }
@@ -124,15 +117,12 @@ final class FindingSection {
 
   private void reasoning(List<Step> steps) throws IOException {
     if (!steps.isEmpty()) {
-      title("Why we say so");
+      title("Reasoning");
     }
     int number = 1;
     for (Step step : steps) {
-      String rule = step.rule() == null ? "" : ": " + step.rule();
       page.item(
-          4,
-          number++ + ". ",
-          step.statement() + " [" + Phrases.name(step.confidence()) + rule + "]");
+          4, number++ + ". ", step.statement() + " [" + Phrases.name(step.confidence()) + "]");
     }
   }
 
@@ -148,77 +138,35 @@ final class FindingSection {
     }
   }
 
-  private void effects(Finding finding) throws IOException {
-    if (!finding.effects().isEmpty()) {
-      title("What consumers see");
-    }
-    bullets(EffectLines.of(finding));
-  }
-
   private void certainty(Finding finding) throws IOException {
     title("How sure");
-    page.paragraph(4, certainty(finding.confidence()));
+    page.paragraph(4, FindingWords.certainty(finding.confidence()));
     if (!finding.assumptions().isEmpty()) {
-      page.paragraph(4, "It rests on:");
+      page.paragraph(4, "Assumptions:");
       bullets(finding.assumptions());
     }
     for (Reading reading : finding.readings()) {
-      page.paragraph(
-          4,
-          (finding.replica() == null
-                  ? "Reading: "
-                  : finding.readings().indexOf(reading) == 0
-                      ? "Likeliest reading: "
-                      : "Other reading: ")
-              + reading.kind().id()
-              + (reading.replica() == null ? "" : " on " + reading.replica())
-              + (reading.assumptions().isEmpty() ? "" : ", if"));
+      page.paragraph(4, FindingWords.cause(finding, reading));
       bullets(reading.assumptions());
     }
   }
 
-  private static String certainty(Confidence confidence) {
-    return switch (confidence) {
-      case OBSERVED -> "Observed: it was read from the files.";
-      case DERIVED -> "Derived: it follows by Kafka's own rules from what was read.";
-      case INFERRED -> "Inferred: it follows if the assumptions hold.";
-    };
-  }
-
   private void exhibits(List<Exhibit> exhibits) throws IOException {
     if (!exhibits.isEmpty()) {
-      title("Exhibits");
+      title("Evidence");
     }
     for (Exhibit exhibit : exhibits) {
       page.path(4, "- ", exhibit.file().toString());
-      page.paragraph(
-          6,
-          (exhibit.offset() == null ? "" : "offset " + exhibit.offset() + ", ")
-              + "position "
-              + exhibit.position()
-              + ", length "
-              + exhibit.length()
-              + (exhibit.replica() == null ? "" : ", " + exhibit.replica())
-              + ": "
-              + exhibit.shows());
+      String place = FindingWords.place(exhibit);
+      page.paragraph(6, (place.isEmpty() ? "" : place + ": ") + exhibit.shows());
     }
   }
 
-  private void numbered(String title, List<String> items) throws IOException {
+  private void bullets(String title, List<String> items) throws IOException {
     if (!items.isEmpty()) {
       title(title);
     }
-    int number = 1;
-    for (String item : items) {
-      String lead = number++ + ". ";
-      Matcher step = WITH_COMMAND.matcher(item);
-      if (step.matches()) {
-        page.item(4, lead, step.group(1));
-        page.command(4 + lead.length(), step.group(2));
-      } else {
-        page.item(4, lead, item);
-      }
-    }
+    bullets(items);
   }
 
   private void bullets(List<String> items) throws IOException {

@@ -50,7 +50,7 @@ public final class FleetRenderer {
             + ".");
     page.item(0, "Findings: ", counts(summary.findings()) + ".");
     list(
-        "First",
+        "Most urgent",
         summary.gravestFirst().stream()
             .map(
                 each ->
@@ -71,12 +71,12 @@ public final class FleetRenderer {
                         + Phrases.count(broker.partitions(), "partition", "partitions")
                         + (broker.sinceMs() == Long.MAX_VALUE
                             ? ""
-                            : ", since " + Times.of(broker.sinceMs())))
+                            : ", since " + Times.readable(broker.sinceMs())))
             .toList());
     list("Not done", lines(summary.failures()));
-    list("Not examined, or read in another form", lines(summary.notes()));
+    list("Not examined, and notes on the input", lines(summary.notes()));
     page.blank();
-    page.paragraph(0, "For the proof and the remedy: logdiff EVIDENCE/CLUSTER --partition T-P");
+    page.paragraph(0, "For details and what to do: logdiff EVIDENCE/CLUSTER --partition T-P");
   }
 
   private static String counts(Map<String, Long> counts) {

@@ -11,7 +11,7 @@ import org.logdiff.cli.console.Paint;
 
 /** What a partition's losses do to a coordinator, to Kafka Streams or to Kafka Connect. */
 public final class ImpactSection {
-  public static final String TITLE = "What it means";
+  public static final String TITLE = "Effect on applications";
   private static final int MOST_SHOWN = 8;
 
   private ImpactSection() {}
@@ -44,11 +44,11 @@ public final class ImpactSection {
         page.item(4, "- ", keys.of(impact.statement()));
       }
       if (shown < all.size()) {
-        page.item(4, "- ", "and " + (all.size() - shown) + " more: --all and --json have each.");
+        page.item(4, "- ", "and " + (all.size() - shown) + " more: --all and --json list each.");
       }
     }
     if (partition.background().impacts().stream().anyMatch(i -> keys.hidesNames(i.statement()))) {
-      page.paragraph(4, "--show-keys shows the names in place of their hashes.");
+      page.paragraph(4, "--show-keys shows names instead of hashes.");
     }
     page.blank();
   }
@@ -58,19 +58,5 @@ public final class ImpactSection {
     for (Impact impact : partition.background().impacts().stream().limit(1).toList()) {
       page.paragraph(2, lead(impact) + ": " + keys.of(impact.statement()));
     }
-  }
-
-  /** For the first screen of a run: a line for each coordinator that cannot load its partition. */
-  public static List<String> failingCoordinators(List<PartitionReport> partitions) {
-    return partitions.stream()
-        .flatMap(
-            partition ->
-                partition.background().impacts().stream()
-                    .filter(impact -> impact.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD)
-                    .map(
-                        impact ->
-                            "%s: the group coordinator cannot load %s, and all its groups vanish."
-                                .formatted(lead(impact), partition.partition())))
-        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package org.logdiff.cli.text;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,17 +77,15 @@ public final class NotExaminedLines {
 
   /** The same in one sentence, without the reasons. */
   String othersInShort() {
-    List<String> items =
-        skipped.values().stream().flatMap(alike -> alike.items.stream()).distinct().toList();
-    String notes = Phrases.count(remarks.size(), "note", "notes") + " on how the input was read";
-    return items.isEmpty()
-        ? "There " + (remarks.size() == 1 ? "is " : "are ") + notes + ": see --verbose."
-        : "Not examined: "
-            + (skipped.size() == 1
-                ? skipped.values().iterator().next().subject()
-                : items.get(0) + (items.size() == 1 ? "" : " and " + (items.size() - 1) + " more"))
-            + ". See --verbose for why"
-            + (remarks.isEmpty() ? "." : ", and for " + notes + ".");
+    List<String> parts = new ArrayList<>();
+    int items = skipped.values().stream().mapToInt(alike -> alike.items.size()).sum();
+    if (items > 0) {
+      parts.add(Phrases.count(items, "item", "items") + " not examined");
+    }
+    if (!remarks.isEmpty()) {
+      parts.add(Phrases.count(remarks.size(), "note", "notes") + " on how the input was read");
+    }
+    return Words.and(parts) + ": see --verbose.";
   }
 
   private static List<String> lines(String lead, Map<String, Alike> byReason) {

@@ -3,10 +3,7 @@ package org.logdiff.cli.text;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 
@@ -50,21 +47,5 @@ public final class OverviewLines {
         .stream()
         .map(count -> count.getValue() + " " + count.getKey())
         .collect(Collectors.joining(", "));
-  }
-
-  /** How many of what, and since when. */
-  public static String of(Overview.Broker broker) {
-    return broker.name()
-        + ": "
-        + Phrases.tally(broker.findings())
-        + " in "
-        + Phrases.count(broker.byPartition().size(), "partition", "partitions")
-        + broker.findings().stream()
-            .collect(Collectors.groupingBy(Finding::kind, TreeMap::new, Collectors.counting()))
-            .entrySet()
-            .stream()
-            .map(count -> count.getValue() + " " + count.getKey().id())
-            .collect(Collectors.joining(", ", " (", ")"))
-        + (broker.sinceMs().isPresent() ? ", since " + Times.of(broker.sinceMs().getAsLong()) : "");
   }
 }

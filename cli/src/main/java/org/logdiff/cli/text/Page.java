@@ -2,7 +2,7 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -12,12 +12,6 @@ import org.logdiff.cli.console.Printable;
  * printable, so nothing from the evidence can command a terminal.
  */
 final class Page {
-  private static final String CONTINUED = " \\";
-
-  /** A line may not be broken within quotes. */
-  private static final Pattern SHELL_WORD =
-      Pattern.compile("(?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.|[^ ])++");
-
   /** A part of a line in one style. */
   record Piece(Style style, String text) {
     static Piece plain(String text) {
@@ -28,6 +22,7 @@ final class Page {
   private final Appendable out;
   private final Paint paint;
   private final Printable printable;
+  private int linesOnTerminal;
   private boolean begun;
   private boolean blankDue;
 
@@ -90,29 +85,11 @@ final class Page {
     }
   }
 
-  /**
-   * A command to be pasted into a shell: broken between words only, with a backslash at the end of
-   * each line but the last.
-   */
-  void command(int indent, String text) throws IOException {
-    String[] words =
-        SHELL_WORD
-            .matcher(printable.text(text))
-            .results()
-            .map(java.util.regex.MatchResult::group)
-            .toArray(String[]::new);
-    StringBuilder line = new StringBuilder(words[0]);
-    for (int i = 1; i < words.length; i++) {
-      int room = width() - indent - (i + 1 < words.length ? CONTINUED.length() : 0);
-      if (Printable.columns(line) + 1 + Printable.columns(words[i]) > room) {
-        emit(" ".repeat(indent) + line + CONTINUED);
-        line.setLength(0);
-      } else {
-        line.append(' ');
-      }
-      line.append(words[i]);
+  /** A command to be pasted into a shell: each line but the last ends with a backslash. */
+  void command(int indent, Command command) throws IOException {
+    for (String line : command.lines(width() - indent)) {
+      emit(" ".repeat(indent) + printable.text(line));
     }
-    emit(" ".repeat(indent) + line);
   }
 
   /** A line that has been laid out to fit. */
@@ -129,6 +106,7 @@ final class Page {
       out.append('\n');
       blankDue = false;
     }
+    linesOnTerminal += wraps() ? 1 : lines(0, line);
     out.append(line.stripTrailing()).append('\n');
     begun = true;
   }
@@ -136,6 +114,16 @@ final class Page {
   /** How many lines a paragraph takes on a usual terminal, so that a pipe gets the same words. */
   int lines(int indent, String text) {
     return Wrapping.of(printable.text(text), Printable.USUAL_LINE_COLUMNS - indent).size();
+  }
+
+  /** About how many lines a usual terminal shows so far. */
+  int linesOnTerminal() {
+    return linesOnTerminal;
+  }
+
+  /** Whether long lines are broken. */
+  boolean wraps() {
+    return printable.wraps();
   }
 
   /** After which text is wrapped. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
@@ -19,12 +18,10 @@ final class PartitionSection {
   private final FindingSection findings;
   private final KeyLine keys;
 
-  private final PlanSection plans;
   private final boolean showsAll;
 
   PartitionSection(Page page, KeyLine keys, boolean showsAll) {
     this.showsAll = showsAll;
-    this.plans = new PlanSection(page);
     this.page = page;
     this.keys = keys;
     this.findings = new FindingSection(page, keys);
@@ -40,7 +37,6 @@ final class PartitionSection {
     for (String caveat : CoverageLines.caveats(partition.verdict(), List.of(partition))) {
       page.paragraph(2, caveat);
     }
-    Optional<OverallRemedy> remedy = Optional.ofNullable(OverallRemedy.of(partition));
     Optional<Brief> brief = Brief.of(partition);
     if (brief.isPresent()) {
       render(brief.get());
@@ -81,9 +77,6 @@ final class PartitionSection {
     if (partition.background().readers() != null && !partition.findings().isEmpty()) {
       ReadersSection.render(partition.background().readers(), page);
     }
-    if (remedy.isPresent() && !remedy.get().actions().isEmpty()) {
-      plans.render(partition, remedy.get());
-    }
     new NotExaminedSection(page).render(partition.notExamined());
     page.blank();
   }
@@ -93,7 +86,6 @@ final class PartitionSection {
     if (brief.since() != null) {
       page.item(2, "Since: ", brief.since().statement());
     }
-    page.item(2, "Now:   ", brief.now());
     page.blank();
   }
 
@@ -117,13 +109,13 @@ final class PartitionSection {
             replica ->
                 text.append("; ")
                     .append(replica.name())
-                    .append(" is behind, at ")
+                    .append(" is behind, at offset ")
                     .append(replica.logEndOffset()));
     partition.replicas().stream()
         .filter(replica -> replica.beyondStable() != null)
         .map(ReplicaSummary::lastStableOffset)
         .distinct()
-        .forEach(offset -> text.append("; a transaction is open at ").append(offset));
+        .forEach(offset -> text.append("; a transaction is open at offset ").append(offset));
     return text.toString();
   }
 
@@ -158,7 +150,7 @@ final class PartitionSection {
   }
 
   /** What was compared. */
-  private static String extent(PartitionReport partition) {
+  static String extent(PartitionReport partition) {
     String replicas =
         (partition.background().coverage().isTiered() ? "tiered storage, " : "")
             + Phrases.count(partition.replicas().size(), "replica", "replicas");
@@ -191,7 +183,6 @@ final class PartitionSection {
     Optional<Brief> brief = Brief.of(partition);
     if (brief.isPresent()) {
       page.item(2, "Wrong: ", brief.get().who());
-      page.item(2, "Now:   ", brief.get().now());
     }
     ImpactSection.renderBriefly(partition, keys, page);
     for (FindingGroup group : FindingGroup.of(partition.findings())) {

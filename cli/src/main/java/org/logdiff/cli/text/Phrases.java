@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
@@ -95,6 +96,39 @@ public final class Phrases {
       shown.add(count(left, "more partition", "more partitions"));
     }
     return Words.and(shown);
+  }
+
+  /** With a capital first letter. */
+  static String capital(String words) {
+    return words.isEmpty()
+        ? words
+        : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+  }
+
+  /** With a full stop, unless it has an end. */
+  static String ended(String words) {
+    return words.endsWith(".") || words.endsWith("?") ? words : words + ".";
+  }
+
+  /** What a replica has at an offset of a picture. */
+  public static String cell(Picture.Cell cell) {
+    return switch (cell) {
+      case PRESENT -> "present";
+      case ABSENT -> "absent";
+      case DIFFERENT -> "differs";
+      case DAMAGED -> "damaged";
+      case OUTSIDE -> "n/a";
+    };
+  }
+
+  /** The same in one character. */
+  public static String mark(Picture.Cell cell) {
+    return switch (cell) {
+      case PRESENT -> "#";
+      case ABSENT -> "-";
+      case DIFFERENT, DAMAGED -> "X";
+      case OUTSIDE -> ".";
+    };
   }
 
   public static String name(Enum<?> constant) {

@@ -1,50 +1,162 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.text.Page.Piece;
 
-/** Who has what around a finding: a line per offset, a mark per replica. */
+/** Which replica has what around a finding: a line per offset, a column per replica. */
 final class PictureDrawing {
   private static final String LEGEND =
-      "||| all agree, |_| the second lacks it, X damaged or different, . outside";
+      "# has it, - lacks it, X different or damaged, . outside its log";
   private static final int INDENT = 4;
+  private static final int SMALL_ROWS = 3;
+
+  /** If the names leave less for the words, the replicas get one character each. */
+  private static final int NARROWEST_WORDS = 24;
 
   private final Page page;
-  private boolean legendShown;
 
   PictureDrawing(Page page) {
     this.page = page;
   }
 
   void render(Picture picture) throws IOException {
-    page.item(INDENT, "from left to right: ", String.join(", ", picture.replicas()));
-    int offsetColumns =
-        picture.rows().stream().mapToInt(row -> offsets(row.offsets()).length()).max().orElse(0);
-    for (Picture.Row row : picture.rows()) {
-      line(row, offsetColumns);
+    render(picture.replicas(), picture.rows());
+  }
+
+  /**
+   * Only what differs and what is missing, with the leader marked; nothing if no replica differs.
+   *
+   * @param isOfOnlyPartition whether the partition goes without saying
+   */
+  void renderSmall(PlacedFinding placed, boolean isOfOnlyPartition) throws IOException {
+    Picture picture = placed.finding().picture();
+    if (picture == null) {
+      return;
     }
-    if (!legendShown) {
-      page.heading(INDENT, Style.FAINT, LEGEND);
-      legendShown = true;
+    Long offset = placed.finding().offset();
+    List<Picture.Row> rows = new ArrayList<>();
+    boolean hasSubject = false;
+    for (Picture.Row row : picture.rows()) {
+      boolean isLikeliest =
+          offset == null || (row.offsets().first() <= offset && offset <= row.offsets().last());
+      if (row.isSubject()
+          ? isLikeliest && !hasSubject
+          : differs(row) && rows.size() < SMALL_ROWS - 1) {
+        hasSubject |= row.isSubject();
+        rows.add(row);
+      } else if (!rows.isEmpty() && continues(rows.get(rows.size() - 1), row)) {
+        rows.add(row);
+      }
+      join(rows);
+    }
+    if (rows.stream().noneMatch(PictureDrawing::differs)) {
+      return;
+    }
+    Assessment assessment = placed.assessment();
+    page.blank();
+    if (!isOfOnlyPartition) {
+      page.heading(INDENT, Style.FAINT, "For example, in " + assessment.partition() + ":");
+    }
+    render(
+        picture.replicas().stream()
+            .map(
+                name ->
+                    assessment
+                            .replica(name)
+                            .filter(replica -> assessment.placement().isLeader(replica.broker()))
+                            .isPresent()
+                        ? name + " (leader)"
+                        : name)
+            .toList(),
+        rows);
+  }
+
+  private static boolean differs(Picture.Row row) {
+    return row.cells().stream().filter(cell -> cell != Picture.Cell.OUTSIDE).distinct().count() > 1;
+  }
+
+  private static boolean continues(Picture.Row row, Picture.Row next) {
+    return row.offsets().last() + 1 == next.offsets().first()
+        && row.cells().equals(next.cells())
+        && row.what().equals(next.what())
+        && row.isSubject() == next.isSubject();
+  }
+
+  /** Makes one row of the last two, if they say the same of neighbouring offsets. */
+  private static void join(List<Picture.Row> rows) {
+    int last = rows.size() - 1;
+    if (last > 0 && continues(rows.get(last - 1), rows.get(last))) {
+      Picture.Row next = rows.remove(last);
+      OffsetRange both =
+          new OffsetRange(rows.get(last - 1).offsets().first(), next.offsets().last());
+      rows.set(last - 1, new Picture.Row(both, next.cells(), next.what(), next.isSubject()));
     }
   }
 
-  private void line(Picture.Row row, int offsetColumns) throws IOException {
-    String offsets = offsets(row.offsets());
-    String before =
-        (row.isSubject() ? "> " : "  ") + " ".repeat(offsetColumns - offsets.length()) + offsets;
-    String marks = marks(row.cells());
-    int from = INDENT + before.length() + 2 + marks.length() + 2;
+  private void render(List<String> replicas, List<Picture.Row> rows) throws IOException {
+    List<String> names = replicas.stream().map(page::shown).toList();
+    int offsetColumns =
+        rows.stream().mapToInt(row -> offsets(row.offsets()).length()).max().orElse(0);
+    int[] widths =
+        names.stream()
+            .mapToInt(name -> Math.max(Printable.columns(name), "damaged".length()))
+            .toArray();
+    int room =
+        page.width() - INDENT - NARROWEST_WORDS - Arrays.stream(widths).map(w -> w + 2).sum();
+    String corner = "offset";
+    boolean hasNames = Math.max(offsetColumns, corner.length()) + 2 <= room;
+    if (hasNames) {
+      offsetColumns = Math.max(offsetColumns, corner.length());
+      page.row(
+          List.of(
+              new Piece(
+                  Style.FAINT,
+                  " ".repeat(INDENT + offsetColumns - corner.length())
+                      + corner
+                      + "  "
+                      + padded(names, widths).stripTrailing())));
+    } else {
+      page.item(INDENT, "from left to right: ", String.join(", ", replicas));
+    }
+    for (Picture.Row row : rows) {
+      String offsets = offsets(row.offsets());
+      line(
+          " ".repeat(INDENT + offsetColumns - offsets.length()) + offsets + "  ",
+          hasNames
+              ? padded(row.cells().stream().map(Phrases::cell).toList(), widths)
+              : row.cells().stream().map(Phrases::mark).collect(Collectors.joining("", "", "  ")),
+          row);
+    }
+    if (!hasNames) {
+      page.heading(INDENT, Style.FAINT, LEGEND);
+    }
+  }
+
+  private static String padded(List<String> cells, int[] widths) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < widths.length; i++) {
+      line.append(cells.get(i)).append(" ".repeat(widths[i] + 2 - Printable.columns(cells.get(i))));
+    }
+    return line.toString();
+  }
+
+  private void line(String before, String cells, Picture.Row row) throws IOException {
+    int from = before.length() + Printable.columns(cells);
     List<String> what = Wrapping.of(page.shown(row.what()), Math.max(20, page.width() - from));
     page.row(
         List.of(
-            Piece.plain(" ".repeat(INDENT) + before + "  "),
-            new Piece(row.isSubject() ? Style.BAD : Style.PLAIN, marks),
-            Piece.plain("  " + what.get(0))));
+            Piece.plain(before),
+            new Piece(row.isSubject() ? Style.BAD : Style.PLAIN, cells),
+            Piece.plain(what.get(0))));
     for (String more : what.subList(1, what.size())) {
       page.row(List.of(Piece.plain(" ".repeat(from) + more)));
     }
@@ -54,22 +166,5 @@ final class PictureDrawing {
     return range.first() == range.last()
         ? Long.toString(range.first())
         : range.first() + "-" + range.last();
-  }
-
-  private static String marks(List<Picture.Cell> cells) {
-    StringBuilder marks = new StringBuilder();
-    for (Picture.Cell cell : cells) {
-      marks.append(mark(cell));
-    }
-    return marks.toString();
-  }
-
-  private static char mark(Picture.Cell cell) {
-    return switch (cell) {
-      case PRESENT -> '|';
-      case ABSENT -> '_';
-      case DIFFERENT, DAMAGED -> 'X';
-      case OUTSIDE -> '.';
-    };
   }
 }

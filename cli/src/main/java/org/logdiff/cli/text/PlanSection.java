@@ -1,47 +1,114 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
-import org.logdiff.analysis.report.OverallRemedy;
-import org.logdiff.analysis.report.PartitionReport;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 
-/** What to do about a partition as a whole, with commands to paste. */
+/** What to do: a line for each step, or all its checks and commands. */
 final class PlanSection {
-  private final Page page;
+  private static final int INDENT = 2;
 
-  private final SharedPlans plans = new SharedPlans();
+  private final Page page;
 
   PlanSection(Page page) {
     this.page = page;
   }
 
-  void render(PartitionReport report, OverallRemedy remedy) throws IOException {
-    String partition = report.partition();
-    page.blank();
-    page.heading(0, Style.STRONG, "What to do about " + partition);
-    page.paragraph(2, remedy.truth());
-    String same = plans.toldBefore(report, remedy).orElse(null);
-    if (same != null) {
-      page.paragraph(
-          2,
-          "The steps are those for "
-              + same
-              + " above, with "
-              + partition
-              + " and its topic in its place.");
+  /** Nothing if there is nothing to do. */
+  void render(Plan plan, Detail detail) throws IOException {
+    boolean isFull = detail != Detail.SUMMARY;
+    List<Plan.Step> steps = isFull ? plan.steps() : onScreen(plan);
+    if (steps.isEmpty() || detail == Detail.QUIET) {
       return;
     }
-    for (OverallRemedy.Action action : remedy.actions()) {
-      page.blank();
-      page.heading(2, Style.STRONG, action.title());
-      int number = 1;
-      for (OverallRemedy.Step step : action.steps()) {
-        page.item(4, number++ + ". ", step.text());
-        if (step.command() != null) {
-          page.command(7, step.command());
-        }
+    page.blank();
+    page.heading(
+        INDENT,
+        Style.STRONG,
+        isFull ? "What to do" : "What to do (add --plan for the checks and commands)");
+    if (isFull) {
+      variables(PlanWords.variables(plan));
+    }
+    int number = 1;
+    for (Plan.Step step : steps) {
+      String lead = number++ + ". ";
+      if (isFull) {
+        page.blank();
       }
-      page.item(4, "Risk: ", action.risk());
+      page.item(INDENT, lead, PlanWords.title(step) + ".");
+      if (isFull) {
+        inFull(step, INDENT + lead.length());
+      }
+    }
+    if (steps.size() < plan.steps().size()) {
+      int more = plan.steps().size() - steps.size();
+      page.heading(
+          INDENT,
+          Style.FAINT,
+          "--plan also has " + Phrases.count(more, "minor step.", "minor steps."));
+    }
+    page.blank();
+  }
+
+  /** Minor steps come last. They are shown only for warnings that have no others. */
+  private static List<Plan.Step> onScreen(Plan plan) {
+    List<Plan.Step> main =
+        plan.steps().stream().filter(step -> step.phase() != Phase.REMARKS).toList();
+    return !main.isEmpty()
+        ? main
+        : plan.steps().stream()
+            .filter(
+                step ->
+                    step.actions().stream()
+                        .flatMap(action -> action.targets().stream())
+                        .flatMap(target -> target.findings().stream())
+                        .anyMatch(finding -> finding.severity() != Severity.INFO))
+            .toList();
+  }
+
+  private void variables(Map<String, String> variables) throws IOException {
+    if (!variables.isEmpty()) {
+      page.paragraph(INDENT, "The commands use these shell variables:");
+    }
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      page.item(2 * INDENT, variable.getKey() + ": ", variable.getValue());
+    }
+  }
+
+  private void inFull(Plan.Step step, int indent) throws IOException {
+    for (Action action : step.actions()) {
+      Advice advice = PlanWords.of(action);
+      if (step.actions().size() > 1) {
+        page.heading(indent, Style.STRONG, advice.title() + ":");
+      }
+      instructions(advice, indent);
+    }
+    for (Action action : step.alternatives()) {
+      Advice advice = PlanWords.of(action);
+      page.blank();
+      page.heading(indent, Style.STRONG, "Or instead, " + PlanWords.asClause(advice.title()) + ":");
+      instructions(advice, indent);
+    }
+  }
+
+  private void instructions(Advice advice, int indent) throws IOException {
+    for (Advice.Instruction instruction : advice.instructions()) {
+      page.item(indent, "- ", instruction.text());
+      for (Command command : instruction.commands()) {
+        page.command(indent + INDENT, command);
+      }
+    }
+    if (advice.risk() != null) {
+      page.item(indent, "Risk: ", advice.risk());
     }
   }
 }

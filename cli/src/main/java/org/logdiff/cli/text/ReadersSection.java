@@ -1,31 +1,80 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 
 /** Which groups have read what is wrong in a partition. */
 public final class ReadersSection {
   public static final String TITLE = "Who has read it";
   public static final String NOBODY =
-      "No group has committed an offset of this partition in the log dirs given.";
+      "In these log dirs, no consumer group has committed an offset for this partition.";
   private static final int MOST_SHOWN = 20;
+  private static final int GROUPS_IN_SHORT = 4;
 
   private ReadersSection() {}
 
   /** As in {@code Has read: group billing}. */
   public static String lead(GroupStanding reader) {
     return switch (reader.standing()) {
-          case AHEAD_OF_LOG -> "Has read what is lost";
+          case AHEAD_OF_LOG -> "Has read records that are now lost";
           case HAS_READ -> "Has read from " + reader.replica();
           case MAY_HAVE_READ -> "May have read from " + reader.replica();
-          case HELD_UP -> "Held up, if read_committed";
-          case NOT_YET -> "Not yet";
-          case SPARED -> "Spared";
+          case HELD_UP -> "Stuck, if read_committed";
+          case NOT_YET -> "Has not reached these offsets";
+          case SPARED -> "Not affected";
         }
         + (reader.isShareGroup() ? ": share group " : ": group ")
         + reader.group();
+  }
+
+  /** Of a whole run, in a sentence or two; empty if no committed offsets were given. */
+  static Optional<String> inShort(List<PartitionReport> partitions) {
+    Map<String, GroupStanding.Standing> gravest = new TreeMap<>();
+    boolean isKnown = false;
+    for (PartitionReport partition : partitions) {
+      List<GroupStanding> readers = partition.background().readers();
+      if (readers != null && !partition.findings().isEmpty()) {
+        isKnown = true;
+        readers.forEach(
+            reader ->
+                gravest.merge(
+                    reader.group(),
+                    reader.standing(),
+                    (one, other) -> one.compareTo(other) <= 0 ? one : other));
+      }
+    }
+    Map<GroupStanding.Standing, List<String>> groups = new EnumMap<>(GroupStanding.Standing.class);
+    gravest.forEach(
+        (group, standing) -> groups.computeIfAbsent(standing, any -> new ArrayList<>()).add(group));
+    groups.remove(GroupStanding.Standing.SPARED);
+    groups.remove(GroupStanding.Standing.NOT_YET);
+    if (groups.isEmpty()) {
+      return isKnown
+          ? Optional.of("Committed offsets show no consumer group that has read wrong data.")
+          : Optional.empty();
+    }
+    return groups.entrySet().stream()
+        .map(
+            each ->
+                switch (each.getKey()) {
+                      case AHEAD_OF_LOG -> "Read records that are now lost: ";
+                      case HAS_READ -> "Already read wrong data: ";
+                      case MAY_HAVE_READ -> "May have read wrong data: ";
+                      default -> "Can get stuck, if read_committed: ";
+                    }
+                    + (each.getValue().size() == 1 ? "group " : "groups ")
+                    + Words.some(each.getValue(), GROUPS_IN_SHORT)
+                    + ".")
+        .reduce((one, other) -> one + " " + other);
   }
 
   static void render(List<GroupStanding> readers, Page page) throws IOException {

@@ -31,12 +31,12 @@ final class ReplicaTable {
 
   private static final List<Column> ALWAYS =
       List.of(
-          new Column("", "node", ReplicaSummary::nodeId),
+          new Column("node", "id", ReplicaSummary::nodeId),
           new Column("log", "start", ReplicaSummary::logStartOffset),
           new Column("log", "end", ReplicaSummary::logEndOffset),
           new Column("high", "watermark", ReplicaSummary::highWatermark),
-          new Column("last", "stable", ReplicaSummary::lastStableOffset),
-          new Column("cleaned", "up to", ReplicaSummary::cleanedTo),
+          new Column("", "LSO", ReplicaSummary::lastStableOffset),
+          new Column("compacted", "up to", ReplicaSummary::cleanedTo),
           new Column("", "segments", ReplicaSummary::segments),
           new Column("", "bytes", ReplicaSummary::bytes));
 
@@ -57,8 +57,11 @@ final class ReplicaTable {
         new ReplicaTable(page, bounds.stream().map(ReplicaBounds::replica).toList());
     table.columns.removeIf(column -> column.name().equals("segments"));
     table.columns.removeIf(column -> column.name().equals("bytes"));
-    table.columns.add(new Column("", "MCCO", r -> of.get(r).maxCleanlyCompactedOffset()));
-    table.columns.add(new Column("", "MXFO", r -> of.get(r).maxTransactionFreeOffset()));
+    table.columns.removeIf(column -> column.name().equals("node id"));
+    table.columns.add(
+        new Column("tombstones", "safe below", r -> of.get(r).maxCleanlyCompactedOffset()));
+    table.columns.add(
+        new Column("markers", "safe below", r -> of.get(r).maxTransactionFreeOffset()));
     return table;
   }
 

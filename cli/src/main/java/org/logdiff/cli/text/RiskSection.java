@@ -2,11 +2,9 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
@@ -50,11 +48,11 @@ final class RiskSection {
   static String name(PartitionRisk.Answer answer, long errors) {
     return errors == 0 || answer == PartitionRisk.Answer.AT_RISK
         ? name(answer)
-        : "the comparison finds "
+        : "the replicas already have "
             + Phrases.count(errors, "ERROR", "ERRORS")
             + (answer == PartitionRisk.Answer.NOT_AT_RISK
-                ? ", and nothing more is at risk"
-                : ", and the risk is undetermined");
+                ? "; nothing more is at risk"
+                : "; the further risk is undetermined");
   }
 
   /**
@@ -67,20 +65,20 @@ final class RiskSection {
             + of
             + ". ";
     if (absent.losesFromMs() == Long.MAX_VALUE) {
-      return who
-          + "It loses nothing that is written now, as long as the settings keep tombstones and markers.";
+      return who + "The current settings keep new tombstones and markers until it is back.";
     }
     return who
-        + "From "
-        + Instant.ofEpochMilli(absent.losesFromMs())
+        + "Unless it catches up by "
+        + Times.readable(absent.losesFromMs())
         + " (in "
         + Durations.text(absent.losesFromMs() - atMs)
-        + ") the others can compact away the tombstones and markers that are written now, and it would never get them"
+        + "), it can miss the tombstones and markers that are written now"
         + (absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".")
         + (absent.losesEarlierFromMs() == null
             ? ""
-            : " For those written since it left, that time is "
-                + Instant.ofEpochMilli(absent.losesEarlierFromMs())
+            : " For those written since it left, the deadline "
+                + (absent.losesEarlierFromMs() <= atMs ? "was " : "is ")
+                + Times.readable(absent.losesEarlierFromMs())
                 + ".");
   }
 
@@ -112,8 +110,7 @@ final class RiskSection {
     }
     if (risk.atRiskNotListed() > 0) {
       page.blank();
-      page.paragraph(
-          0, risk.atRiskNotListed() + " more of that kind, less urgent, are not listed.");
+      page.paragraph(0, risk.atRiskNotListed() + " less urgent ones are not listed.");
     }
     for (RecordAtRisk record : risk.kept()) {
       record(record);
@@ -126,7 +123,6 @@ final class RiskSection {
       finding(finding);
     }
     notes(risk);
-    remedy(risk.remedy());
     new NotExaminedSection(page).render(risk.notExamined());
     page.blank();
   }
@@ -151,16 +147,16 @@ final class RiskSection {
     page.blank();
     page.paragraph(
         2,
-        "A tombstone below "
+        "Compaction can safely remove tombstones below offset "
             + risk.maxTombstoneRemovalOffset()
-            + " (MTRO, the maximum tombstone removal offset) and an end marker below "
+            + " and transaction markers below offset "
             + risk.maxTransactionRemovalOffset()
-            + " (MXRO, the same for transactions) are no longer needed on any replica"
+            + ": no replica"
             + (risk.isMissingReplicas() ? " given" : "")
-            + " that received them. They are the lowest MCCO (maximum cleanly compacted offset) and MXFO (maximum transaction-free offset)."
-            + (risk.isMissingReplicas() ? " Those not given may need more." : "")
+            + " that received them needs them any more."
+            + (risk.isMissingReplicas() ? " The other replicas may need more." : "")
             + (risk.replicas().stream().anyMatch(ReplicaBounds::isHidden)
-                ? " Something unreadable makes the bounds lower than they may be."
+                ? " Part of a log is unreadable, so the true offsets may be higher."
                 : ""));
   }
 
@@ -180,14 +176,14 @@ final class RiskSection {
       page.item(2, "Still on: ", copy(copy));
     }
     if (!record.goneFrom().isEmpty()) {
-      page.item(2, "Gone from: ", String.join(", ", record.goneFrom()));
+      page.item(2, "Compacted away on: ", String.join(", ", record.goneFrom()));
     }
     if (!record.isOutcomeProven()) {
       page.paragraph(
           2,
           record.kind() == RecordAtRisk.Kind.TOMBSTONE
-              ? "Only if its transaction was committed, which is not proven."
-              : "Only if it ends just that data, which is not proven.");
+              ? "It is needed only if its transaction was committed, which is not proven."
+              : "It is needed only if it ends that very transaction, which is not proven.");
     }
   }
 
@@ -202,7 +198,7 @@ final class RiskSection {
         + left(record.earliestRemovalMs());
   }
 
-  private static String what(RecordAtRisk.Kind kind) {
+  static String what(RecordAtRisk.Kind kind) {
     return switch (kind) {
       case TOMBSTONE -> "a tombstone";
       case COMMIT -> "a COMMIT marker";
@@ -214,25 +210,25 @@ final class RiskSection {
     if (earliestMs == Long.MAX_VALUE) {
       return "the current configuration keeps it";
     }
-    return earliestMs <= atMs ? "may go now" : Durations.text(earliestMs - atMs) + " left";
+    return earliestMs <= atMs ? "can be removed now" : Durations.text(earliestMs - atMs) + " left";
   }
 
   private static String need(RecordAtRisk record, RecordAtRisk.Need need) {
     String orphan =
         record.kind() == RecordAtRisk.Kind.TOMBSTONE
-            ? "the value at " + need.orphanOffset()
-            : "data of the transaction at " + need.orphanOffset();
+            ? "the value at offset " + need.orphanOffset()
+            : "data of the transaction at offset " + need.orphanOffset();
     return need.replica()
         + switch (need.reason()) {
           case BEHIND -> ", which is behind and has " + orphan;
-          case LOST -> ", which never received it and has " + orphan;
+          case LOST -> ", which missed it and has " + orphan;
         };
   }
 
   private String copy(RecordAtRisk.Copy copy) {
     if (copy.heldByOffset() != null) {
       return copy.replica()
-          + ", as long as the record of its transaction at "
+          + ", as long as its transaction's record at offset "
           + copy.heldByOffset()
           + " is the latest of its key";
     }
@@ -246,7 +242,7 @@ final class RiskSection {
       return copy.replica()
           + ", without a delete horizon: "
           + Durations.text(copy.earliestRemovalMs() - atMs)
-          + " left if a pass stamps it now, till "
+          + " left if the cleaner sets one now, until "
           + Instant.ofEpochMilli(copy.earliestRemovalMs());
     }
     return copy.replica()
@@ -280,35 +276,18 @@ final class RiskSection {
       page.paragraph(
           0,
           Phrases.count(risk.held(), "more marker is", "more markers are")
-              + " needed and cannot go as long as records of their transactions are the latest of"
-              + " their keys.");
+              + " needed, and safe as long as a record of the transaction is the latest of its key.");
     }
     if (risk.errorsElsewhere() > 0) {
       page.blank();
       page.paragraph(
           0,
-          "The comparison has "
+          "Comparing the replicas finds "
               + Phrases.count(risk.errorsElsewhere(), "error", "errors")
-              + " here. For the proof and what to do: logdiff DIR DIR [DIR...] --partition "
+              + " here. For the proof, run: logdiff DIR DIR... --verbose --partition "
               + risk.partition());
       for (FindingGroup group : FindingGroup.of(risk.errors())) {
         page.item(2, "- ", group.first().kind().id() + ": " + group.summary());
-      }
-    }
-  }
-
-  private void remedy(List<OverallRemedy.Step> remedy) throws IOException {
-    if (remedy.isEmpty()) {
-      return;
-    }
-    page.blank();
-    page.heading(0, Style.STRONG, "What to do");
-    int number = 1;
-    for (OverallRemedy.Step step : remedy) {
-      String lead = number++ + ". ";
-      page.item(2, lead, step.text());
-      if (step.command() != null) {
-        page.command(2 + lead.length(), step.command());
       }
     }
   }

@@ -5,102 +5,197 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
 import org.logdiff.analysis.start.StartReport;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.text.Summary.Paragraph;
 
 /** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
 public final class StartRenderer {
   private static final String METADATA = "__cluster_metadata-0";
-  private static final int IN_FULL = 2;
+  private static final int IN_FULL = 5;
+  private static final int NOT_EXAMINED_LINES = 8;
   private static final int LISTED = 30;
   private static final long NOTICED_MS = 1000;
 
   private final Paint paint;
   private final Printable printable;
+  private final Detail detail;
 
-  public StartRenderer(Paint paint, Printable printable) {
+  public StartRenderer(Paint paint, Printable printable, Detail detail) {
     this.paint = paint;
     this.printable = printable;
+    this.detail = detail;
   }
 
   public void render(StartReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
+    SummaryText screen = new SummaryText(page, detail);
+    NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    List<PlacedFinding> all = new ArrayList<>();
+    Style style = Style.GOOD;
+    for (StartReport.StartedBroker broker : report.brokers()) {
+      List<PlacedFinding> own = new ArrayList<>(PlacedFinding.of(null, broker.findings(), null));
+      own.addAll(placed(broker.replicaErrors()));
+      all.addAll(own);
+      Summary summary = summary(broker, new Causes(own), report, gaps);
+      style = summary.style() == Style.GOOD ? style : summary.style();
+      if (detail != Detail.QUIET) {
+        page.blank();
+      }
+      screen.head(summary);
+    }
+    if (!report.otherErrors().isEmpty() && detail != Detail.QUIET) {
+      page.blank();
+      page.paragraph(2, onOtherBrokers(placed(report.otherErrors())));
+    }
+    Plan plan = Plans.of(report);
+    new PlanSection(page).render(plan, detail);
+    if (detail == Detail.VERBOSE) {
+      proof(report, page);
+      screen.failures(report.failures());
+    } else {
+      screen.foot(
+          new Summary(style, "", List.of(), List.of(), new Causes(all), report.failures(), gaps),
+          NOT_EXAMINED_LINES);
+    }
+  }
+
+  private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
+    return errors.stream()
+        .map(error -> new PlacedFinding(error.partition(), error.finding(), null))
+        .toList();
+  }
+
+  private static String onOtherBrokers(List<PlacedFinding> errors) {
+    List<String> brokers = PlacedFinding.replicas(errors);
+    return "The other brokers have "
+        + Phrases.count(errors.size(), "error", "errors")
+        + " in "
+        + Phrases.partitions(PlacedFinding.partitions(errors))
+        + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
+        + ". To see them, compare the same directories: logdiff DIR...";
+  }
+
+  private Summary summary(
+      StartReport.StartedBroker broker, Causes causes, StartReport report, NotExaminedLines gaps) {
+    boolean isOpen = !report.failures().isEmpty() || !gaps.open().isEmpty();
+    String tally = broker.findings().isEmpty() ? "" : ", with " + Phrases.tally(broker.findings());
+    Style style = Style.BAD;
+    String verdict;
+    if (broker.mustNotStart()) {
+      verdict = "DO NOT START." + causes.consequence();
+    } else if (!broker.replicaErrors().isEmpty()) {
+      verdict =
+          "starts, but has errors in "
+              + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
+              + "."
+              + causes.consequence();
+    } else {
+      int others = report.otherErrors().size();
+      style = isOpen || others > 0 ? Style.WARNING : Style.GOOD;
+      verdict =
+          (isOpen ? "undetermined" : "safe to start")
+              + tally
+              + (others == 0
+                  ? ""
+                  : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
+              + ".";
+    }
+    List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, false));
+    List<String> preferred =
+        PlacedFinding.partitions(
+            placed(
+                broker.replicaErrors().stream()
+                    .filter(StartReport.ReplicaError::isOfPreferredLeader)
+                    .toList()));
+    if (!preferred.isEmpty()) {
+      paragraphs.add(
+          new Paragraph(
+              broker.name()
+                  + " is the preferred leader of "
+                  + Phrases.partitions(preferred)
+                  + ", so it can take over soon after it starts."));
+    }
+    List<String> changes = broker.processStarts() ? changes(broker.logs()) : List.of();
+    if (!changes.isEmpty()) {
+      paragraphs.add(
+          new Paragraph(
+              "The start changes "
+                  + changes.get(0)
+                  + (changes.size() == 1
+                      ? "."
+                      : ". It changes "
+                          + Phrases.count(changes.size() - 1, "more log", "more logs")
+                          + ": see --verbose.")));
+    }
+    return new Summary(
+        style,
+        broker.name() + ": " + verdict,
+        startup(broker),
+        paragraphs,
+        causes,
+        report.failures(),
+        gaps);
+  }
+
+  private List<String> startup(StartReport.StartedBroker broker) {
+    if (!broker.processStarts()) {
+      return List.of("The broker fails at startup.");
+    }
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "The broker starts and loads "
+            + Phrases.count(broker.logs().size(), "log", "logs")
+            + (broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
+                ? " after a clean shutdown."
+                : " after an unclean shutdown."));
+    recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
+    return sentences;
+  }
+
+  private void proof(StartReport report, Page page) throws IOException {
     FindingSection findings =
         new FindingSection(page, new KeyLine(printable, KeyDisclosure.of(false)));
-    boolean isOpen =
-        !report.failures().isEmpty()
-            || report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
     for (StartReport.StartedBroker broker : report.brokers()) {
-      page.blank();
-      answer(broker, isOpen, report.otherErrors().size(), page);
-      if (broker.processStarts()) {
-        recovery(Recovery.of(broker.logs()), page);
-      }
+      list(
+          "Log dirs of " + broker.name(),
+          broker.logDirs().stream()
+              .map(
+                  logDir ->
+                      logDir.path()
+                          + (logDir.wasCleanShutdown()
+                              ? ": clean shutdown"
+                              : ": unclean shutdown, so its logs are recovered")
+                          + (logDir.goesOffline() ? "; it goes offline" : ""))
+              .toList(),
+          page);
       findings(broker.findings(), findings, page);
       errors("Errors in its replicas", broker.replicaErrors(), page);
-      changes(broker.logs(), page);
+      List<String> changes = changes(broker.logs());
+      list("What the start changes", changes, changes.size(), page);
     }
     errors("Errors on the other brokers", report.otherErrors(), page);
     quorum(report.quorum(), page);
     new NotExaminedSection(page).render(report.notExamined());
   }
 
-  private static void answer(
-      StartReport.StartedBroker broker, boolean isOpen, int otherErrors, Page page)
-      throws IOException {
-    String tally = broker.findings().isEmpty() ? "" : ", " + Phrases.tally(broker.findings());
-    if (broker.mustNotStart()) {
-      page.heading(0, Style.BAD, broker.name() + ": DO NOT START" + tally);
-    } else if (!broker.replicaErrors().isEmpty()) {
-      List<String> partitions =
-          broker.replicaErrors().stream()
-              .map(StartReport.ReplicaError::partition)
-              .distinct()
-              .toList();
-      page.heading(
-          0,
-          Style.BAD,
-          broker.name() + ": starts, but has errors in " + Words.some(partitions, IN_FULL) + tally);
-    } else {
-      page.heading(
-          0,
-          isOpen || otherErrors > 0 ? Style.WARNING : Style.GOOD,
-          broker.name()
-              + (isOpen ? ": undetermined" : ": safe to start")
-              + tally
-              + (otherErrors == 0
-                  ? ""
-                  : ", but the other brokers have "
-                      + Phrases.count(otherErrors, "error", "errors")));
-    }
-    page.paragraph(
-        2,
-        broker.processStarts()
-            ? "The process starts and loads " + Phrases.count(broker.logs().size(), "log.", "logs.")
-            : "The process ends while it starts.");
-    for (StartReport.StartedLogDir logDir : broker.logDirs()) {
-      page.paragraph(
-          2,
-          logDir.path()
-              + (logDir.wasCleanShutdown()
-                  ? ": clean shutdown"
-                  : ": no clean shutdown, so logs are recovered")
-              + (logDir.goesOffline() ? "; goes offline" : ""));
-    }
-  }
-
-  private static void recovery(Recovery recovery, Page page) throws IOException {
+  private Optional<String> recovery(Recovery recovery) {
     if (recovery.largest().stream().allMatch(log -> log.directory().endsWith(METADATA))
         && recovery.estimatedMs() < NOTICED_MS) {
-      return; // the metadata log is recovered at every start
+      return Optional.empty(); // the metadata log is recovered at every start
     }
     String amount =
         "Recovery reads %s in %s of %s"
@@ -109,11 +204,9 @@ public final class StartRenderer {
                 Phrases.count(recovery.segments(), "segment", "segments"),
                 Phrases.count(recovery.partitions(), "partition", "partitions"));
     if (recovery.estimatedMs() < NOTICED_MS) {
-      page.paragraph(2, amount + ".");
-      return;
+      return detail == Detail.VERBOSE ? Optional.of(amount + ".") : Optional.empty();
     }
-    page.paragraph(
-        2,
+    return Optional.of(
         "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %s a second. Startup probes must allow for it."
             .formatted(
                 amount,
@@ -136,24 +229,23 @@ public final class StartRenderer {
   /** A failed disk gives the same finding for every partition. */
   private static void findings(List<Finding> findings, FindingSection section, Page page)
       throws IOException {
-    Map<List<?>, Integer> seen = new HashMap<>();
+    Map<FindingKind, Integer> seen = new HashMap<>();
     List<String> alike = new ArrayList<>();
     for (Finding finding : findings) {
-      if (seen.merge(List.of(finding.kind(), finding.remedy()), 1, Integer::sum) <= IN_FULL) {
+      if (seen.merge(finding.kind(), 1, Integer::sum) <= IN_FULL) {
         section.render(finding);
       } else {
         alike.add(finding.kind().id() + ": " + finding.summary());
       }
     }
-    list("More findings, with the same steps as above", alike, page);
+    list("More findings like those above", alike, page);
   }
 
   private static void errors(String title, List<StartReport.ReplicaError> errors, Page page)
       throws IOException {
     list(title, errors.stream().map(StartRenderer::line).toList(), page);
     if (!errors.isEmpty()) {
-      page.paragraph(
-          2, "For the proof and what to do, compare the same directories: logdiff DIR...");
+      page.paragraph(2, "For the proof, compare the same directories: logdiff DIR... --verbose");
     }
   }
 
@@ -169,7 +261,7 @@ public final class StartRenderer {
                     effect ->
                         effect.replica() != null && effect.replica().equals(finding.replica()))
                 .findFirst()
-                .map(effect -> " If " + effect.replica() + " leads: " + effect.statement() + ".")
+                .map(effect -> " " + EffectLines.of(finding, effect) + ".")
                 .orElse(""),
             error.isOfPreferredLeader()
                 ? " " + finding.replica() + " is the preferred leader."
@@ -189,11 +281,11 @@ public final class StartRenderer {
     if (isVoter && copy.joining() != StartReport.Joining.LEADS) {
       fate =
           (copy.canBeElected() == null
-                  ? "; whether it can be elected turns on voters that were not given"
+                  ? "; whether it can be elected depends on voters that were not given"
                   : copy.canBeElected() ? "; can be elected too" : "; cannot be elected")
               + fate;
     }
-    return "%s (node %d%s): epoch %d, log end %d%s%s"
+    return "%s (node.id %d%s): leader epoch %d, log end offset %d%s%s"
         .formatted(
             copy.name(),
             copy.nodeId(),
@@ -205,27 +297,29 @@ public final class StartRenderer {
   }
 
   private static void list(String title, List<String> lines, Page page) throws IOException {
+    list(title, lines, LISTED, page);
+  }
+
+  private static void list(String title, List<String> lines, int most, Page page)
+      throws IOException {
     if (!lines.isEmpty()) {
       page.blank();
       page.heading(0, Style.STRONG, title);
     }
-    for (String line : lines.subList(0, Math.min(lines.size(), LISTED))) {
+    for (String line : lines.subList(0, Math.min(lines.size(), most))) {
       page.item(2, "- ", line);
     }
-    if (lines.size() > LISTED) {
-      page.item(2, "- ", "and " + (lines.size() - LISTED) + " more: --json has each");
+    if (lines.size() > most) {
+      page.item(2, "- ", "and " + (lines.size() - most) + " more: --json lists each");
     }
   }
 
-  private static void changes(List<LoadedLog> logs, Page page) throws IOException {
-    List<LoadedLog> changed = logs.stream().filter(log -> !changesOf(log).isEmpty()).toList();
-    if (!changed.isEmpty()) {
-      page.blank();
-      page.heading(0, Style.STRONG, "What the start changes");
-    }
-    for (LoadedLog log : changed) {
-      page.item(2, "- ", log.directory().getFileName() + ": " + String.join("; ", changesOf(log)));
-    }
+  /** A line for each log that is changed. */
+  private static List<String> changes(List<LoadedLog> logs) {
+    return logs.stream()
+        .filter(log -> !changesOf(log).isEmpty())
+        .map(log -> log.directory().getFileName() + ": " + String.join("; ", changesOf(log)))
+        .toList();
   }
 
   private static List<String> changesOf(LoadedLog log) {
@@ -234,7 +328,7 @@ public final class StartRenderer {
       changes.add(Phrases.name(log.use()).replace('_', ' '));
     }
     if (log.segments().stream().anyMatch(segment -> segment.fate() != LoadedLog.Fate.KEPT)) {
-      changes.add("truncated; the log ends at " + log.logEndOffset());
+      changes.add("truncated at offset " + log.logEndOffset());
     }
     long expired = log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count();
     if (expired > 0 && log.use() == LoadedLog.Use.SERVED) {

@@ -2,11 +2,11 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Overview;
@@ -15,58 +15,57 @@ import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
-import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
 
-/** A comparison for people, at 80 columns. */
+/** A comparison for people: one screen, or that and the proof. */
 public final class TextRenderer {
   /** Of partitions in full, of healthy ones by name, and of lines in a list. */
   private static final int MOST_SHOWN = 10;
 
-  private static final int MOST_IN_OVERVIEW = 4;
-
   private final Paint paint;
   private final Printable printable;
   private final KeyDisclosure keys;
+  private final Detail detail;
   private final boolean showsAll;
 
-  public TextRenderer(Paint paint, Printable printable, KeyDisclosure keys) {
-    this(paint, printable, keys, false);
-  }
-
   /**
-   * @param showsAll whether every finding is told in full, and every healthy partition has a line
+   * @param showsAll whether the proof has every finding, and a line for every healthy partition
    */
-  public TextRenderer(Paint paint, Printable printable, KeyDisclosure keys, boolean showsAll) {
+  public TextRenderer(
+      Paint paint, Printable printable, KeyDisclosure keys, Detail detail, boolean showsAll) {
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
+    this.detail = showsAll && detail != Detail.QUIET ? Detail.VERBOSE : detail;
     this.showsAll = showsAll;
   }
 
   public void render(ComparisonReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
-    PartitionSection sections = new PartitionSection(page, new KeyLine(printable, keys), showsAll);
+    KeyLine keyLine = new KeyLine(printable, keys);
+    SummaryText screen = new SummaryText(page, detail);
+    screen.render(ComparisonSummary.of(report, keyLine), Plans.of(report), true);
+    if (detail != Detail.VERBOSE) {
+      return;
+    }
+    PartitionSection sections = new PartitionSection(page, keyLine, showsAll);
     if (report.partitions().size() == 1) {
-      if (report.partitions().get(0).verdict() == Verdict.CONSISTENT
-          && (report.verdict() != Verdict.CONSISTENT || report.otherReplicasNotCompared() > 0)) {
-        verdict(report, page);
-      }
       sections.renderInFull(report.partitions().get(0));
-    } else if (!report.partitions().isEmpty()) {
-      Overview overview = Overview.of(report.partitions());
-      begin(report, overview, page);
-      for (int i = 0; i < overview.gravestFirst().size(); i++) {
+    } else {
+      List<PartitionReport> unwell = Overview.of(report.partitions()).gravestFirst();
+      for (int i = 0; i < unwell.size(); i++) {
         if (i == MOST_SHOWN && !showsAll) {
           page.paragraph(
-              0, "The others in short. For all about one: --partition T-P; about all: --all.");
+              0,
+              "The other partitions follow in brief. For their proof, add --partition T-P or --all.");
         }
         if (showsAll || i < MOST_SHOWN) {
-          sections.renderInFull(overview.gravestFirst().get(i));
+          sections.renderInFull(unwell.get(i));
         } else {
-          sections.renderBriefly(overview.gravestFirst().get(i));
+          sections.renderBriefly(unwell.get(i));
         }
       }
       healthy(
@@ -74,52 +73,7 @@ public final class TextRenderer {
     }
     new NotExaminedSection(page).render(report.notExamined());
     conclude(report, page);
-  }
-
-  /** The first screen. */
-  private static void begin(ComparisonReport report, Overview overview, Page page)
-      throws IOException {
-    verdict(report, page);
-    for (String caveat : CoverageLines.caveats(report.verdict(), report.partitions())) {
-      page.paragraph(2, caveat);
-    }
-    if (overview.consequence().isPresent()) {
-      page.paragraph(2, overview.consequence().get());
-    }
-    list(
-        "Coordinators",
-        ImpactSection.failingCoordinators(overview.gravestFirst()),
-        MOST_IN_OVERVIEW,
-        page);
-    list(
-        "Brokers",
-        overview.brokers().stream().map(OverviewLines::of).toList(),
-        MOST_IN_OVERVIEW,
-        page);
-    list(
-        "Topics with findings",
-        TopicSummary.of(report.partitions()).stream()
-            .filter(topic -> !topic.findings().isEmpty())
-            .sorted(Comparator.comparingLong(topic -> -Overview.errors(topic.findings())))
-            .map(topic -> topic.topic() + ": " + TopicTable.line(topic))
-            .toList(),
-        MOST_IN_OVERVIEW,
-        page);
-    list("Now", overview.now(), Integer.MAX_VALUE, page);
-  }
-
-  private static void list(String title, List<String> lines, int most, Page page)
-      throws IOException {
-    if (!lines.isEmpty()) {
-      page.blank();
-      page.heading(0, Style.STRONG, title);
-    }
-    for (String line : lines.stream().limit(most).toList()) {
-      page.item(2, "- ", line);
-    }
-    if (lines.size() > most) {
-      page.item(2, "- ", "and " + (lines.size() - most) + " more");
-    }
+    screen.failures(report.failures());
   }
 
   private void healthy(List<PartitionReport> partitions, PartitionSection sections, Page page)
@@ -174,7 +128,7 @@ public final class TextRenderer {
     List<PartitionReport> partitions = report.partitions();
     Verdict only = partitions.size() == 1 ? partitions.get(0).verdict() : null;
     boolean saidAll = only == report.verdict() && report.failures().isEmpty();
-    if (saidAll) {
+    if (saidAll || partitions.isEmpty()) {
       return;
     }
     page.blank();
@@ -188,14 +142,6 @@ public final class TextRenderer {
       named(Verdict.INCONSISTENT, partitions, page);
       named(Verdict.UNDETERMINED, partitions, page);
       notAllExamined(partitions, page);
-    }
-    if (!report.failures().isEmpty()) {
-      page.heading(
-          0,
-          Style.BAD,
-          "Not done: "
-              + Phrases.count(report.failures().size(), "thing that was", "things that were")
-              + " asked for; the messages say why.");
     }
   }
 
@@ -221,11 +167,9 @@ public final class TextRenderer {
     if (open > 0) {
       page.item(
           2,
-          "not all examined: ",
+          "not fully examined: ",
           Phrases.count((int) open, "partition", "partitions")
-              + (open == 1
-                  ? "; a fault may hide in what was left out"
-                  : "; a fault may hide in what was left out"));
+              + "; what was left out may hide a fault");
     }
   }
 

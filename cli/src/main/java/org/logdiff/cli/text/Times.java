@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.regex.Pattern;
 
 /** Times for people: UTC, with milliseconds. */
 public final class Times {
@@ -16,6 +17,9 @@ public final class Times {
 
   private static final long LAST_SHOWN_MS =
       Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
+
+  private static final Pattern EXACT =
+      Pattern.compile("(?<![\\w=./-])(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?Z");
 
   private Times() {}
 
@@ -48,6 +52,11 @@ public final class Times {
         + clock(from)
         + " to "
         + (day(from).equals(day(until)) ? clock(until) + " UTC" : readable(untilMs));
+  }
+
+  /** A sentence with the exact times in it made readable. */
+  public static String readableIn(String sentence) {
+    return EXACT.matcher(sentence).replaceAll("$1 $2 UTC");
   }
 
   private static String day(String exact) {

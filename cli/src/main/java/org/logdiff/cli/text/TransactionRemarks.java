@@ -1,12 +1,12 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.Remark;
+import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 
 /** What stands out about some transactions, in words. */
@@ -16,47 +16,34 @@ final class TransactionRemarks {
 
   private static final int INDENT = 2;
 
-  private static final Set<Remark.Kind> MISSING_MARKER =
-      EnumSet.of(
-          Remark.Kind.EMPTY_CONTROL_BATCH,
-          Remark.Kind.EPOCH_RAISED,
-          Remark.Kind.MARKER_OF_OTHER_EPOCH);
-
   private final Page page;
 
   TransactionRemarks(Page page) {
     this.page = page;
   }
 
-  /**
-   * @param partition as in {@code foo-0}
-   */
-  void render(List<ListedTransaction> transactions, String partition) throws IOException {
+  void render(TransactionsReport report, Detail detail) throws IOException {
+    int most = detail == Detail.VERBOSE ? SHOWN : FindingGroup.FEW;
     long count = 0;
-    boolean isMarkerMissing = false;
-    for (ListedTransaction transaction : transactions) {
+    for (ListedTransaction transaction : report.transactions()) {
       for (Remark remark : transaction.remarks()) {
-        if (isTold(transaction, remark)) {
-          isMarkerMissing |= MISSING_MARKER.contains(remark.kind());
+        if (isTold(transaction, remark)
+            && (detail == Detail.VERBOSE || remark.kind() != Remark.Kind.SAME_EPOCH_AS_MARKER)) {
           if (count == 0) {
             page.blank();
             page.heading(INDENT, Style.STRONG, "What stands out");
           }
-          if (count++ < SHOWN) {
-            page.item(INDENT + 2, "- ", subject(transaction) + ": " + words(transaction, remark));
+          if (count++ < most) {
+            page.item(INDENT, "- ", subject(transaction) + ": " + words(transaction, remark) + ".");
           }
         }
       }
     }
-    if (count > SHOWN) {
-      page.paragraph(INDENT + 2, "and " + (count - SHOWN) + " more; the JSON has all");
-    }
-    if (isMarkerMissing) {
-      page.paragraph(
-          INDENT + 2,
-          "Which marker is missing, and which replica is right, a comparison tells: logdiff DIR"
-              + " DIR... --partition "
-              + partition);
+    if (count > most) {
+      page.item(
+          INDENT,
+          "- ",
+          "and " + (count - most) + " more: see " + (most < SHOWN ? "--verbose" : "--json"));
     }
   }
 
@@ -66,64 +53,61 @@ final class TransactionRemarks {
   }
 
   private static String subject(ListedTransaction transaction) {
-    return "producer "
+    return "Producer "
         + transaction.producerId()
-        + transaction.data().map(data -> " from " + data.firstOffset()).orElse("");
+        + transaction.data().map(data -> ", from offset " + data.firstOffset()).orElse("");
   }
 
   private static String words(ListedTransaction transaction, Remark remark) {
     ListedTransaction.Data data = transaction.data().orElseThrow();
+    long offset = remark.offset();
     return switch (remark.kind()) {
       case EMPTY_CONTROL_BATCH ->
-          "at "
-              + remark.offset()
-              + " lies what the cleaner leaves of an end marker, an empty control batch. It ends"
-              + " nothing, and the marker itself never came to this replica (law E)";
+          "this replica missed the transaction marker at offset "
+              + offset
+              + ". It has only the empty control batch that compaction left of it, which ends no transaction";
       case EPOCH_RAISED ->
-          "its epoch rises at "
-              + remark.offset()
-              + " and no marker lies between: one is missing, so that these are several"
-              + " transactions; or the data before came after its own end";
+          "the producer epoch rises at offset "
+              + offset
+              + " with no marker before it. Either a marker is missing and these are several"
+              + " transactions, or the earlier data was appended after its own marker";
       case MARKER_OF_OTHER_EPOCH ->
-          "its marker has epoch "
+          "its marker has producer epoch "
               + transaction.end().map(end -> Short.toString(end.producerEpoch())).orElse("-")
-              + ", its data "
+              + ", but its data has "
               + data.lastEpoch()
-              + ": that marker ended a later transaction, and the end of this one is missing; or"
-              + " brokers of 4.0.0 have fenced the producer (KAFKA-19367)";
+              + ". Either its own marker is missing and this one ended a later transaction, or a"
+              + " 4.0.0 broker fenced the producer (KAFKA-19367)";
       case LATE_DATA ->
-          "its epoch "
+          "its producer epoch "
               + data.firstEpoch()
-              + " is below that of its producer's marker at "
-              + remark.offset()
-              + ": it came after its own transaction had ended, and nobody will end it";
+              + " is below that of the marker at offset "
+              + offset
+              + ". The data arrived after its transaction had ended, so no marker will follow";
       case SAME_EPOCH_AS_MARKER ->
-          "its producer's marker at "
-              + remark.offset()
-              + " has the same epoch: under the older protocol this is its next transaction, or"
-              + " data that came after its own end and that nobody will end";
+          "the producer's marker at offset "
+              + offset
+              + " has the same epoch. Before transaction.version=2 this is either its next transaction, or"
+              + " data that arrived after its own marker and that nothing will end";
       case ABORTED_BUT_SERVED ->
-          "aborted at "
-              + remark.offset()
-              + ", but the transaction index does not say so of all of it: read_committed gets "
-              + Phrases.count(transaction.seen().readCommitted(), "record", "records")
-              + " of it";
+          "aborted at offset "
+              + offset
+              + ", but the transaction index does not cover all of it: read_committed consumers get "
+              + Phrases.count(
+                  transaction.seen().readCommitted(), "aborted record", "aborted records");
       case COMMITTED_BUT_HIDDEN ->
-          "committed at "
-              + remark.offset()
-              + ", but the transaction index calls it aborted: read_committed gets "
+          "committed at offset "
+              + offset
+              + ", but the transaction index lists it as aborted: read_committed consumers get "
               + Phrases.count(transaction.seen().readCommitted(), "record", "records")
               + " of "
               + data.records();
       case BEGAN_BELOW_LOG_START ->
-          "it began below the log start, as a producer snapshot says; it stays open although its"
-              + " beginning is deleted";
-      case ONLY_EMPTY_BATCHES ->
-          "only empty batches of it are left; they keep it open all the same";
+          "a producer snapshot shows that it began below the log start offset. It stays open"
+              + " although its first records are deleted";
+      case ONLY_EMPTY_BATCHES -> "only empty batches of it are left, but they keep it open";
       case DAMAGE_WITHIN ->
-          "bytes that could not be read lie within it, from offset "
-              + remark.offset()
-              + " on: an end marker may be among them";
+          "the log is unreadable from offset " + offset + " on, and its marker may be in that part";
     };
   }
 }

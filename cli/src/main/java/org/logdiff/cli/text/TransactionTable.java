@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.text.Page.Piece;
 
@@ -41,23 +42,27 @@ final class TransactionTable {
   private final ToLongFunction<ListedTransaction> timeMs;
   private final String day;
 
-  TransactionTable(Page page, List<ListedTransaction> transactions) {
+  TransactionTable(Page page, List<ListedTransaction> transactions, Detail detail) {
     this.page = page;
     this.transactions = transactions;
     boolean hasEnded = transactions.stream().anyMatch(t -> t.end().isPresent());
     event = hasEnded ? "ended" : "began";
     timeMs = hasEnded ? TransactionTable::endMs : TransactionTable::beginningMs;
     day = onlyDay();
-    column("", "data", 9, TransactionTable::offsets);
-    column("", "end", 9, t -> t.end().map(e -> Long.toString(e.offset())).orElse(NONE));
+    column("data", "offsets", 9, TransactionTable::offsets);
+    column("", "marker", 9, t -> t.end().map(e -> Long.toString(e.offset())).orElse(NONE));
     column("", "outcome", 9, TransactionTable::outcome);
     column("", "producer", 9, t -> Long.toString(t.producerId()));
-    column("", "epochs", 4, TransactionTable::epochs);
-    column("", "protocol", 1, TransactionTable::protocol);
-    column("", "batches", 2, t -> ofData(t, ListedTransaction.Data::batches));
+    if (detail == Detail.VERBOSE) {
+      column("", "epochs", 4, TransactionTable::epochs);
+    }
     column("", "records", 5, t -> ofData(t, ListedTransaction.Data::records));
-    column("", "bytes", 3, t -> ofData(t, ListedTransaction.Data::bytes));
-    column("committed", "sees", 6, TransactionTable::sees);
+    if (detail == Detail.VERBOSE) {
+      column("", "batches", 2, t -> ofData(t, ListedTransaction.Data::batches));
+      column("", "bytes", 3, t -> ofData(t, ListedTransaction.Data::bytes));
+      column("txn", "version", 1, TransactionTable::protocol);
+    }
+    column("read_committed", "gets", 6, TransactionTable::sees);
     column("", event, 7, this::time);
   }
 
@@ -86,14 +91,14 @@ final class TransactionTable {
     }
     print(cells, gap);
     if (!day.isEmpty() && columns.stream().anyMatch(c -> c.below().equals(event))) {
-      page.paragraph(INDENT, "all " + event + " on " + day + ", UTC");
+      page.paragraph(INDENT, "All times are on " + day + ", UTC.");
     }
     if (!left.isEmpty()) {
       page.paragraph(
           INDENT,
-          "no room for: "
+          "Columns left out for lack of room: "
               + left.stream().map(Column::name).sorted().collect(Collectors.joining(", "))
-              + "; the JSON has all");
+              + ". A pipe or --json has all.");
     }
   }
 
@@ -164,10 +169,7 @@ final class TransactionTable {
   }
 
   static String outcome(ListedTransaction transaction) {
-    if (!transaction.isLoneMarker()) {
-      return Phrases.name(transaction.outcome());
-    }
-    return transaction.outcome() == Outcome.COMMITTED ? "lone commit" : "lone abort";
+    return Phrases.name(transaction.outcome());
   }
 
   /** Of data and marker, as in {@code 0>1}; one if they are the same. */
@@ -186,7 +188,7 @@ final class TransactionTable {
 
   private static String protocol(ListedTransaction transaction) {
     return switch (transaction.protocol()) {
-      case OLDER -> "older";
+      case OLDER -> "0/1";
       case V2 -> "2";
       case V2_OR_FENCED -> "2?";
       case UNKNOWN -> NONE;

@@ -4,25 +4,36 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
+import org.logdiff.analysis.transaction.listing.ListedTransaction;
+import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 
-/** The transactions of a replica for people, at 80 columns. */
+/** The transactions of a replica for people. */
 public final class TransactionsRenderer {
   private static final int INDENT = 2;
 
   private final Paint paint;
   private final Printable printable;
+  private final Detail detail;
+  private final int mostEnded;
 
-  public TransactionsRenderer(Paint paint, Printable printable) {
+  /**
+   * @param mostEnded how many of the transactions that have ended are listed, the last ones
+   */
+  public TransactionsRenderer(Paint paint, Printable printable, Detail detail, int mostEnded) {
     this.paint = paint;
     this.printable = printable;
+    this.detail = detail;
+    this.mostEnded = mostEnded;
   }
 
   /**
@@ -33,13 +44,19 @@ public final class TransactionsRenderer {
     Page page = new Page(out, paint, printable);
     if (report.replica().isPresent()) {
       title(report, page);
-      replica(report.replica().get(), page);
-      totals(report, page);
-      transactions(report, filter, page);
-      new TransactionRemarks(page).render(report.transactions(), report.partition().orElseThrow());
-      new StandstillSection(page).render(report);
     }
-    new NotExaminedSection(page, "what is listed may be wrong").render(report.notExamined());
+    if (report.replica().isPresent() && detail != Detail.QUIET) {
+      if (detail == Detail.VERBOSE) {
+        replica(report.replica().get(), page);
+      }
+      totals(report, page);
+      new StuckLsoSection(page).render(report, detail);
+      new TransactionRemarks(page).render(report, detail);
+      transactions(report, filter, page);
+      new PlanSection(page).render(Plans.of(report), detail);
+    }
+    new NotExaminedSection(page, "what is listed may be wrong")
+        .render(report.notExamined(), detail);
   }
 
   private static void title(TransactionsReport report, Page page) throws IOException {
@@ -53,79 +70,93 @@ public final class TransactionsRenderer {
             + replica.name()
             + ": "
             + (open == 0
-                ? "no transaction is open"
-                : Phrases.count(open, "transaction is open", "transactions are open")));
+                ? "no transaction is open."
+                : Phrases.count(open, "transaction is open.", "transactions are open."))
+            + (report.standstill().isEmpty()
+                ? ""
+                : " Consumers with read_committed "
+                    + (StuckLsoSection.isStuck(report) ? "are stuck" : "wait")
+                    + " at offset "
+                    + replica.lastStableOffset()
+                    + (StuckLsoSection.isStuck(report)
+                        ? " whenever " + replica.name() + " is the leader."
+                        : " until the oldest ends.")));
   }
 
   private static void replica(ListedReplica replica, Page page) throws IOException {
     page.path(INDENT, "", replica.directory().toString());
     page.paragraph(
         INDENT,
-        replica.nodeId().map(id -> "node " + id + ", ").orElse("")
+        replica.nodeId().map(id -> "node.id " + id + ", ").orElse("")
             + (replica.remoteStartOffset().isPresent()
-                ? "tiered storage, log start "
+                ? "tiered storage, log start offset "
                     + replica.remoteStartOffset().getAsLong()
-                    + ", local log start "
-                : "log start ")
+                    + ", local log start offset "
+                : "log start offset ")
             + replica.logStartOffset()
             + ", last stable offset "
             + replica.lastStableOffset()
-            + ", log end "
+            + ", log end offset "
             + replica.logEndOffset()
             + (replica.storedHighWatermark().isPresent()
-                ? ", high watermark as stored " + replica.storedHighWatermark().getAsLong()
+                ? ", checkpointed high watermark " + replica.storedHighWatermark().getAsLong()
                 : "")
             + ", "
             + Phrases.count(replica.bytes(), "byte", "bytes"));
   }
 
-  private static void totals(TransactionsReport report, Page page) throws IOException {
+  private void totals(TransactionsReport report, Page page) throws IOException {
     Totals totals = report.totals().orElseThrow();
     OptionalLong stop = report.replica().orElseThrow().consumersStopAt();
     page.paragraph(
         INDENT,
-        "transactions: "
-            + totals.committed()
-            + " committed, "
-            + totals.aborted()
-            + " aborted, "
-            + totals.open()
-            + " open; "
-            + Phrases.count(totals.loneMarkers(), "lone marker", "lone markers")
-            + ", "
-            + Phrases.count(
-                totals.emptyControlBatches(), "empty control batch", "empty control batches"));
-    Seen all = totals.all();
-    page.paragraph(
-        INDENT,
-        "if this broker led alone, read_uncommitted would get "
-            + Phrases.count(all.readUncommitted(), "record", "records")
-            + " and read_committed "
-            + all.readCommitted()
-            + (stop.isPresent()
-                ? "; both stop at offset " + stop.getAsLong() + ", which cannot be read"
-                : ""));
+        "Transactions in the log: %d committed, %d aborted, %d open."
+            .formatted(totals.committed(), totals.aborted(), totals.open()));
+    if (detail == Detail.VERBOSE) {
+      page.paragraph(
+          INDENT,
+          "It also has %s without data and %s."
+              .formatted(
+                  Phrases.count(totals.loneMarkers(), "transaction marker", "transaction markers"),
+                  Phrases.count(
+                      totals.emptyControlBatches(),
+                      "empty control batch",
+                      "empty control batches")));
+      Seen all = totals.all();
+      page.paragraph(
+          INDENT,
+          "With this replica as the leader, read_uncommitted consumers get %s and read_committed consumers %d."
+              .formatted(
+                  Phrases.count(all.readUncommitted(), "record", "records"), all.readCommitted()));
+    }
+    if (stop.isPresent()) {
+      page.paragraph(
+          INDENT, "All consumers stop at offset " + stop.getAsLong() + ", which cannot be read.");
+    }
   }
 
-  private static void transactions(TransactionsReport report, TransactionFilter filter, Page page)
+  private void transactions(TransactionsReport report, TransactionFilter filter, Page page)
       throws IOException {
     page.blank();
     String which = which(filter);
-    if (report.transactions().isEmpty()) {
-      page.paragraph(
-          INDENT,
-          report.notListed() == 0
-              ? "No transactions" + which + "."
-              : "None listed; " + report.notListed() + which + " have ended.");
-      return;
+    List<ListedTransaction> all = report.transactions();
+    long ended = all.stream().filter(each -> each.outcome() != Outcome.OPEN).count();
+    // Those that have ended come first, by their ends.
+    int skipped = (int) Math.max(0, ended - mostEnded);
+    long notListed = report.notListed() + skipped;
+    if (all.isEmpty() && notListed == 0) {
+      page.paragraph(INDENT, "No transactions" + which + ".");
     }
-    new TransactionTable(page, report.transactions()).render();
-    if (report.notListed() > 0) {
+    if (!all.isEmpty()) {
+      new TransactionTable(page, all.subList(skipped, all.size()), detail).render();
+    }
+    if (notListed > 0) {
       page.paragraph(
           INDENT,
-          Phrases.count(report.notListed(), "more", "more")
+          "Not listed: "
+              + Phrases.count(notListed, "earlier transaction", "earlier transactions")
               + which
-              + " ended before these; --limit lists more");
+              + ". --limit N lists more.");
     }
   }
 

@@ -11,39 +11,54 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 
 /** Transactions across partitions, for people. */
-public record WholeTransactionsRenderer(Paint paint, Printable printable) {
+public record WholeTransactionsRenderer(
+    Paint paint, Printable printable, Detail detail, int mostAtomic) {
+
+  /** Those that are not atomic are always listed; of the others the last {@code mostAtomic}. */
   public void render(WholeTransactionsReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
+    long broken = report.transactions().stream().filter(WholeTransaction::holdsInPart).count();
     if (report.failures().isEmpty() || !report.transactions().isEmpty()) {
       page.heading(
           0,
-          Paint.Style.STRONG,
+          broken == 0 ? Paint.Style.STRONG : Paint.Style.BAD,
           Phrases.count(
                   report.transactions().size() + report.notListed(), "transaction", "transactions")
               + " found; "
-              + Phrases.count(
-                  report.transactions().stream().filter(WholeTransaction::holdsInPart).count(),
-                  "holds",
-                  "hold")
-              + " in part only"
-              + (report.notListed() == 0
-                  ? ""
-                  : "; the first " + report.notListed() + " others are not listed (--limit)"));
+              + (broken == 0
+                  ? "none has different outcomes"
+                  : Phrases.count(broken, "is", "are") + " NOT ATOMIC")
+              + ".");
     }
-    for (WholeTransaction transaction : report.transactions()) {
-      render(transaction, page);
-    }
-    if (!report.transactions().stream().allMatch(WholeTransaction::isByEpoch)) {
+    if (detail != Detail.QUIET) {
+      long skipped = Math.max(0, report.transactions().size() - broken - mostAtomic);
+      long toSkip = skipped;
+      for (WholeTransaction transaction : report.transactions()) {
+        if (transaction.holdsInPart() || toSkip-- <= 0) {
+          render(transaction, page);
+        }
+      }
       page.blank();
-      page.paragraph(
-          0,
-          "By clocks: nothing shows protocol 2, so timestamps say which parts belong together. They mislead if the application sets its own.");
+      if (skipped + report.notListed() > 0) {
+        page.paragraph(
+            0,
+            "Not listed: "
+                + Phrases.count(
+                    skipped + report.notListed(), "earlier transaction", "earlier transactions")
+                + ". --limit N lists more.");
+      }
+      if (!report.transactions().stream().allMatch(WholeTransaction::isByEpoch)) {
+        page.paragraph(
+            0,
+            "Without transaction.version=2, the parts of a transaction can only be matched by timestamp. That misleads if the application sets its own timestamps.");
+      }
     }
-    new NotExaminedSection(page).render(report.notExamined());
+    new NotExaminedSection(page).render(report.notExamined(), detail);
   }
 
   private static void render(WholeTransaction transaction, Page page) throws IOException {
@@ -51,22 +66,22 @@ public record WholeTransactionsRenderer(Paint paint, Printable printable) {
     page.heading(
         0,
         transaction.holdsInPart() ? Paint.Style.BAD : Paint.Style.STRONG,
-        "producer %d, epoch %d: %s%s"
+        "Producer %d, epoch %d: %s%s"
             .formatted(
                 transaction.producerId(),
                 transaction.producerEpoch(),
                 transaction.endedMs() == null
-                    ? "no end marker of its own"
+                    ? "no COMMIT or ABORT found"
                     : Phrases.name(transaction.outcome())
                         + " at "
-                        + Times.of(transaction.endedMs()),
-                transaction.isByEpoch() ? "" : " (by clocks)"));
+                        + Times.readable(transaction.endedMs()),
+                transaction.isByEpoch() ? "" : " (matched by timestamp)"));
     if (transaction.holdsInPart()) {
-      page.item(2, "Holds in part only: ", inPart(transaction));
+      page.item(2, "Not atomic: ", inPart(transaction));
       if (transaction.parts().stream().anyMatch(part -> part.endOffset() == null)) {
         page.paragraph(
             2,
-            "Where it is open, the replica may only be behind, or copied earlier. Abort nothing before you have compared the replicas.");
+            "A replica on which it is open may just be behind, or may have been copied earlier. Only a comparison of the replicas can tell.");
       }
     }
     for (List<Part> alike :
@@ -106,10 +121,12 @@ public record WholeTransactionsRenderer(Paint paint, Printable printable) {
   private static String content(Part part) {
     return (part.data() == null
             ? "no data left"
-            : Phrases.offsets(part.data()) + " of " + Times.of(part.firstTimestampMs()))
+            : Phrases.offsets(part.data())
+                + ", written at "
+                + Times.readable(part.firstTimestampMs()))
         + ", "
         + Phrases.name(part.outcome())
-        + (part.endOffset() == null ? "" : " by the marker at " + part.endOffset());
+        + (part.endOffset() == null ? "" : " by the marker at offset " + part.endOffset());
   }
 
   private static String replicas(List<Part> parts) {

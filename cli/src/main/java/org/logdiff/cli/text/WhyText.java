@@ -26,7 +26,7 @@ public final class WhyText {
     } else {
       page.blank();
       page.heading(0, Style.STRONG, name);
-      page.paragraph(2, "Nothing can be said of it: the log could not be read.");
+      page.paragraph(2, "Unknown: the log could not be read.");
     }
   }
 
@@ -35,7 +35,7 @@ public final class WhyText {
     page.blank();
     page.heading(0, Style.STRONG, "The comparison");
     if (findings.isEmpty()) {
-      page.paragraph(2, "has found nothing about offset " + offset + ".");
+      page.paragraph(2, "found nothing about offset " + offset + ".");
     }
     for (Numbered numbered : findings) {
       page.item(

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -146,6 +147,19 @@ class BrowserTest {
     assertEquals("", browser.evaluate(OVERFLOWS).textValue());
     assertEquals("", browser.evaluate(OVERLAPS).textValue());
     assertEquals("", browser.evaluate(UPON_EACH_OTHER).textValue());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lost-tombstone", "lost-abort-marker-tv2-killed", "stuck-lso-tv0-killed"})
+  void theFirstScreenHasThePresentThePictureAndACommand(String name) throws Exception {
+    browser.open(pages.get(name), 1280);
+    for (String part : List.of("h1", ".present p", "svg.axis", ".plan pre.command")) {
+      int bottom =
+          browser
+              .evaluate("document.querySelector('" + part + "').getBoundingClientRect().bottom")
+              .intValue();
+      assertTrue(bottom > 0 && bottom <= 720, part + " ends at " + bottom);
+    }
   }
 
   /** The policy lets the page's own style through, and nothing else. */

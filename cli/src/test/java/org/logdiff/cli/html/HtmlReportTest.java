@@ -17,11 +17,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.text.EffectLines;
+import org.logdiff.cli.text.Times;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -61,10 +66,17 @@ class HtmlReportTest {
       assertTrue(text.contains(finding.fingerprint()));
       finding.reasoning().forEach(step -> assertTrue(text.contains(step.statement())));
       EffectLines.of(finding).forEach(effect -> assertTrue(text.contains(effect)));
-      finding.remedy().forEach(step -> assertTrue(text.contains(step)));
       finding.exhibits().forEach(e -> assertTrue(text.contains(e.file().toString())));
       finding.exhibits().forEach(e -> assertTrue(text.contains(e.content().sha256())));
-      finding.timeline().forEach(entry -> assertTrue(text.contains(entry.statement())));
+      finding
+          .timeline()
+          .forEach(entry -> assertTrue(text.contains(Times.readableIn(entry.statement()))));
+    }
+    for (Action action : Plans.of(report).actionsAndAlternatives()) {
+      for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
+        assertTrue(text.contains(instruction.text()), instruction.text());
+        instruction.commands().forEach(command -> assertTrue(text.contains(command.text())));
+      }
     }
     report.partitions().get(0).notExamined().forEach(gap -> assertTrue(text.contains(gap.why())));
   }
@@ -159,9 +171,22 @@ class HtmlReportTest {
   void valuesAreShownOnlyIfAskedFor() throws Exception {
     String with = Pages.of(Pages.ofSample("lost-tombstone", true), false);
     String without = Pages.of(Pages.ofSample("lost-tombstone", false), false);
-    assertFalse(with.contains("The header alone"));
-    assertTrue(without.contains("The header alone"));
+    assertFalse(with.contains("Only the batch header is shown"));
+    assertTrue(without.contains("Only the batch header is shown"));
     assertTrue(with.length() > without.length());
+  }
+
+  /** A checkout or a copy gives the files times that say nothing of the cluster. */
+  @Test
+  void theTimelineHasNoTimeOfAFile() throws Exception {
+    NodeList times =
+        Pages.parsed(Pages.of(Pages.ofSample("lost-tombstone", false), false))
+            .getElementsByTagName("time");
+    assertTrue(times.getLength() > 1);
+    for (int i = 0; i < times.getLength(); i++) {
+      String time = times.item(i).getTextContent();
+      assertTrue(time.matches("2026-11-30 21:4\\d:\\d\\d UTC"), time);
+    }
   }
 
   @Test
@@ -181,7 +206,7 @@ class HtmlReportTest {
     assertTrue(text.contains("20000 partitions: 19800 consistent, 200 inconsistent; 200 errors."));
     assertTrue(text.contains("19000 more partitions are not listed."));
     assertTrue(text.contains("2300 more topics are not listed."));
-    assertTrue(text.contains("Those without a link are not told in full on this page."));
+    assertTrue(text.contains("Those without a link have no section on this page."));
     assertEquals(100, page.getElementsByTagName("article").getLength());
   }
 
@@ -200,8 +225,7 @@ class HtmlReportTest {
     String page = Pages.of(Pages.ofSample("lost-abort-marker-tv2-killed", false), false);
     String figure = page.substring(page.indexOf("<figure>"), page.indexOf("</figure>"));
     Golden.check("html/lost-abort-marker-figure.html", figure.replace("><", ">\n<") + "\n");
-    String remedy =
-        page.substring(page.indexOf("<h3>What to do"), page.indexOf("<h3>The replicas"));
+    String remedy = page.substring(page.indexOf("<h2>What to do"), page.indexOf("</section>"));
     Golden.check(
         "html/lost-abort-marker-remedy.html",
         remedy.replace(Samples.directory() + "/", "").replace("><", ">\n<"));

@@ -137,7 +137,7 @@ class InspectionJsonTest {
     public boolean takes(WholeBatch batch) {
       taken++;
       try {
-        json.render(batch);
+        json.takes(batch);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -48,10 +48,10 @@ class ShellInTerminalIT {
       tmux.keys("Enter");
       tmux.await("-- more .*");
       tmux.keys("Space");
-      tmux.await("  Who has what");
+      tmux.await("  Which replica has what");
       tmux.keys("q");
       String left = tmux.await("foo-0@5>");
-      assertFalse(left.contains("Exhibits"), left);
+      assertFalse(left.contains("Evidence"), left);
 
       tmux.keys("cd kafka2/f", "Tab");
       tmux.await("foo-0@5> cd kafka2/foo-0 ?");

@@ -32,6 +32,7 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Reports;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
@@ -333,7 +334,8 @@ class TextRendererTest {
   @Test
   void asciiOnlyWhereUnicodeIsNotUnderstood() throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextRenderer(new Paint(false), new Printable(false), KeyDisclosure.of(true))
+    new TextRenderer(
+            new Paint(false), new Printable(false), KeyDisclosure.of(true), Detail.VERBOSE, false)
         .render(
             Reports.of(
                 Reports.partition(
@@ -361,7 +363,8 @@ class TextRendererTest {
   private static String render(ComparisonReport report, Paint paint, boolean showKeys)
       throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys)).render(report, text);
+    new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys), Detail.VERBOSE, false)
+        .render(report, text);
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain
         .lines()
@@ -375,8 +378,8 @@ class TextRendererTest {
     return text.toString();
   }
 
-  /** One word of a command: broken in two it could not be pasted. */
+  /** A part of a command that may not be broken: it could not be pasted. */
   private static boolean isOneWord(String line) {
-    return line.matches(" +\\S+( \\\\)?");
+    return line.endsWith(" \\") || line.strip().matches("(--\\S+ )?\\S+");
   }
 }

@@ -1,0 +1,133 @@
+package org.logdiff.cli.text;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.text.Summary.Paragraph;
+
+/** Prints a summary: what is wrong, a picture, the plan, what was left out, and how sure. */
+final class SummaryText {
+  /** Of a run that has nothing to tell. */
+  private static final int HEALTHY_LINES = 5;
+
+  private static final int NOT_EXAMINED_LINES = 3;
+  private static final int MOST_FAILURES = 3;
+
+  /** On a terminal. A file gets all, since it may be given to {@code --known}. */
+  private static final int MOST_FINGERPRINTS = 5;
+
+  private final Page page;
+  private final Detail detail;
+
+  SummaryText(Page page, Detail detail) {
+    this.page = page;
+    this.detail = detail;
+  }
+
+  /** All of it, unless it is verbose: then the proof and {@link #failures} are still to come. */
+  void render(Summary summary, Plan plan, boolean isPictured) throws IOException {
+    head(summary);
+    Optional<PlacedFinding> gravest = summary.causes().gravest();
+    if (isPictured && (detail == Detail.SUMMARY || detail == Detail.PLAN) && gravest.isPresent()) {
+      new PictureDrawing(page).renderSmall(gravest.get(), summary.causes().isInOnePartition());
+    }
+    new PlanSection(page).render(plan, detail);
+    if (detail != Detail.VERBOSE) {
+      foot(
+          summary,
+          summary.style() == Style.GOOD && !summary.causes().hasErrorsOrWarnings()
+              ? HEALTHY_LINES
+                  - page.linesOnTerminal()
+                  - (summary.causes().rest().isPresent() ? 1 : 0)
+              : NOT_EXAMINED_LINES);
+    }
+  }
+
+  /** What comes before the plan. */
+  void head(Summary summary) throws IOException {
+    page.heading(0, summary.style(), summary.verdict());
+    if (detail == Detail.QUIET) {
+      return;
+    }
+    if (!summary.coverage().isEmpty()) {
+      page.paragraph(2, String.join(" ", summary.coverage()));
+    }
+    boolean isLong =
+        summary.paragraphs().stream().anyMatch(each -> !each.points().isEmpty())
+            || summary.causes().hasErrorsOrWarnings();
+    boolean isApart = true;
+    for (Paragraph paragraph : summary.paragraphs()) {
+      if (isLong && (isApart || !paragraph.points().isEmpty())) {
+        page.blank();
+      }
+      isApart = !paragraph.points().isEmpty();
+      page.heading(2, paragraph.style(), paragraph.text());
+      for (String point : paragraph.points()) {
+        page.item(2, "- ", point);
+      }
+    }
+  }
+
+  /**
+   * What comes after the plan.
+   *
+   * @param room lines for what was not examined and does not affect the verdict
+   */
+  void foot(Summary summary, int room) throws IOException {
+    Causes causes = summary.causes();
+    boolean isShort = !causes.hasErrorsOrWarnings();
+    if (!isShort && detail != Detail.QUIET) {
+      page.blank();
+    }
+    Optional<String> rest = causes.rest();
+    if (rest.isPresent() && detail != Detail.QUIET) {
+      page.paragraph(2, rest.get());
+    }
+    failures(summary.failures());
+    new NotExaminedSection(page).render(summary.notExamined(), detail, room);
+    if (!causes.hasErrorsOrWarnings() || detail == Detail.QUIET) {
+      return;
+    }
+    Optional<String> certainty = causes.certainty();
+    if (certainty.isPresent()) {
+      page.paragraph(2, "How sure: " + certainty.get() + ".");
+    }
+    List<String> ids = causes.ids();
+    String ofOne = "Proof: --verbose. Background: logdiff explain " + ids.get(0);
+    if (ids.size() == 1 && page.lines(2, ofOne) == 1) {
+      page.heading(2, Style.FAINT, ofOne);
+    } else {
+      page.heading(2, Style.FAINT, "Finding ids: " + String.join(", ", ids) + ".");
+      page.heading(2, Style.FAINT, "Proof: --verbose. Background: logdiff explain ID");
+    }
+    fingerprints(causes.fingerprints());
+  }
+
+  /** They have gone to standard error too, but a stored report must not lack them. */
+  void failures(List<String> failures) throws IOException {
+    int most = detail == Detail.VERBOSE ? failures.size() : MOST_FAILURES;
+    for (String failure : failures.stream().limit(most).toList()) {
+      page.heading(2, Style.BAD, "Not done: " + failure);
+    }
+    if (failures.size() > most) {
+      page.heading(2, Style.BAD, "Not done: " + (failures.size() - most) + " more; see --verbose.");
+    }
+  }
+
+  private void fingerprints(List<String> all) throws IOException {
+    if (page.wraps() && all.size() > MOST_FINGERPRINTS) {
+      page.heading(
+          2,
+          Style.FAINT,
+          "--verbose lists the " + all.size() + " fingerprints that --known takes.");
+    } else if (!all.isEmpty()) {
+      page.heading(
+          2,
+          Style.FAINT,
+          (all.size() == 1 ? "Fingerprint: " : "Fingerprints: ") + String.join(" ", all));
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Samples;
+
+/** How much is printed by default, and with --plan, --verbose and --quiet. */
+class OneScreenTest {
+  private static final String CAPTURED = "samples/captured/";
+
+  @TempDir Path folder;
+
+  static List<String> samples() throws IOException {
+    try (Stream<Path> all = Files.list(Path.of(CAPTURED))) {
+      return all.filter(sample -> Files.isDirectory(sample.resolve("kafka2")))
+          .map(sample -> sample.getFileName().toString())
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** On a terminal of 80 columns. */
+  @ParameterizedTest
+  @MethodSource("samples")
+  void theComparisonFitsAScreen(String sample) throws IOException {
+    Path json = folder.resolve("report.json");
+    String text = run(TestConsole.screen(), "", sample, "--json", json.toString());
+    int findings = 0;
+    for (var partition : new ObjectMapper().readTree(json.toFile()).get("partitions")) {
+      findings += partition.get("findings").size();
+    }
+    assertTrue(text.lines().count() <= (findings == 0 ? 5 : findings == 1 ? 30 : 60), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', lost-abort-marker-tv2-killed",
+    "risk, behind",
+    "check, stuck-lso-tv2-killed",
+    "start, unclean-election"
+  })
+  void eachOptionShowsMore(String command, String sample) {
+    List<String> quiet = run(TestConsole.pipe(), command, sample, "--quiet").lines().toList();
+    String screen = run(TestConsole.pipe(), command, sample);
+    String plan = run(TestConsole.pipe(), command, sample, "--plan");
+    String verbose = run(TestConsole.pipe(), command, sample, "--verbose");
+    assertEquals(command.equals("start") ? 3 : 1, quiet.size(), quiet.toString());
+    for (String text : List.of(screen, plan, verbose)) {
+      assertTrue(text.startsWith(quiet.get(0) + "\n"), text);
+    }
+    assertTrue(screen.length() < plan.length() && plan.length() < verbose.length());
+    assertFalse(screen.contains("kafka-configs.sh"), screen);
+    assertFalse(verbose.matches("(?s).*\\b(law [A-Z]|section \\d|5\\.\\d [a-z])\\b.*"), verbose);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--quiet", "--color=never", "--plan", "--verbose"})
+  void whatLeavesTheVerdictOpenIsNeverHidden(String option) {
+    TestConsole test = TestConsole.pipe();
+    String healthy = CAPTURED + "healthy/";
+    assertEquals(
+        3,
+        Program.run(
+            test.console,
+            healthy + "kafka1",
+            healthy + "kafka2",
+            "-p",
+            "foo-0",
+            "--require-all-replicas",
+            option));
+    assertTrue(test.out().contains("2 of 3 replicas compared"), test::out);
+    assertTrue(test.out().contains("leaves the verdict open"), test::out);
+    assertTrue(test.out().contains("all are required"), test::out);
+  }
+
+  @Test
+  void aPipeGetsTheSameWordsUnwrapped() {
+    String piped = run(TestConsole.pipe(), "", "lost-tombstone", "--plan");
+    String wrapped = run(TestConsole.screen(), "", "lost-tombstone", "--plan");
+    assertFalse(piped.contains("\\\n"), piped);
+    assertTrue(piped.lines().count() < wrapped.lines().count());
+    assertEquals(
+        piped.replaceAll("\\s+", " "), wrapped.replace("\\\n", "").replaceAll("\\s+", " "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two-late-replicas", "lost-in-streams-changelog"})
+  void aStoredScreenMakesAllItsFindingsKnown(String sample) throws IOException {
+    Path known = Files.writeString(folder.resolve("known"), run(TestConsole.pipe(), "", sample));
+    String text = run(TestConsole.pipe(), "", sample, "--known", known.toString());
+    assertTrue(text.startsWith("Verdict: no new findings."), text);
+  }
+
+  @Test
+  void quietContradictsTheOthers() {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(2, Program.run(test.console, "check", CAPTURED + "healthy/kafka1", "-q", "-v"));
+    assertTrue(test.err().contains("--quiet cannot be combined with --verbose"), test::err);
+  }
+
+  private static String run(TestConsole test, String command, String sample, String... options) {
+    List<String> words = new ArrayList<>(command.isEmpty() ? List.of() : List.of(command));
+    Samples.named(sample).brokers().forEach(broker -> words.add(broker.toString()));
+    words.addAll(List.of(options));
+    Program.run(test.console, words.toArray(String[]::new));
+    return test.out();
+  }
+}
