@@ -380,6 +380,6 @@ class TextRendererTest {
 
   /** A part of a command that may not be broken: it could not be pasted. */
   private static boolean isOneWord(String line) {
-    return line.endsWith(" \\") || line.strip().matches("(--\\S+ )?\\S+");
+    return line.endsWith(" \\") || line.strip().matches("(-\\S+ )?\\S+");
   }
 }
