@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -12,13 +13,19 @@ import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.export.RunSummary;
 import org.logdiff.cli.json.CheckJson;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.KnownInCheck;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.text.CheckRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,11 +42,7 @@ import picocli.CommandLine.Parameters;
           + " checkpoints, each against the log."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {
-      "logdiff check PATH... [--partition T-P]... [--topic GLOB]...",
-      "                     [--quick | --deep] [--config K=V]... [--json FILE]",
-      "                     [--color WHEN] [--threads N] [--io-nice RATE]"
-    },
+    customSynopsis = "logdiff check PATH... [OPTION...]",
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -74,6 +77,12 @@ final class CheckCommand extends ConsoleCommand {
 
   @Mixin private FormOptions form;
 
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
   @Mixin private ReadingOptions reading;
 
   @Mixin private ThreadsOption capacity;
@@ -90,18 +99,26 @@ final class CheckCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    CheckReport report;
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    CheckReport found;
     try (ProgressLine progress = console.progress()) {
-      report = Checkup.run(request, progress);
+      found = Checkup.run(request, progress);
     }
-    report.failures().forEach(console::complain);
+    found.failures().forEach(console::complain);
+    Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
+    CheckReport report =
+        fingerprints.isEmpty()
+            ? redaction.of(found, CheckReport.class)
+            : redaction.of(new KnownInCheck(fingerprints).without(found), CheckReport.class);
     boolean written =
         form.write(
             console,
-            json -> CheckJson.of(report, tool()).write(json),
+            json -> CheckJson.of(report, tool(redaction)).write(json),
             text ->
                 new CheckRenderer(form.paint(console), console.printable(), detail)
                     .render(report, text));
+    written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
@@ -117,7 +134,8 @@ final class CheckCommand extends ConsoleCommand {
         selection.topicGlobs(),
         quick ? CheckLevel.QUICK : deep ? CheckLevel.DEEP : CheckLevel.NORMAL,
         config.given(spec.commandLine()),
-        threads);
+        threads,
+        redact.redacts());
   }
 
   /** Nothing may be written beside a file that is examined either. */

@@ -42,6 +42,7 @@ final class CommandTree {
     add("start", "Is it safe to start this broker?", StartCommand::new);
     add("check", "Are this broker's files intact?", CheckCommand::new);
     add("txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
+    add("key", "What does each replica have for this key?", KeyCommand::new);
     add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);
     add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
     add("shell", "Can I browse the logs interactively?", ShellCommand::new);
@@ -73,6 +74,10 @@ final class CommandTree {
 
   static List<String> names() {
     return List.copyOf(COMMANDS.keySet());
+  }
+
+  static String question(String name) {
+    return COMMANDS.get(name).question();
   }
 
   static CommandLine of(Console console, String... arguments) {

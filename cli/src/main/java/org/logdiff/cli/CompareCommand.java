@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.select.PartitionSelection;
@@ -156,22 +157,35 @@ final class CompareCommand extends ConsoleCommand {
       report = comparison.apply(request, progress);
     }
     report.failures().forEach(console::complain);
+    if (report.partitions().isEmpty() && isOneBroker(request)) {
+      console.advise("Add the other brokers' log dirs. With only one you can run:");
+      for (String name : List.of("check", "start", "txns", "inspect")) {
+        console.advise("  logdiff %-12s %s".formatted(name + " DIR", CommandTree.question(name)));
+      }
+    }
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
     ComparisonReport unknown = fingerprints.isEmpty() ? report : report.without(fingerprints);
     evidence.unrevealed(unknown, keys).ifPresent(console::complain);
     Redaction redaction =
         privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
-    return ExitStatus.of(unknown).and(write(redaction, unknown, keys, start, detail)).code();
+    ComparisonReport shown = redaction.of(unknown);
+    if (redact.redacts() && !fingerprints.isEmpty()) {
+      shown = shown.without(fingerprints); // a redacted report has fingerprints of its own
+    }
+    return ExitStatus.of(shown).and(write(redaction, shown, keys, start, detail)).code();
+  }
+
+  private static boolean isOneBroker(ComparisonRequest request) {
+    return HeldReplicas.of(request.directories()).replicas().stream()
+            .map(HeldReplicas.HeldReplica::broker)
+            .distinct()
+            .count()
+        == 1;
   }
 
   private ExitStatus write(
-      Redaction redaction,
-      ComparisonReport report,
-      KeyDisclosure keys,
-      Instant start,
-      Detail detail) {
-    ComparisonReport shown = redaction.of(report);
-    ToolJson tool = Build.current().tool(redaction.ofArguments(arguments()));
+      Redaction redaction, ComparisonReport shown, KeyDisclosure keys, Instant start, Detail detail) {
+    ToolJson tool = tool(redaction);
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     boolean written =
         output.write(
@@ -186,13 +200,10 @@ final class CompareCommand extends ConsoleCommand {
                 page -> new HtmlReport(tool, run, keys).render(shown, page),
                 script -> new RemedyScript(tool, run).render(shown, script))
             && written;
-    return monitoring.write(console, shown, ExitStatus.of(report).code()) && allWritten
+    allWritten &= pages.writeKeys(console, shown);
+    return monitoring.write(console, shown, ExitStatus.of(shown).code()) && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
-  }
-
-  private List<String> arguments() {
-    return spec.commandLine().getParseResult().originalArgs();
   }
 
   private ComparisonRequest request() {

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.redact.Redaction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -54,6 +55,11 @@ abstract class ConsoleCommand implements Callable<Integer> {
 
   /** This program and its arguments, for the head of a document. */
   final ToolJson tool() {
-    return Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
+    return tool(Redaction.NONE);
+  }
+
+  final ToolJson tool(Redaction redaction) {
+    return Build.current()
+        .tool(redaction.ofArguments(spec.root().commandLine().getParseResult().originalArgs()));
   }
 }

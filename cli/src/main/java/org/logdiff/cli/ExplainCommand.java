@@ -3,8 +3,8 @@ package org.logdiff.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.console.Console;
@@ -31,17 +31,20 @@ import picocli.CommandLine.Spec;
       "Also how it comes about, how to confirm it by hand, and what not to conclude from it."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {"logdiff explain ID...", "       logdiff explain --list"},
+    customSynopsis = {"logdiff explain ID...", "       logdiff explain [WORD...]"},
     parameterListHeading = "%nFindings:%n",
     optionListHeading = "%nOptions:%n")
 final class ExplainCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "ID",
       arity = "0..*",
-      description = "The id of a finding, as lost-tombstone.")
+      description =
+          "The id of a finding, such as lost-tombstone; or words, to list the findings whose pages have them all.")
   private List<String> ids = new ArrayList<>();
 
-  @Option(names = "--list", description = "List all ids, each with its severity.")
+  @Option(
+      names = "--list",
+      description = "List all findings, one per line. The default without arguments.")
   private boolean list;
 
   @Mixin private FormOptions form;
@@ -65,18 +68,25 @@ final class ExplainCommand implements Callable<Integer> {
     if (list && !ids.isEmpty()) {
       throw problem("--list lists all; give it no ids");
     }
-    list = ids.isEmpty();
+    List<FindingPage> pages = ids.stream().flatMap(id -> page(id).stream()).toList();
+    list = ids.isEmpty() || pages.size() < ids.size();
+    List<FindingPage> shown = list ? FindingPage.search(ids) : pages;
+    if (shown.isEmpty()) {
+      throw problem(
+          "no finding has the id or the words '%s'; logdiff explain lists them all"
+              .formatted(String.join(" ", ids)));
+    }
     String objection = form.objection(List.of());
     if (objection != null) {
       console.complain(objection);
       return ExitStatus.NOT_DONE.code();
     }
-    List<FindingPage> pages = list ? FindingPage.all() : ids.stream().map(this::page).toList();
+
     boolean written =
         form.write(
             console,
-            json -> FindingPagesJson.of(pages, tool()).write(json),
-            text -> show(pages, text));
+            json -> FindingPagesJson.of(shown, tool()).write(json),
+            text -> show(shown, text));
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
@@ -94,21 +104,11 @@ final class ExplainCommand implements Callable<Integer> {
     return Build.current().tool(spec.root().commandLine().getParseResult().originalArgs());
   }
 
-  private FindingPage page(String id) {
-    return FindingPage.of(id)
-        .or(
-            () ->
-                NearMiss.of(id, Stream.of(FindingKind.values()).map(FindingKind::id).toList())
-                    .flatMap(FindingPage::of))
-        .orElseThrow(
-            () ->
-                problem(
-                    "there is no finding '%s'; there are: %s"
-                        .formatted(
-                            id,
-                            FindingPage.all().stream()
-                                .map(page -> page.kind().id())
-                                .collect(Collectors.joining(", ")))));
+  /** A word of some id is looked for; it is no near miss of one. */
+  private static Optional<FindingPage> page(String id) {
+    List<String> all = Stream.of(FindingKind.values()).map(FindingKind::id).toList();
+    boolean isWord = all.stream().anyMatch(each -> List.of(each.split("-", -1)).contains(id));
+    return isWord ? Optional.empty() : NearMiss.of(id, all).flatMap(FindingPage::of);
   }
 
   private ParameterException problem(String message) {

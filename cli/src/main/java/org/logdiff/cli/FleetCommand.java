@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.export.RunSummary;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.fleet.Bundle;
@@ -29,11 +31,14 @@ import org.logdiff.cli.fleet.ResultFiles;
 import org.logdiff.cli.fleet.ShardStates;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.FleetOptions;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.text.FleetRenderer;
 import org.logdiff.cli.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,9 +52,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "logdiff fleet EVIDENCE --out DIR [--shard I/N] [--partition T-P]...",
-      "                     [--topic GLOB]... [--config K=V]... [--known FILE]",
-      "                     [--threads N] [--memory SIZE] [--io-nice RATE]",
+      "logdiff fleet EVIDENCE --out DIR [--shard I/N] [OPTION...]",
       "       logdiff fleet --merge --out DIR"
     },
     parameterListHeading = "%nArguments:%n",
@@ -63,6 +66,9 @@ import picocli.CommandLine.Parameters;
     })
 final class FleetCommand extends ConsoleCommand {
   private static final Pattern SHARD = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
+
+  private static final Set<String> OF_MERGE =
+      Set.of("--merge", "--out", "--metrics", "--run-name", "--markdown", "--junit");
 
   @Parameters(
       arity = "0..1",
@@ -88,6 +94,8 @@ final class FleetCommand extends ConsoleCommand {
   private boolean merges;
 
   @Mixin private FleetOptions options;
+  @Mixin private MonitoringOptions monitoring;
+
   @Mixin private CapacityOptions capacity;
   @Mixin private ReadingOptions reading;
 
@@ -97,13 +105,23 @@ final class FleetCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    if (merges
-        ? spec.commandLine().getParseResult().matchedOptions().size() > 2
-        : evidence == null) {
+    List<String> given =
+        spec.commandLine().getParseResult().matchedOptions().stream()
+            .map(OptionSpec::longestName)
+            .toList();
+    if (merges && !OF_MERGE.containsAll(given)) {
       throw problem(
-          merges
-              ? "--merge takes only --out; give the other options to the shards"
-              : "name the folder that holds CLUSTER/BROKER");
+          "--merge takes only --out, --metrics, --markdown and --junit; give the other options to the shards");
+    }
+    if (!merges && evidence == null) {
+      throw problem("name the folder that holds CLUSTER/BROKER");
+    }
+    if (shard != null && !FormOptions.outputs(spec).isEmpty()) {
+      throw problem("a shard has no summary: give --metrics, --markdown and --junit to --merge");
+    }
+    String refusal = FormOptions.objection(spec, List.of(Stream.ofNullable(evidence).toList()));
+    if (refusal != null) {
+      return refuse(refusal);
     }
     ResultFiles files = new LocalResultFiles(out.toAbsolutePath());
     FleetResults results = new FleetResults(files);
@@ -126,8 +144,14 @@ final class FleetCommand extends ConsoleCommand {
               "no shard has run since the last merge, so these are the same results again");
         }
       }
-      FleetRenderer.publish(summary, files, console);
-      return ExitStatus.of(summary).code();
+      if (FormOptions.outputs(spec).containsValue("-")) {
+        FleetRenderer.store(summary, files);
+      } else {
+        FleetRenderer.publish(summary, files, console);
+      }
+      ExitStatus status = ExitStatus.of(summary);
+      boolean written = monitoring.write(console, () -> RunSummary.of(summary), status.code());
+      return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
     } catch (IOException e) {
       return refuse(
           (e instanceof FileSystemException failure ? failure.getFile() + ": " : "")

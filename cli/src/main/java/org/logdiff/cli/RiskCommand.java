@@ -3,6 +3,7 @@ package org.logdiff.cli;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -14,17 +15,22 @@ import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.export.RunSummary;
 import org.logdiff.cli.json.RiskJson;
+import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.text.RiskRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,13 +47,7 @@ import picocli.CommandLine.Parameters;
           + " and that the cleaners may remove."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {
-      "logdiff risk DIR DIR [DIR...] [--partition T-P]... [--topic GLOB]...",
-      "                    [--at TIME] [--config K=V]... [--ignore-ids]",
-      "                    [--no-unclean-election] [--away BROKER]...",
-      "                    [--json FILE] [--show-keys] [--color WHEN] [--threads N]",
-      "                    [--memory SIZE] [--io-nice RATE] [--known FILE]"
-    },
+    customSynopsis = "logdiff risk DIR DIR... [OPTION...]",
     parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -86,8 +86,6 @@ final class RiskCommand extends ConsoleCommand {
       description = "Compare partitions of one name although cluster or topic ids differ.")
   private boolean ignoresIds;
 
-  @Mixin private KnownOption known;
-
   @Mixin private ConfigOption config;
 
   @Mixin private StatementOptions statement;
@@ -95,6 +93,12 @@ final class RiskCommand extends ConsoleCommand {
   @Mixin private DetailOptions details;
 
   @Mixin private OutputOptions output;
+
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
 
   @Mixin private ReadingOptions reading;
 
@@ -119,28 +123,29 @@ final class RiskCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     RiskReport report;
     try (ProgressLine progress = console.progress()) {
       report = assessment.apply(request, progress);
     }
     report.failures().forEach(console::complain);
-    return ExitStatus.of(report).and(write(report, detail)).code();
+    Redaction redaction =
+        privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
+    KeyDisclosure keys = new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt());
+    return ExitStatus.of(report)
+        .and(write(redaction.of(report, RiskReport.class), keys, tool(redaction), detail))
+        .code();
   }
 
-  private ExitStatus write(RiskReport report, Detail detail) {
-    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
+  private ExitStatus write(RiskReport report, KeyDisclosure keys, ToolJson tool, Detail detail) {
     boolean written =
         output.write(
             console,
-            json ->
-                RiskJson.of(
-                        report,
-                        Build.current().tool(spec.commandLine().getParseResult().originalArgs()),
-                        keys)
-                    .write(json),
+            json -> RiskJson.of(report, tool, keys).write(json),
             text ->
                 new RiskRenderer(output.paint(console), console.printable(), keys, detail)
                     .render(report, text));
+    written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
@@ -150,6 +155,7 @@ final class RiskCommand extends ConsoleCommand {
     }
     int threads = capacity.threads(spec.commandLine());
     PartitionSelection selection = partitions.given(spec.commandLine());
+    GivenConfig given = config.given(spec.commandLine());
     ComparisonRequest comparison =
         new ComparisonRequest(
             brokers(directories),
@@ -157,11 +163,16 @@ final class RiskCommand extends ConsoleCommand {
             selection.topicGlobs(),
             threads,
             capacity.memoryBytes(),
-            LISTED);
+            LISTED,
+            false,
+            false,
+            false,
+            redact.redacts(),
+            given,
+            ignoresIds);
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
-    GivenConfig given = config.given(spec.commandLine());
     return new RiskRequest(
-        comparison.with(given, ignoresIds).withStatement(statement.given(spec.commandLine())),
+        comparison.withStatement(statement.given(spec.commandLine())),
         atMs,
         given,
         known.given(spec.commandLine(), console::complain));

@@ -23,8 +23,7 @@ final class SchemaCommand implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = "evidence",
       description =
-          "evidence: of a comparison, the default; check: of check; inspection: of a line of"
-              + " inspect; transactions, producer: of txns; clean, risk, start, fleet: of these commands.")
+          "The name of a command; or evidence (compare, the default), inspection (a line of inspect), transactions and producer (txns), pages (explain), verification (verify-evidence).")
   private String name;
 
   @Option(

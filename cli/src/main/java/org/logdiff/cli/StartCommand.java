@@ -10,6 +10,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.start.MetadataVersions;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.start.StartRequest;
@@ -17,6 +18,7 @@ import org.logdiff.analysis.start.Starts;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.export.RunSummary;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.StartJson;
 import org.logdiff.cli.json.ToolJson;
@@ -25,7 +27,10 @@ import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.text.StartRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,11 +46,7 @@ import picocli.CommandLine.Parameters;
       "Whether it starts, and what it truncates, deletes or sets aside. Nothing is started, and nothing is written."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {
-      "logdiff start DIR... [--beside DIR...] [--at TIME] [--config K=V]...",
-      "                     [--release VERSION] [--json FILE] [--color WHEN]",
-      "                     [--io-nice RATE]"
-    },
+    customSynopsis = "logdiff start DIR... [--beside DIR...] [OPTION...]",
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -90,6 +91,10 @@ final class StartCommand extends ConsoleCommand {
   @Mixin private DetailOptions details;
 
   @Mixin private FormOptions form;
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private RedactOptions redact;
+
   @Mixin private ReadingOptions reading;
 
   StartCommand(Console console) {
@@ -111,16 +116,20 @@ final class StartCommand extends ConsoleCommand {
             brokers(beside),
             config.given(spec.commandLine()),
             at.toEpochMilli(),
-            readable.get());
+            readable.get(),
+            redact.redacts());
     List<List<Path>> all =
         Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
     String objection = form.objection(all);
     if (objection != null) {
       return refuse(objection);
     }
-    StartReport report = new Starts(request).replay(() -> compare(all, request.config()));
-    report.failures().forEach(console::complain);
-    ToolJson tool = tool();
+    Redaction redaction =
+        redact.given(spec.commandLine(), console::complain).redaction(all, PartitionSelection.ALL);
+    StartReport found = new Starts(request).replay(() -> compare(all, request.config()));
+    found.failures().forEach(console::complain);
+    StartReport report = redaction.of(found, StartReport.class);
+    ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(
             console,
@@ -128,6 +137,8 @@ final class StartCommand extends ConsoleCommand {
             text ->
                 new StartRenderer(form.paint(console), console.printable(), detail)
                     .render(report, text));
+    isWritten &=
+        monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
@@ -135,13 +146,18 @@ final class StartCommand extends ConsoleCommand {
     try (ProgressLine progress = console.progress()) {
       return Comparison.run(
           new ComparisonRequest(
-                  brokers,
-                  List.of(),
-                  List.of(),
-                  Runtime.getRuntime().availableProcessors(),
-                  new MemoryBudget().convert(MemoryBudget.AUTO),
-                  LISTED_FINDINGS)
-              .with(given, false),
+              brokers,
+              List.of(),
+              List.of(),
+              Runtime.getRuntime().availableProcessors(),
+              new MemoryBudget().convert(MemoryBudget.AUTO),
+              LISTED_FINDINGS,
+              false,
+              false,
+              false,
+              redact.redacts(),
+              given,
+              false),
           progress);
     }
   }

@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Samples;
 
 /** What several commands take means the same in each. */
 class SharedOptionsTest {
@@ -87,6 +90,85 @@ class SharedOptionsTest {
     Run again = run(BROKERS + " --known " + report);
     assertEquals("", again.err);
     assertEquals(0, again.status);
+  }
+
+  @Test
+  void oneBrokerIsToldWhatItCanDo() {
+    Run run = run(SAMPLE + "kafka1");
+    assertEquals(2, run.status);
+    assertTrue(
+        run.err.contains("logdiff check DIR") && run.err.contains("logdiff start DIR"), run.err);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "risk, last-surviving-tombstone, tombstone-at-risk",
+    "check, stuck-lso-gravestone-tv2-killed, lost-",
+    "start, unclean-election, conflicting-record"
+  })
+  void theOtherVerdictsGoToMonitoring(String command, String sample, String id) {
+    String words = command + " samples/captured/" + sample;
+    Run metrics = run(words + " --metrics - --run-name nightly");
+    assertEquals(1, metrics.status);
+    assertTrue(
+        metrics.out.contains("logdiff_" + command + "_exit_status{run=\"nightly\"} 1\n"),
+        metrics.out);
+    assertTrue(metrics.out.contains("id=\"" + id), metrics.out);
+    String junit = run(words + " --junit -").out;
+    assertTrue(junit.contains("<failure") && junit.contains(id), junit);
+    String markdown = run(words + " --markdown -").out;
+    assertTrue(markdown.startsWith("**logdiff " + command) && markdown.contains(id), markdown);
+  }
+
+  @Test
+  void aFleetGoesToMonitoring() throws IOException {
+    Samples.named("lost-tombstone").copyTo(folder.resolve("fleet"));
+    Run run = run("fleet %s/fleet --out %<s/out --metrics -".formatted(folder));
+    assertEquals(1, run.status);
+    assertTrue(run.out.startsWith("# HELP"), run.out);
+    assertTrue(run.out.contains("group=\"lost-tombstone\",id=\"lost-tombstone\"} 1"), run.out);
+    assertEquals(1, run("fleet --merge --out %s/out --junit -".formatted(folder)).status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--json -", "--junit -", "--markdown -"})
+  void aCheckTakesItsOwnReportAsKnown(String form) throws IOException {
+    String words = "check samples/captured/stuck-lso-gravestone-tv2-killed/kafka2 ";
+    Run first = run(words + form);
+    assertEquals(1, first.status);
+    Run again = run(words + "--known " + Files.writeString(folder.resolve("report"), first.out));
+    assertEquals(0, again.status);
+    assertTrue(again.out.contains("--known"), again.out);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "risk, last-surviving-tombstone",
+    "risk, last-surviving-marker",
+    "check, stuck-lso-gravestone-tv2-killed",
+    "start, unclean-election",
+    "start, lost-abort-marker-read-tv2-killed"
+  })
+  void aRedactedReportHasNoNames(String command, String sample) throws IOException {
+    String words = command + " samples/captured/" + sample;
+    for (String form : List.of("", " --json -", " --metrics -", " --junit -")) {
+      Run run = run(words + form + " --redact-topics --redact " + secret());
+      assertEquals(run(words).status, run.status, run.err);
+      Matcher name =
+          Pattern.compile("kafka\\d|foo|samples/|captured|payments|(?<!-)sha256:").matcher(run.out);
+      assertFalse(name.find(), () -> run.out.substring(Math.max(0, name.start() - 80), name.end()));
+    }
+  }
+
+  @Test
+  void aRedactedReportIsKnownWithItsSecret() throws IOException {
+    String words = BROKERS + " --redact " + secret();
+    Path report = Files.writeString(folder.resolve("report"), run(words).out);
+    assertEquals(0, run(words + " --known " + report).status);
+  }
+
+  private Path secret() throws IOException {
+    return Files.writeString(folder.resolve("secret"), "0123456789abcdef");
   }
 
   @Test

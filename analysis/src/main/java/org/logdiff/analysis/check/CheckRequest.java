@@ -14,6 +14,7 @@ import org.logdiff.analysis.config.GivenConfig;
  * @param topicGlobs patterns with {@code *} and {@code ?}; empty for no such restriction
  * @param config what is given of the configuration, stronger than the cluster's metadata
  * @param threads how many work at once, at least 1
+ * @param namesNodes whether brokers are called by their node ids, not after their directories
  */
 public record CheckRequest(
     List<List<Path>> paths,
@@ -21,11 +22,23 @@ public record CheckRequest(
     List<String> topicGlobs,
     CheckLevel level,
     GivenConfig config,
-    int threads) {
+    int threads,
+    boolean namesNodes) {
   public CheckRequest {
     paths = paths.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** With brokers called after their directories. */
+  public CheckRequest(
+      List<List<Path>> paths,
+      List<String> partitions,
+      List<String> topicGlobs,
+      CheckLevel level,
+      GivenConfig config,
+      int threads) {
+    this(paths, partitions, topicGlobs, level, config, threads, false);
   }
 
   /** Begins a request; what is not said is as on the command line. */

@@ -90,7 +90,7 @@ final class CheckTargets {
     failures.addAll(intake.failures());
     List<List<Path>> logDirs =
         intake.brokers().stream().map(Argument::logDirsOf).distinct().toList();
-    List<String> names = DirectoryNames.ofBrokers(logDirs);
+    List<String> names = DirectoryNames.ofBrokers(logDirs, request.namesNodes());
     for (List<Path> paths : intake.brokers()) {
       Argument argument = new Argument(names.get(logDirs.indexOf(Argument.logDirsOf(paths))));
       for (Path path : paths) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.inspect;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.key.DecodedKey;
@@ -14,12 +15,18 @@ import org.logdiff.format.message.RecordReading;
 public final class KeyFilter {
   private static final String HEX = "0x";
 
-  private final Bytes exact;
-  private final Pattern pattern;
+  private final Predicate<Bytes> test;
 
-  private KeyFilter(Bytes exact, Pattern pattern) {
-    this.exact = exact;
-    this.pattern = pattern;
+/** Null unless the keys are looked for by one. */
+private final Pattern pattern;
+
+private KeyFilter(Predicate<Bytes> test) { this(test, null); }
+
+private KeyFilter(Predicate<Bytes> test, Pattern pattern) { this.test = test; this.pattern = pattern; }
+
+  /** Those that pass a test. */
+  public static KeyFilter of(Predicate<Bytes> test) {
+    return new KeyFilter(test);
   }
 
   /**
@@ -30,12 +37,14 @@ public final class KeyFilter {
    */
   public static KeyFilter parse(String text) {
     if (text.startsWith(HEX)) {
-      return new KeyFilter(Bytes.copyOf(HexFormat.of().parseHex(text.substring(2))), null);
+      return new KeyFilter(Bytes.copyOf(HexFormat.of().parseHex(text.substring(2)))::equals);
     }
     if (text.length() > 1 && text.startsWith("/") && text.endsWith("/")) {
-      return new KeyFilter(null, Pattern.compile(text.substring(1, text.length() - 1)));
+      Pattern pattern = Pattern.compile(text.substring(1, text.length() - 1));
+      return new KeyFilter(
+          key -> pattern.matcher(new String(key.toArray(), StandardCharsets.UTF_8)).find(), pattern);
     }
-    return new KeyFilter(Bytes.ofUtf8(text), null);
+    return new KeyFilter(Bytes.ofUtf8(text)::equals);
   }
 
   /**
@@ -49,17 +58,12 @@ public final class KeyFilter {
     return pattern == null
         ? Stream.concat(Stream.of(key.get().text()), key.get().parts().stream().limit(1))
             .map(Bytes::ofUtf8)
-            .anyMatch(exact::equals)
+            .anyMatch(test)
         : pattern.matcher(key.get().text()).find()
             || pattern.matcher(MessageText.of(reading.key().orElseThrow(), true)).find();
   }
 
   boolean matches(byte[] array, int at, int length) {
-    if (length < 0) {
-      return false;
-    }
-    return pattern == null
-        ? exact.equals(Bytes.copyOf(array, at, length))
-        : pattern.matcher(new String(array, at, length, StandardCharsets.UTF_8)).find();
+    return length >= 0 && test.test(Bytes.copyOf(array, at, length));
   }
 }

@@ -15,6 +15,16 @@ public final class DirectoryNames {
   private DirectoryNames() {}
 
   /**
+   * @param namesNodes whether brokers are called by their node ids: a directory's name may tell a
+   *     host's
+   */
+  public static List<String> ofBrokers(List<List<Path>> brokers, boolean namesNodes) {
+    return namesNodes
+        ? NodeNames.of(brokers.stream().map(own -> own.get(0)).toList())
+        : ofBrokers(brokers);
+  }
+
+  /**
    * One name per broker. One with several log dirs is called by the folder that holds them and no
    * other broker's, else by its node id.
    */

@@ -73,10 +73,11 @@ public final class Starts {
     return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
   }
 
-  private static List<BrokerLogDirs> named(List<List<LogDirectory>> all) throws IOException {
+  private List<BrokerLogDirs> named(List<List<LogDirectory>> all) throws IOException {
     List<String> names =
         DirectoryNames.ofBrokers(
-            all.stream().map(own -> own.stream().map(LogDirectory::path).toList()).toList());
+            all.stream().map(own -> own.stream().map(LogDirectory::path).toList()).toList(),
+            request.namesNodes());
     List<BrokerLogDirs> nodes = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       nodes.add(new BrokerLogDirs(names.get(i), all.get(i)));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -23,6 +24,8 @@ import org.logdiff.cli.text.CoverageLines;
  * failure; an open verdict is an error.
  */
 public final class JUnitReport {
+  private static final String ALL_EXAMINED = "all that was given was examined";
+
   private JUnitReport() {}
 
   /**
@@ -37,7 +40,7 @@ public final class JUnitReport {
     cases.add(
         new Case(
             "logdiff",
-            "all that was given was examined",
+            ALL_EXAMINED,
             undone.isEmpty() ? "" : "error",
             Stream.concat(
                     undone.stream(),
@@ -50,22 +53,46 @@ public final class JUnitReport {
             words ->
                 cases.add(
                     new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
+    write("logdiff", cases, Map.of("replicasNotCompared", report.replicasNotCompared()), out);
+  }
+
+  public static void write(RunSummary summary, Writer out) throws IOException {
+    List<Case> cases = new ArrayList<>();
+    for (RunSummary.Subject subject : summary.subjects()) {
+      String result =
+          switch (subject.result()) {
+            case OK -> "";
+            case FAILED -> "failure";
+            case UNDETERMINED -> "error";
+          };
+      cases.add(new Case(subject.group(), subject.name(), result, subject.lines()));
+    }
+    cases.add(
+        new Case(
+            "logdiff", ALL_EXAMINED, summary.undone().isEmpty() ? "" : "error", summary.undone()));
+    write("logdiff " + summary.command(), cases, Map.of(), out);
+  }
+
+  private static void write(
+      String suite, List<Case> cases, Map<String, Long> properties, Writer out) throws IOException {
     try {
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
       xml.writeStartElement("testsuite");
-      xml.writeAttribute("name", "logdiff");
+      xml.writeAttribute("name", suite);
       xml.writeAttribute("tests", Integer.toString(cases.size()));
-      xml.writeAttribute("skipped", report.replicasNotCompared() > 0 ? "1" : "0");
-      for (String result : List.of("failure", "error")) {
+
+      for (String result : List.of("skipped", "failure", "error")) {
         xml.writeAttribute(
-            result + "s",
+            result.equals("skipped") ? result : result + "s",
             Long.toString(cases.stream().filter(each -> each.result.equals(result)).count()));
       }
       xml.writeStartElement("properties");
-      xml.writeEmptyElement("property");
-      xml.writeAttribute("name", "replicasNotCompared");
-      xml.writeAttribute("value", Long.toString(report.replicasNotCompared()));
+      for (Map.Entry<String, Long> property : properties.entrySet()) {
+        xml.writeEmptyElement("property");
+        xml.writeAttribute("name", property.getKey());
+        xml.writeAttribute("value", property.getValue().toString());
+      }
       xml.writeEndElement();
       for (Case each : cases) {
         write(each, xml);
@@ -94,12 +121,12 @@ public final class JUnitReport {
             .toList());
   }
 
-  private static String line(FindingGroup group) {
+  static String line(FindingGroup group) {
     return "%s: %s (fingerprint %s)"
         .formatted(group.first().kind().id(), group.summary(), group.fingerprint());
   }
 
-  private static Stream<String> open(List<NotExamined> gaps) {
+  static Stream<String> open(List<NotExamined> gaps) {
     return gaps.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .map(gap -> "not examined: " + gap.what() + ": " + gap.why());

@@ -49,6 +49,24 @@ public final class MarkdownSummary {
     }
   }
 
+  public static void write(RunSummary summary, Appendable out) throws IOException {
+    out.append("**logdiff %s: %s.**\n".formatted(summary.command(), summary.verdict()));
+    list("Errors", lines(summary, RunSummary.Result.FAILED), out);
+    list("Undetermined", lines(summary, RunSummary.Result.UNDETERMINED), out);
+    list("Warnings", lines(summary, RunSummary.Result.OK), out);
+    list("Not done", summary.undone(), out);
+  }
+
+  private static List<String> lines(RunSummary summary, RunSummary.Result result) {
+    return summary.subjects().stream()
+        .filter(subject -> subject.result() == result)
+        .flatMap(
+            subject ->
+                subject.lines().stream()
+                    .map(line -> subject.group() + ", " + subject.name() + ": " + line))
+        .toList();
+  }
+
   private static void list(String title, List<String> lines, Appendable out) throws IOException {
     if (!lines.isEmpty()) {
       out.append("\n**" + title + "**\n\n");

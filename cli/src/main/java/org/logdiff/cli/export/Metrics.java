@@ -16,11 +16,42 @@ public final class Metrics {
   private final Appendable out;
 
   /** Keeps the series of several files apart. */
-  private final String cluster;
+  private final String runLabels;
 
-  private Metrics(Appendable out, String clusterId, String run) {
+  private final String prefix;
+
+  private Metrics(Appendable out, String prefix, String runLabels) {
     this.out = out;
-    cluster = label("cluster_id", clusterId) + "," + label("run", run);
+    this.prefix = prefix;
+    this.runLabels = runLabels;
+  }
+
+  /** Each command has names of its own, so that a rule on one does not fire for another. */
+  public static void write(
+      RunSummary summary, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    Metrics metrics = new Metrics(out, "logdiff_" + summary.command() + "_", label("run", run));
+    Map<String, Long> results = new TreeMap<>();
+    Map<String, Long> findings = new TreeMap<>();
+    for (RunSummary.Result result : RunSummary.Result.values()) {
+      results.put(
+          label("result", Phrases.name(result)),
+          summary.subjects().stream().filter(subject -> subject.result() == result).count());
+    }
+    for (RunSummary.Subject subject : summary.subjects()) {
+      String group = label("group", subject.group()) + ",";
+      subject
+          .findings()
+          .forEach((id, count) -> findings.merge(group + label("id", id), count, Long::sum));
+    }
+    metrics.gauge(
+        "last_run_timestamp_seconds", "When the run ended.", Map.of("", finished.getEpochSecond()));
+    metrics.gauge(
+        "exit_status",
+        "0 OK, 1 an error was found, 2 not done, 3 undetermined.",
+        Map.of("", (long) exitStatus));
+    metrics.gauge("results", "Partitions, log dirs, brokers or clusters, by result.", results);
+    metrics.gauge("findings", "Findings, without known ones.", findings);
   }
 
   /**
@@ -32,12 +63,16 @@ public final class Metrics {
     Metrics metrics =
         new Metrics(
             out,
-            report.partitions().stream()
-                .map(partition -> partition.background().clusterId())
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(""),
-            run);
+            "logdiff_",
+            label(
+                    "cluster_id",
+                    report.partitions().stream()
+                        .map(partition -> partition.background().clusterId())
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(""))
+                + ","
+                + label("run", run));
     Map<String, Long> partitions = new TreeMap<>();
     Map<String, Long> findings = new TreeMap<>();
     for (Verdict verdict : Verdict.values()) {
@@ -83,13 +118,13 @@ public final class Metrics {
   }
 
   private void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {
-    out.append("# HELP logdiff_" + name + " " + help + "\n# TYPE logdiff_" + name + " gauge\n");
+    out.append("# HELP " + prefix + name + " " + help + "\n# TYPE " + prefix + name + " gauge\n");
     for (Map.Entry<String, Long> series : byLabels.entrySet()) {
       out.append(
-          "logdiff_"
+          prefix
               + name
               + "{"
-              + cluster
+              + runLabels
               + (series.getKey().isEmpty() ? "" : "," + series.getKey())
               + "} "
               + series.getValue()

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.Verdict;
 
 /** A fleet for somebody who reads one screen: which brokers, since when, what first. */
@@ -20,8 +21,47 @@ public final class FleetSummary {
   private final Map<String, Broker> brokers = new TreeMap<>();
   private final Map<String, List<String>> failures = new LinkedHashMap<>();
   private final Map<String, List<String>> notes = new LinkedHashMap<>();
-  private int clusters;
+  private final List<ClusterResult> clusters = new ArrayList<>();
   private boolean isOpen;
+
+  /**
+   * One cluster.
+   *
+   * @param isOpen whether something in it failed or stayed undetermined
+   * @param findings how many there are of each id
+   * @param errors the first error of each partition that has one
+   */
+  public record ClusterResult(
+      String name, boolean isOpen, Map<String, Long> findings, List<String> errors) {
+    static ClusterResult of(FleetRow cluster, List<FleetRow> partitions) {
+      return new ClusterResult(
+          cluster.cluster(),
+          Stream.concat(Stream.of(cluster), partitions.stream())
+              .anyMatch(
+                  row -> row.verdict().equals(FleetRow.UNDETERMINED) || !row.failures().isEmpty()),
+          partitions.stream()
+              .flatMap(row -> row.findings().stream())
+              .collect(Collectors.groupingBy(FleetRow.RowFinding::id, Collectors.counting())),
+          partitions.stream()
+              .filter(row -> !row.errors().isEmpty())
+              .map(ClusterResult::line)
+              .toList());
+    }
+
+    private static String line(FleetRow row) {
+      return "%s: %s (fingerprint %s)"
+          .formatted(
+              row.partition(),
+              row.errors().get(0).summary(),
+              row.errors().stream()
+                  .map(FleetRow.RowFinding::fingerprint)
+                  .collect(Collectors.joining(", ")));
+    }
+
+    public boolean hasErrors() {
+      return !errors.isEmpty();
+    }
+  }
 
   /** A partition with errors. */
   public record Urgent(String name, int gravity, int errors, String consequence, String now) {}
@@ -46,7 +86,7 @@ public final class FleetSummary {
   }
 
   void add(FleetRow cluster, List<FleetRow> partitions) {
-    clusters++;
+    clusters.add(ClusterResult.of(cluster, partitions));
     remarks(cluster);
     for (FleetRow row : partitions) {
       remarks(row);
@@ -107,6 +147,10 @@ public final class FleetSummary {
   }
 
   public int clusters() {
+    return clusters.size();
+  }
+
+  public List<ClusterResult> clusterResults() {
     return clusters;
   }
 

@@ -17,6 +17,7 @@ import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.cli.key.KeyArgument;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.TimeSpan;
 import picocli.CommandLine;
@@ -52,7 +53,8 @@ public final class SelectionOptions {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "Only this key: text, 0x and hex digits, or /a regular expression/.")
+      description =
+          "Only this key: its text, 0x and its bytes in hex, a report's sha256:... of it, or /REGEX/.")
   private String key;
 
   @Option(
@@ -202,13 +204,9 @@ public final class SelectionOptions {
 
   private Optional<KeyFilter> keyFilter(CommandLine command) {
     try {
-      return Optional.ofNullable(key).map(KeyFilter::parse);
-    } catch (PatternSyntaxException e) {
-      throw new ParameterException(
-          command, "--key: '" + key + "' is no regular expression: " + e.getDescription());
+      return Optional.ofNullable(key).map(typed -> KeyArgument.parse(typed, Optional.empty()));
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(
-          command, "--key: '" + key + "' is not an even number of hex digits");
+      throw new ParameterException(command, "--key: " + e.getMessage());
     }
   }
 

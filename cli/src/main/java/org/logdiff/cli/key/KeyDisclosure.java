@@ -17,7 +17,7 @@ public record KeyDisclosure(boolean showsAll, Optional<String> revealed, Optiona
   private static final String CUT = "...";
 
   /** Of a hash that was cut short; the text shows more. */
-  private static final int LEAST_DIGITS = 8;
+  static final int LEAST_DIGITS = 8;
 
   /** All keys, or none, by hashes that anyone can make. */
   public static KeyDisclosure of(boolean showsAll) {

@@ -57,8 +57,13 @@ public class FormOptions {
 
   /** Says why a result cannot go where it should, before any work is done; null if all can. */
   public String objection(List<List<Path>> examined) {
+    return objection(command, examined);
+  }
+
+  /** The same for a command that has no {@code --json}. */
+  public static String objection(CommandSpec command, List<List<Path>> examined) {
     Map<String, String> optionsByFile = new HashMap<>();
-    for (Map.Entry<String, String> output : outputs().entrySet()) {
+    for (Map.Entry<String, String> output : outputs(command).entrySet()) {
       String file = output.getValue();
       String other = optionsByFile.put(file, output.getKey());
       boolean isFile = !file.equals(STANDARD_OUTPUT);
@@ -75,7 +80,7 @@ public class FormOptions {
   }
 
   /** The files that were named, by option. */
-  private Map<String, String> outputs() {
+  public static Map<String, String> outputs(CommandSpec command) {
     Map<String, String> files = new LinkedHashMap<>();
     for (String name : OUTPUTS) {
       OptionSpec option = command.findOption(name);
@@ -93,7 +98,7 @@ public class FormOptions {
    */
   public boolean write(Console console, Rendering asJson, Rendering asText) {
     boolean written = writeTo(json, console, asJson);
-    if (!outputs().containsValue(STANDARD_OUTPUT)) {
+    if (!outputs(command).containsValue(STANDARD_OUTPUT)) {
       toConsole(console, asText);
     }
     return written;

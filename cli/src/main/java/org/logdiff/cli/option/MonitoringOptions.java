@@ -2,11 +2,13 @@ package org.logdiff.cli.option;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.export.JUnitReport;
 import org.logdiff.cli.export.MarkdownSummary;
 import org.logdiff.cli.export.Metrics;
+import org.logdiff.cli.export.RunSummary;
 import picocli.CommandLine.Option;
 
 /** The result for other tools: Prometheus, a chat or ticket, a pipeline. */
@@ -46,6 +48,15 @@ public final class MonitoringOptions {
         out -> Metrics.write(shown, runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(shown, out),
         out -> JUnitReport.write(shown, out));
+  }
+
+  /** The same for the other commands; the summary is made only if it is wanted. */
+  public boolean write(Console console, Supplier<RunSummary> summary, int exitStatus) {
+    return write(
+        console,
+        out -> Metrics.write(summary.get(), runName(), exitStatus, Instant.now(), out),
+        out -> MarkdownSummary.write(summary.get(), out),
+        out -> JUnitReport.write(summary.get(), out));
   }
 
   private boolean write(

@@ -5,10 +5,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.TextContentRenderer;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
@@ -28,6 +33,34 @@ public record FindingPage(FindingKind kind, String markdown) {
         .filter(kind -> kind.id().equals(id))
         .findFirst()
         .map(FindingPage::of);
+  }
+
+  /** Those that have all the words, in any case; those with them in id or summary first. */
+  public static List<FindingPage> search(List<String> words) {
+    List<String> sought =
+        words.stream()
+            .flatMap(word -> Stream.of(word.toLowerCase(Locale.ROOT).strip().split("\\s+")))
+            .toList();
+    return all().stream()
+        .filter(page -> hasAll(page.markdown, sought))
+        .sorted(
+            Comparator.comparing(page -> !hasAll(page.kind.id() + " " + page.summary(), sought)))
+        .toList();
+  }
+
+  /** A word may go on, as in a plural, but not begin earlier: "LSO" is not in "also". */
+  private static boolean hasAll(String text, List<String> words) {
+    String lower = text.toLowerCase(Locale.ROOT);
+    return words.stream()
+        .allMatch(
+            word -> Pattern.compile("(?<![a-z])" + Pattern.quote(word)).matcher(lower).find());
+  }
+
+  /** The first sentence, below title and severity. */
+  public String summary() {
+    Node paragraph = document().getFirstChild().getNext().getNext();
+    String text = TextContentRenderer.builder().build().render(paragraph);
+    return text.replace("\"", "").replaceAll("\\s+", " ").split("(?<=\\.) ", 2)[0].strip();
   }
 
   /** The page as a tree of blocks. */

@@ -211,6 +211,10 @@ public final class HiddenNames {
 
   /** A file or directory of a replica: only what its broker calls it is left. */
   Path in(String replica, Path path) {
+    Path hidden = in(path);
+    if (hidden.toString().matches("directory-\\d+")) {
+      return hidden; // a log dir may be called after its host
+    }
     List<String> left = new ArrayList<>();
     if (replica != null) {
       left.add(replica);
@@ -221,6 +225,11 @@ public final class HiddenNames {
     }
     left.add(inWord(withoutForeign(String.valueOf(path.getFileName()))));
     return Path.of(String.join("/", left));
+  }
+
+  /** A path that is not known to be of one replica. */
+  Path in(Path path) {
+    return Path.of(in(path + "/"));
   }
 
   String group(String name) {

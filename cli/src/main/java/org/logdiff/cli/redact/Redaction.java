@@ -1,13 +1,19 @@
 package org.logdiff.cli.redact;
 
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -16,6 +22,7 @@ import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionOutline;
@@ -71,6 +78,53 @@ public final class Redaction {
         texts(report.failures()),
         report.notExamined().stream().map(this::of).toList(),
         report.otherReplicasNotCompared());
+  }
+
+  /** A report of {@code risk}, {@code check} or {@code start}. */
+  public <R extends Record> R of(R report, Class<R> type) {
+    return salt == null ? report : type.cast(part(report));
+  }
+
+  /** Goes through all components, so that one that is added to a report cannot be forgotten. */
+  private Object part(Object value) {
+    if (value instanceof String text) {
+      return of(text);
+    } else if (value instanceof Path path) {
+      return names.in(path);
+    } else if (value instanceof Finding finding) {
+      return of(finding);
+    } else if (value instanceof ReplicaSummary replica) {
+      return of(replica);
+    } else if (value instanceof KeyEvidence) {
+      return value; // renderers hash it, with the salt
+    } else if (value instanceof Optional<?> optional) {
+      return optional.map(this::part);
+    } else if (value instanceof List<?> list) {
+      return list.stream().map(this::part).toList();
+    } else if (value instanceof Set<?> set) {
+      return set.stream().map(this::part).collect(Collectors.toCollection(LinkedHashSet::new));
+    } else if (value instanceof Map<?, ?> map) {
+      Map<Object, Object> copy = new LinkedHashMap<>();
+      map.forEach((key, each) -> copy.put(part(key), part(each)));
+      return copy;
+    }
+    return value instanceof Record record ? copy(record) : value;
+  }
+
+  private Object copy(Record record) {
+    RecordComponent[] components = record.getClass().getRecordComponents();
+    Class<?>[] types = new Class<?>[components.length];
+    Object[] values = new Object[components.length];
+    try {
+      for (int i = 0; i < components.length; i++) {
+        types[i] = components[i].getType();
+        boolean isHidden = components[i].getName().equals("topicId") && names.hidesTopics();
+        values[i] = isHidden ? null : part(components[i].getAccessor().invoke(record));
+      }
+      return record.getClass().getConstructor(types).newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot redact " + record.getClass(), e);
+    }
   }
 
   /** The options alone, without what they were given. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.PatternSyntaxException;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -12,6 +11,7 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.key.KeyArgument;
 import org.logdiff.cli.option.NearMiss;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,11 +89,9 @@ final class FindCommand extends ShowingCommand {
   private int key(Steps steps, long from) throws NotHere, IOException {
     KeyFilter filter;
     try {
-      filter = KeyFilter.parse(key);
-    } catch (PatternSyntaxException e) {
-      throw problem("'" + key + "' is no regular expression: " + e.getDescription());
+      filter = KeyArgument.parse(key, Optional.empty());
     } catch (IllegalArgumentException e) {
-      throw problem("'" + key + "' is not an even number of hex digits");
+      throw problem(e.getMessage());
     }
     return steps.go(steps.nearest(back, log -> log.record(from, back, filter)), none());
   }

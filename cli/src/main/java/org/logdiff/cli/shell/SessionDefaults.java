@@ -121,7 +121,7 @@ final class SessionDefaults {
   private List<String> directories(String command, int given) throws NotHere {
     return switch (command) {
       case "compare", "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
-      case "verify-evidence" -> given == 1 ? session.holdings().arguments() : List.of();
+      case "verify-evidence", "key" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
       case "txns", "clean", "start" ->
           given == 0 ? List.of(session.holdings().argument(session.replica().broker())) : List.of();

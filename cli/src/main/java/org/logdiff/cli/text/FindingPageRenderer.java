@@ -21,7 +21,6 @@ import org.logdiff.cli.page.FindingPage;
 
 /** The pages of findings, for a terminal of 80 columns. */
 public final class FindingPageRenderer {
-  private static final int ID_COLUMNS = 34;
 
   private final Paint paint;
   private final Printable printable;
@@ -35,11 +34,10 @@ public final class FindingPageRenderer {
   public void list(List<FindingPage> pages, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
     for (FindingPage each : pages) {
-      String severity = Phrases.name(each.kind().severity());
-      page.row(
-          List.of(
-              new Page.Piece(Style.STRONG, padded(each.kind().id(), ID_COLUMNS)),
-              new Page.Piece(Phrases.style(each.kind().severity()), severity)));
+      page.item(
+          0,
+          "%-33s %-7s ".formatted(each.kind().id(), Phrases.name(each.kind().severity())),
+          each.summary());
     }
   }
 
@@ -113,9 +111,5 @@ public final class FindingPageRenderer {
       text.append(text(part));
     }
     return text.toString();
-  }
-
-  private static String padded(String text, int columns) {
-    return text + " ".repeat(Math.max(1, columns - text.length()));
   }
 }

@@ -30,10 +30,15 @@ public final class FleetRenderer {
   /** Stores all of it with the results, and shows the first lines of each list. */
   public static void publish(FleetSummary summary, ResultFiles files, Console console)
       throws IOException {
+    store(summary, files);
+    new FleetRenderer(console.out(), console.printable(), MOST_ON_SCREEN).render(summary);
+  }
+
+  /** Only stores it. */
+  public static void store(FleetSummary summary, ResultFiles files) throws IOException {
     StringBuilder whole = new StringBuilder();
     new FleetRenderer(whole, new Printable(true), Integer.MAX_VALUE).render(summary);
     files.write(FleetResults.SUMMARY, whole.toString().getBytes(StandardCharsets.UTF_8));
-    new FleetRenderer(console.out(), console.printable(), MOST_ON_SCREEN).render(summary);
   }
 
   private void render(FleetSummary summary) throws IOException {

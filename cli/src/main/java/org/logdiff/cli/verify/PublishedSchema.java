@@ -28,7 +28,10 @@ public enum PublishedSchema {
   /** What {@code txns} writes across partitions. */
   PRODUCER("logdiff-producer-1.schema.json"),
   /** A row of what {@code fleet} writes. */
-  FLEET("logdiff-fleet-1.schema.json");
+  FLEET("logdiff-fleet-1.schema.json"),
+  KEY("logdiff-key-1.schema.json"),
+  PAGES("logdiff-pages-1.schema.json"),
+  VERIFICATION("logdiff-verification-1.schema.json");
 
   private final String fileName;
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -195,6 +196,22 @@ class PublishedSchemaTest {
     ByteBuffer.wrap(index, 34, 34).putShort((short) 0).putLong(1).putLong(0).putLong(3);
     Files.write(partition.resolve("00000000000000000000.txnindex"), index);
     Files.write(partition.resolve("notes.txt"), "mine".getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void keysPagesAndVerificationsFollowTheirs() throws IOException {
+    String sample = "samples/captured/lost-abort-marker-tv2-killed";
+    String report = temporary.resolve("report.json").toString();
+    run(sample, "--json", report);
+    for (Map.Entry<PublishedSchema, String> document :
+        List.of(
+            Map.entry(
+                PublishedSchema.KEY, run("key", "/./", sample, "-j", "-", "-k", "--show-values")),
+            Map.entry(PublishedSchema.PAGES, run("explain", "-j", "-")),
+            Map.entry(PublishedSchema.VERIFICATION, run("verify-evidence", report, "-j", "-")))) {
+      assertEquals(
+          List.of(), closed(document.getKey()).validate(MAPPER.readTree(document.getValue())));
+    }
   }
 
   @Test

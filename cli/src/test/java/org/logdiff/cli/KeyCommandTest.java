@@ -1,0 +1,99 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.key.KeyArgument;
+import org.logdiff.format.Bytes;
+import org.logdiff.samples.Mutation;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** A key is found in each form in which a report names it. */
+class KeyCommandTest {
+  private static final String LOST = "samples/captured/lost-tombstone";
+
+  @TempDir Path folder;
+
+  private static String out(int status, String... arguments) {
+    TestConsole test = new TestConsole();
+    assertEquals(status, Program.run(test.console, arguments), test.err());
+    return test.out() + test.err();
+  }
+
+  private static String hashIn(String report) {
+    return Pattern.compile("(hmac-)?sha256:[0-9a-f]{16}\\.\\.\\.")
+        .matcher(report)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group();
+  }
+
+  @Test
+  void byTextBytesAndHash() throws IOException {
+    String text = out(1, LOST, "--keys", "-").strip().replace("foo-0\t", "");
+    String history = out(0, "key", text, LOST);
+    assertTrue(Pattern.compile("latest +none +value at 1 +none").matcher(history).find(), history);
+    String hex = "0x" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+    String hash = hashIn(out(1, LOST));
+    assertEquals(history, out(0, "key", hex, LOST));
+    assertEquals(history, out(0, "key", hash, LOST));
+    assertTrue(out(0, "inspect", LOST, "-k", "--key", hash).contains('"' + text + '"'));
+
+    String secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef").toString();
+    String salted = hashIn(out(1, LOST, "--redact", secret));
+    assertEquals(history, out(0, "key", salted, LOST, "--secret", secret));
+    assertTrue(out(2, "key", salted, LOST).contains("--secret"));
+  }
+
+  /** The capture wrote these three keys in the transaction that it aborted. */
+  @Test
+  void theKeysOfATransactionWithoutItsMarkerAreAffected() {
+    assertEquals(
+        Set.of("foo-0\tghost", "foo-0\tbalance", "foo-0\taddress"),
+        out(1, "samples/captured/lost-abort-marker-tv2-killed", "--keys", "-")
+            .lines()
+            .collect(Collectors.toSet()));
+  }
+
+  @Test
+  void whatIsNotThereIsSaid() {
+    assertEquals(
+        "No record with this key in 3 replicas.\n", out(0, "key", "none", LOST, "-t", "foo"));
+    assertTrue(out(2, "key", "none", LOST, "-t", "bar").contains("bar: not found"));
+    assertTrue(out(2, "key", "sha256:9da", LOST).contains("too short"));
+  }
+
+  @Test
+  void damageLeavesTheHistoryOpen() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    new Mutation.FlipBit("kafka1/foo-0/00000000000000000000.log", 800).apply(sample.directory());
+    assertTrue(
+        out(3, "key", "none", sample.directory().toString(), "-p", "foo-0")
+            .contains("Incomplete: "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a b", " a", "a\nb", "0xff", "/a/", "-k", "", "\u001b[2J", "sha256:12"})
+  void aListedKeyIsOneLineThatCanBeTyped(String key) {
+    String listed = KeyArgument.of(Bytes.ofUtf8(key));
+    assertEquals(
+        key.equals("a b")
+            ? key
+            : "0x" + HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8)),
+        listed);
+  }
+}
