@@ -82,7 +82,8 @@ public final class CleaningReplay {
     if (SlimCopies.holding(choice.source().directory()).isPresent()) {
       failures.add(
           choice.source().directory()
-              + ": a slim copy; the cleaner goes by the true sizes of records, so run logdiff clean on the broker");
+              + ": a slim copy lacks the record sizes that the cleaner needs; run logdiff clean on"
+              + " the broker");
       return;
     }
     try {

@@ -83,6 +83,7 @@ public final class ClusterComparison {
     witnesses =
         new Witnesses(
             resolver.logDirs(),
+            resolver.namesByNodeId(),
             Stream.concat(sources.keySet().stream(), resolver.lone().keySet().stream())
                 .map(TopicPartition::topic)
                 .distinct()
@@ -143,7 +144,8 @@ public final class ClusterComparison {
                                     new NotExamined(
                                         broker,
                                         partition.toString(),
-                                        "its recovery-point-offset-checkpoint lists this partition, but the directory is not there; see whether it was left out of the copy",
+                                        "its recovery-point-offset-checkpoint lists this partition, but the directory is"
+                                            + " missing; check whether it was left out of the copy",
                                         true))
                             .toList()));
               }

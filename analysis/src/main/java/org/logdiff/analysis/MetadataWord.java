@@ -107,10 +107,9 @@ final class MetadataWord implements ClusterWord {
                               .left()
                               .at()
                               .exhibit(
-                                  "node "
-                                      + nodeId
+                                  leadership.nameOf(nodeId)
                                       + (isNew(absence)
-                                          ? " is given a replica"
+                                          ? " is assigned a replica"
                                           : " leaves the ISR")));
                       absence
                           .rejoined()
@@ -120,8 +119,7 @@ final class MetadataWord implements ClusterWord {
                                       event
                                           .at()
                                           .exhibit(
-                                              "node "
-                                                  + nodeId
+                                              leadership.nameOf(nodeId)
                                                   + (isNew(absence)
                                                       ? " joins the ISR"
                                                       : " is back in the ISR"))));
@@ -185,19 +183,18 @@ final class MetadataWord implements ClusterWord {
     Instant left = Instant.ofEpochMilli(absence.leftMs());
     String from =
         absence.isLeftBefore()
-            ? "already at " + left + ", in a metadata snapshot,"
+            ? "since " + left + " or earlier (metadata snapshot)"
             : "from " + left;
     String to =
         absence.rejoinedMs().isPresent()
             ? (absence.isLeftBefore() ? " until " : " to ")
                 + Instant.ofEpochMilli(absence.rejoinedMs().getAsLong())
-            : absence.isLeftBefore() ? " and still is" : " on";
-    return "node "
-        + absence.nodeId()
+            : absence.isLeftBefore() ? " and still is" : " onward";
+    return leadership.nameOf(absence.nodeId())
         + (isNew(absence)
             ? " was a new replica, catching up "
             : hasOtherDisk(absence)
-                ? " was out of the ISR and got another log dir "
+                ? " was out of the ISR and got a new log dir "
                 : " was out of the ISR ")
         + from
         + to

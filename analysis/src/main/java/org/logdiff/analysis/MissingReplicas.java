@@ -59,13 +59,14 @@ final class MissingReplicas {
     String which =
         nodes.isEmpty()
             ? "the rest"
-            : (count == 1 ? "the replica of node " : "the replicas of nodes ")
+            : (count == 1 ? "the replica on broker " : "the replicas on brokers ")
                 + nodes.stream().map(Object::toString).collect(Collectors.joining(", "));
     String why =
         isLeftOut
-            ? " should be there by the metadata: give all log dirs of each broker, and see whether the directory was left out of the copy"
+            ? " should exist according to the metadata: give all log dirs of each broker, and"
+                + " check whether the directory was left out of the copy"
             : given.areNamedOneByOne()
-                ? " may still hold what is missing here, or lack what these have"
+                ? " may still have records that are missing here, or lack some"
                 : " should be in this folder too; to compare only some brokers, name their directories one by one";
     return Optional.of(
         new NotExamined(

@@ -43,7 +43,7 @@ final class NamedBrokers {
             name ->
                 "--away "
                     + name
-                    + ": no broker has this name, so the list of outages was not used; give a node id, or one of "
+                    + ": no broker has this name, so --away was ignored; use a node id, or one of "
                     + String.join(", ", names))
         .toList();
   }
@@ -57,7 +57,8 @@ final class NamedBrokers {
                 new NotExamined(
                     null,
                     "--away " + id,
-                    "no meta.properties that was given has this node id; a directory without that file is named as in this report",
+                    "none of the given meta.properties has this node id; for a directory without that"
+                        + " file, use its name in this report",
                     false,
                     true))
         .toList();

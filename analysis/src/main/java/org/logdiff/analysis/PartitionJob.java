@@ -191,6 +191,10 @@ final class PartitionJob {
                   .withPlacement(
                       cluster.placement(partition).until(witnesses.metadata().lastRecordMs())));
       work.capacity().keep(compared.findings().size());
+      ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
+      compared =
+          compared.with(
+              compared.evidence(), exhibits.named(compared.findings()), compared.outline());
       work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
       compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
       compared =
@@ -198,7 +202,7 @@ final class PartitionJob {
               new SplitTransactions(partition, comparison.examined().ledger(), witnesses.siblings())
                   .of(compared));
       compared = Impacts.addedTo(compared, comparison.examined(), cluster.leadership().events());
-      ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
+
       compared =
           compared.withBackground(
               compared
@@ -308,7 +312,7 @@ final class PartitionJob {
 
   /** As with a partition that only one broker holds at all. */
   private void tellOfOne(List<ReplicaSource> placed) {
-    String why = "no other of the given directories holds it as the cluster has it now";
+    String why = "none of the other directories has the current replica of it";
     if (work.request().partitions().contains(partition.toString())) {
       failures.add(partition + ": " + why);
     } else {
@@ -322,13 +326,13 @@ final class PartitionJob {
     ids.forEach(
         (source, id) -> names.computeIfAbsent(id, i -> new ArrayList<>()).add(source.name()));
     return partition
-        + ": the directories hold different topics of that name: "
+        + ": the topic ids differ: "
         + names.entrySet().stream()
             .map(e -> String.join(", ", e.getValue()) + " topic id " + e.getKey())
             .collect(Collectors.joining("; "))
-        + "; it was deleted and created again between them, or its id was assigned anew, as an"
-        + " upgrade of a ZooKeeper cluster to 2.8 could do (KAFKA-12835); to compare them all the"
-        + " same: --ignore-ids";
+        + "; the topic was deleted and recreated, or it got a new id, which could happen when"
+        + " a ZooKeeper cluster was upgraded to 2.8 (KAFKA-12835); to compare anyway, use"
+        + " --ignore-ids";
   }
 
   /** By source; one whose files do not say is missing. */

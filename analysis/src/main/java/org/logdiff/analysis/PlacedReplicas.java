@@ -61,13 +61,17 @@ final class PlacedReplicas {
       String topicId = topicIds.getOrDefault(source, current);
       if (topic.isPresent() && !topicId.equals(current)) {
         leaveAside(
-            source, "of a topic that was deleted: its topic id is " + topicId + ", now " + current);
+            source,
+            "belongs to a deleted topic: its topic id is "
+                + topicId
+                + ", the current one is "
+                + current);
       } else if (isElsewhere(source)) {
         leaveAside(
             source,
-            "the cluster has it on "
+            "the partition is now assigned to "
                 + nodes()
-                + " now; to compare this one all the same, give a copy of the directory by itself");
+                + "; to compare this replica anyway, pass a copy of its directory as an argument");
       } else {
         placed.add(source);
       }
@@ -86,7 +90,7 @@ final class PlacedReplicas {
   }
 
   private String nodes() {
-    return (assigned.size() == 1 ? "node " : "nodes ")
+    return (assigned.size() == 1 ? "broker " : "brokers ")
         + assigned.stream().sorted().map(Object::toString).collect(Collectors.joining(", "));
   }
 

@@ -75,11 +75,11 @@ final class SeparateLogs {
                 logs.get(0).name()
                     + " and "
                     + other.name()
-                    + " hold logs of two "
+                    + " have logs of two different "
                     + what
-                    + " whose offsets differ, as after MirrorMaker or when a topic was created"
-                    + " again. They cannot be compared by offset, and may hold the same records all"
-                    + " the same; compare the replicas of each by themselves",
+                    + " whose offsets do not match, as after MirrorMaker or when a topic was recreated."
+                    + " They may have the same records but cannot be compared by offset; compare the"
+                    + " replicas of each separately",
                 true));
       }
     }

@@ -43,9 +43,10 @@ public final class WholeTransactions {
             .orElse(filter.producerId().stream().boxed().toList());
     if (producerIds.isEmpty() && failures.isEmpty()) {
       failures.add(
-          "no __transaction_state in these log dirs knows the transactional id '"
+          "the transactional id '"
               + transactionalId.orElse("")
-              + "'; bring __transaction_state-* of all brokers, or give --producer");
+              + "' is not in any __transaction_state in these log dirs; copy __transaction_state-*"
+              + " from all brokers, or use --producer");
     }
     Siblings siblings = new Siblings(resolver.logDirs());
     List<WholeTransaction> all = new ArrayList<>();
@@ -62,7 +63,8 @@ public final class WholeTransactions {
                   failures.add(
                       "producer "
                           + producerId
-                          + " has more than 500000 parts of transactions in these log dirs; list one partition with one DIR and --partition"));
+                          + " has too many transactions in these log dirs (more than 500000 parts); list one"
+                          + " partition, with one DIR and --partition"));
     }
     if (filter.open() || filter.aborted()) {
       all.removeIf(

@@ -38,6 +38,7 @@ final class Witnesses {
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
   private final Set<String> cleanedTopics;
+  private final Map<Integer, String> names;
   private final GivenConfig given;
   private final Siblings siblings;
   private TransactionCoordinatorLog coordinator;
@@ -51,11 +52,13 @@ final class Witnesses {
    */
   Witnesses(
       Map<Path, String> logDirs,
+      Map<Integer, String> names,
       List<String> topics,
       Set<String> cleanedTopics,
       GivenConfig given) {
     this.cleanedTopics = cleanedTopics;
     this.given = given;
+    this.names = names;
     this.siblings = new Siblings(logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
     this.metadataEnds = new MetadataEnds(logDirs);
@@ -85,7 +88,8 @@ final class Witnesses {
             metadata(),
             partition.topic(),
             history == null ? List.of() : history.events(),
-            metadataEnds::of));
+            metadataEnds::of,
+            names));
   }
 
   /** The configuration of a partition's topic, as given, or by the cluster metadata's word. */

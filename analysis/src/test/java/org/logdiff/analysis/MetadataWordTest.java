@@ -30,7 +30,7 @@ class MetadataWordTest {
   void anAbsenceFromChangeToChange() {
     assertEquals(
         List.of(
-            "node 2 was out of the ISR from 1970-01-01T00:00:02Z to 1970-01-01T00:00:05Z, by the"
+            "broker 2 was out of the ISR from 1970-01-01T00:00:02Z to 1970-01-01T00:00:05Z, by the"
                 + " controller's clock"),
         absences(event(CREATED, 1, 1, 2), event(CHANGED, 2, 1), event(CHANGED, 5, 1, 2)));
   }
@@ -39,7 +39,7 @@ class MetadataWordTest {
   void anAbsenceThatIsNotOver() {
     assertEquals(
         List.of(
-            "node 2 was out of the ISR from 1970-01-01T00:00:02Z on, by the controller's clock"),
+            "broker 2 was out of the ISR from 1970-01-01T00:00:02Z onward, by the controller's clock"),
         absences(event(CREATED, 1, 1, 2), event(CHANGED, 2, 1)));
   }
 
@@ -48,13 +48,11 @@ class MetadataWordTest {
   void anAbsenceThatASnapshotShows() {
     assertEquals(
         List.of(
-            "node 2 was out of the ISR already at 1970-01-01T00:00:03Z, in a metadata snapshot,"
-                + " until 1970-01-01T00:00:05Z, by the controller's clock"),
+            "broker 2 was out of the ISR since 1970-01-01T00:00:03Z or earlier (metadata snapshot) until 1970-01-01T00:00:05Z, by the controller's clock"),
         absences(event(SNAPSHOT, 3, 1), event(CHANGED, 5, 1, 2)));
     assertEquals(
         List.of(
-            "node 2 was out of the ISR already at 1970-01-01T00:00:03Z, in a metadata snapshot, and"
-                + " still is, by the controller's clock"),
+            "broker 2 was out of the ISR since 1970-01-01T00:00:03Z or earlier (metadata snapshot) and still is, by the controller's clock"),
         absences(event(SNAPSHOT, 3, 1)));
   }
 

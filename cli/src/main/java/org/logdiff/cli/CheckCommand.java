@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
     name = "check",
     sortOptions = false,
     description = {
-      "Checks what one broker has, by itself.",
-      "Checksums, order, leader epochs, indexes, transaction indexes, producer snapshots and"
-          + " checkpoints, each against the log."
+      "Verifies one broker's files.",
+      "Checks checksums, offset order and leader epochs, and compares indexes, producer"
+          + " snapshots and checkpoints with the log."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff check PATH... [OPTION...]",
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:No error was found; warnings may have been given.",
+      "0:No error was found; there may be warnings.",
       "1:At least one finding of severity error.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but something could not be examined."
@@ -57,18 +57,18 @@ final class CheckCommand extends ConsoleCommand {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "The log dir of a broker, several of one broker joined by a comma, a partition"
-              + " directory, or a file in either.")
+          "A broker's log dir, several of one broker joined by commas, a partition directory,"
+              + " or a file in either.")
   private List<String> paths = new ArrayList<>();
 
   @Mixin private PartitionOptions partitions;
 
   @Option(
       names = "--quick",
-      description = "Read only the headers of batches and the small files: no checksum of a batch.")
+      description = "Read only batch headers and the small files; do not verify batch checksums.")
   private boolean quick;
 
-  @Option(names = "--deep", description = "Decode the payloads of internal topics as well.")
+  @Option(names = "--deep", description = "Also decode the records of internal topics.")
   private boolean deep;
 
   @Mixin private ConfigOption config;
@@ -124,7 +124,7 @@ final class CheckCommand extends ConsoleCommand {
 
   private CheckRequest request() {
     if (quick && deep) {
-      throw problem("--quick and --deep cannot be had at once");
+      throw problem("--quick cannot be combined with --deep");
     }
     int threads = capacity.threads(spec.commandLine());
     PartitionSelection selection = partitions.given(spec.commandLine());

@@ -37,7 +37,7 @@ import picocli.CommandLine.TypeConversionException;
     sortOptions = false,
     description = {
       "Shows what the log cleaner would do to one replica.",
-      "Replays its next pass, decision by decision, and says why."
+      "Simulates its next pass, and gives the reason for each decision."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -50,15 +50,15 @@ import picocli.CommandLine.TypeConversionException;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The pass was replayed, or the cleaner would make none.",
-      "2:Something that was asked for could not be done, or not all was readable."
+      "0:The pass was simulated, or none is due.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  logdiff clean /mnt/kafka1 --partition foo-0 --explain 4711",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --config delete.retention.ms=1000",
       "",
-      "The evidence is only read. The high watermark is taken to be the log end."
+      "The log is only read. The high watermark is assumed to be the log end offset."
     })
 final class CleanCommand extends ConsoleCommand {
   /** Each listed record is kept on the heap, some fifty bytes. */
@@ -69,8 +69,7 @@ final class CleanCommand extends ConsoleCommand {
   @Parameters(
       paramLabel = "DIR",
       description = {
-        "The log dir of a broker, several log dirs of one broker joined by a comma, or"
-            + " one partition directory."
+        "A broker's log dir, several of one broker joined by commas, or a partition directory."
       })
   private String directory;
 
@@ -80,7 +79,7 @@ final class CleanCommand extends ConsoleCommand {
       names = "--at",
       paramLabel = "TIME",
       converter = Moment.class,
-      description = "When the cleaner comes, as in 2026-11-30T21:41:21Z. Default: now.")
+      description = "When the cleaner runs, such as 2026-11-30T21:41:21Z. Default: now.")
   private Instant at;
 
   @Mixin private ConfigOption config;
@@ -89,15 +88,15 @@ final class CleanCommand extends ConsoleCommand {
       names = "--profile",
       paramLabel = "VERSION",
       description =
-          "Whose cleaner: a Kafka version, as in 3.9 or 4.2. Default: the broker's, if the"
-              + " cluster's metadata tells it, else 4.4.")
+          "The Kafka version whose cleaner to simulate, such as 3.9 or 4.2. Default: the"
+              + " broker's, if the cluster metadata has it, otherwise 4.4.")
   private String profile;
 
   @Option(
       names = "--passes",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Replay so many passes, each over what the one before left. Default: 1.")
+      description = "Simulate N passes, each on the result of the one before. Default: 1.")
   private int passes;
 
   @Option(
@@ -110,21 +109,21 @@ final class CleanCommand extends ConsoleCommand {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "How many records to list at most. Default: 1000.")
+      description = "List at most N records. Default: 1000.")
   private int limit;
 
   @Option(
       names = "--explain",
       paramLabel = "N",
-      description = "Say in words why offset N is still there, or is gone.")
+      description = "Explain why offset N is still in the log, or was removed.")
   private Long explained;
 
   @Option(
       names = "--write",
       paramLabel = "DIR",
       description =
-          "Write the cleaned segments and their indexes to a new directory, not below one"
-              + " under examination.")
+          "Write the cleaned segments and their indexes to this new directory, which must be"
+              + " outside the log dirs.")
   private String write;
 
   @Mixin private DetailOptions details;
@@ -155,7 +154,7 @@ final class CleanCommand extends ConsoleCommand {
       directories.finish((int) report.passes().stream().filter(PassResult::isPass).count());
       report.failures().forEach(console::complain);
       if (report.failures().isEmpty() && report.isIncomplete()) {
-        console.complain("not all could be replayed; what is shown may be wrong");
+        console.complain("the simulation is incomplete; what is shown may be wrong");
       }
       return ExitStatus.of(report).and(write(report, detail)).code();
     } catch (IOException e) {
@@ -178,7 +177,7 @@ final class CleanCommand extends ConsoleCommand {
   private CleaningRequest request() {
 
     if (explained != null && explained < 0) {
-      throw problem("--explain: " + explained + " is no offset; they begin at 0");
+      throw problem("--explain: " + explained + " is not an offset; offsets begin at 0");
     }
     if (limit < 1 || limit > MOST_LISTED) {
       throw problem("--limit: " + limit + " is not between 1 and " + MOST_LISTED);
@@ -207,7 +206,7 @@ final class CleanCommand extends ConsoleCommand {
     }
     Optional<CleanerProfile> named = CleanerProfile.of(profile);
     if (named.isEmpty()) {
-      throw problem("--profile: '" + profile + "' is no version as in 3.9 or 4.2");
+      throw problem("--profile: '" + profile + "' is not a version such as 3.9 or 4.2");
     }
     return named;
   }

@@ -31,8 +31,9 @@ import picocli.CommandLine.Parameters;
     name = "collect",
     sortOptions = false,
     description = {
-      "Makes a slim copy of one broker, to be compared elsewhere.",
-      "One archive with hashes in place of values, which the other commands take in place of the directory. It is no backup."
+      "Makes a slim copy of one broker, to compare elsewhere.",
+      "The archive has hashes instead of values, and the other commands take it instead of"
+          + " the log dir. It is not a backup."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The archive was written, whatever it holds.",
+      "0:The archive was written.",
       "2:Something that was asked for could not be done."
     },
     footerHeading = "%nExample:%n",
@@ -55,7 +56,7 @@ final class CollectCommand extends ConsoleCommand {
   @Parameters(
       paramLabel = "DIR",
       description =
-          "The log dir of a broker, all of its log dirs joined by a comma, or one partition directory.")
+          "A broker's log dir, all of its log dirs joined by commas, or a partition directory.")
   private String directory;
 
   @Mixin private PartitionOptions partitions;
@@ -70,18 +71,20 @@ final class CollectCommand extends ConsoleCommand {
       names = "--redact",
       paramLabel = "FILE",
       description =
-          "Hash keys too, with the secret in FILE, which all brokers must share; leave damaged bytes out.")
+          "Also hash keys, with the secret in FILE (use the same one on all brokers), and"
+              + " leave out damaged bytes.")
   private String secret;
 
   @Option(
       names = "--no-siblings",
       description =
-          "Do not read the other partitions that have transactions. Faster, but the outcome of a transaction may stay open.")
+          "Do not read other partitions that have transactions. Faster, but a transaction's"
+              + " outcome may remain unknown.")
   private boolean noSiblings;
 
   @Option(
       names = "--sha256",
-      description = "Note the SHA-256 of the original files, for which they are read once more.")
+      description = "Record the SHA-256 of the original files. Reads them once more.")
   private boolean withSha256;
 
   @Mixin private ConfigOption config;
@@ -153,17 +156,18 @@ final class CollectCommand extends ConsoleCommand {
     console.advise(
         "Slim copy of "
             + Phrases.count(report.partitions(), "partition", "partitions")
-            + " with witnesses: "
+            + " and the internal topics: "
             + "%,d bytes from %,d".formatted(archiveBytes, report.originalBytes())
-            + " of logs. It is no backup.");
+            + " of logs. It is not a backup.");
     if (report.verbatimBytes() > 0) {
       console.advise(
           report.verbatimBytes()
-              + " bytes that are damaged or cannot be read are in it as they are, and may hold plain values. --redact leaves them out.");
+              + " damaged or unreadable bytes were copied as they are, and may contain plain values."
+              + " --redact leaves them out.");
     }
     if (report.errors() > 0) {
       console.advise(
-          "The check has found "
+          "The files have "
               + Phrases.count(report.errors(), "error", "errors")
               + ": run logdiff check on the archive.");
     }

@@ -136,7 +136,7 @@ final class CommandTree {
         List<String> words = parsed.originalArgs();
         throw new ParameterException(
             parsed.commandSpec().commandLine(),
-            "'%s' is a command and must come before its arguments, but follows %s; a directory of that name is written ./%s"
+            "'%s' is a command and must come first, but follows %s; write a directory of that name as ./%s"
                 .formatted(name, String.join(" ", words.subList(0, words.indexOf(name))), name));
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;

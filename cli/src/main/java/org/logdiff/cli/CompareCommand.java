@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
     commandListHeading = "%nCommands:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The replicas agree; warnings may have been given.",
+      "0:The replicas agree; there may be warnings.",
       "1:At least one finding of severity error.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but a verdict is undetermined."
@@ -67,7 +67,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  logdiff /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
       "",
-      "Nothing is ever written to the directories. JVM options go into LOGDIFF_OPTS."
+      "logdiff never writes to a log dir. Put JVM options in LOGDIFF_OPTS."
     })
 final class CompareCommand extends ConsoleCommand {
 
@@ -75,8 +75,8 @@ final class CompareCommand extends ConsoleCommand {
       paramLabel = "DIR",
       arity = "0..*",
       description = {
-        "The log dir of a broker, several log dirs of one broker joined by a comma, or"
-            + " one partition directory. At least two."
+        "A broker's log dir, several of one broker joined by commas, a partition directory,"
+            + " or a folder or archive that contains them. At least two brokers."
       })
   private List<String> directories = new ArrayList<>();
 
@@ -85,22 +85,22 @@ final class CompareCommand extends ConsoleCommand {
   @Option(
       names = "--ignore-ids",
       description =
-          "Compare partitions of one name although the ids of their clusters or topics differ, as"
-              + " after an upgrade or a restore that gave new ones.")
+          "Compare partitions of the same name even if their cluster ids or topic ids differ,"
+              + " as after an upgrade or a restore.")
   private boolean ignoresIds;
 
   @Option(
       names = "--require-all-replicas",
-      description = "End with status 3 unless every replica is known to have been compared.")
+      description = "Exit with status 3 unless every replica is known to have been compared.")
   private boolean requiresAllReplicas;
 
-  @Option(names = "--all", description = "Tell every finding in full, and list healthy partitions.")
+  @Option(names = "--all", description = "Do not group findings, and list healthy partitions too.")
   private boolean showsAll;
 
   @Option(
       names = "--max-keys",
       paramLabel = "N",
-      description = "How many suspicious keys of a partition to work out at most. Default: 50000.")
+      description = "Diagnose at most N suspicious keys per partition. Default: 50000.")
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   @Mixin private ConfigOption config;
@@ -184,7 +184,11 @@ final class CompareCommand extends ConsoleCommand {
   }
 
   private ExitStatus write(
-      Redaction redaction, ComparisonReport shown, KeyDisclosure keys, Instant start, Detail detail) {
+      Redaction redaction,
+      ComparisonReport shown,
+      KeyDisclosure keys,
+      Instant start,
+      Detail detail) {
     ToolJson tool = tool(redaction);
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     boolean written =
@@ -214,7 +218,7 @@ final class CompareCommand extends ConsoleCommand {
       throw problem("no directories given: name at least two brokers' log dirs");
     }
     if (maxKeys < 1) {
-      throw problem("--max-keys: " + maxKeys + " is not at least 1");
+      throw problem("--max-keys must be at least 1, not " + maxKeys);
     }
     int threads = capacity.threads(spec.commandLine());
 

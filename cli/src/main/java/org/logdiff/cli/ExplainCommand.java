@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Shows what a finding means, and what to do.",
-      "Also how it comes about, how to confirm it by hand, and what not to conclude from it."
+      "Also how it happens, how to confirm it by hand, and what not to conclude from it."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {"logdiff explain ID...", "       logdiff explain [WORD...]"},
@@ -66,7 +66,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (list && !ids.isEmpty()) {
-      throw problem("--list lists all; give it no ids");
+      throw problem("--list takes no arguments");
     }
     List<FindingPage> pages = ids.stream().flatMap(id -> page(id).stream()).toList();
     list = ids.isEmpty() || pages.size() < ids.size();

@@ -48,7 +48,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Compares the partitions of many clusters.",
-      "Writes a row for each partition, and a summary. A second run passes over what is done, unless the files or the options have changed."
+      "Writes a row for each partition, and a summary. A second run skips what is already"
+          + " done, unless files or options have changed."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -59,7 +60,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The replicas agree. Of a shard: its rows are stored, whatever they say.",
+      "0:The replicas agree. With --shard: the rows were stored, whatever their verdicts.",
       "1:At least one finding of severity error.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but a verdict is undetermined."
@@ -74,23 +75,23 @@ final class FleetCommand extends ConsoleCommand {
       arity = "0..1",
       paramLabel = "EVIDENCE",
       description =
-          "A folder laid out as CLUSTER/BROKER: log dirs, or archives of logdiff collect.")
+          "A folder laid out as CLUSTER/BROKER, with log dirs or archives from logdiff collect.")
   private Path evidence;
 
   @Option(
       names = "--out",
       required = true,
       paramLabel = "DIR",
-      description = "Where the results go; not below EVIDENCE.")
+      description = "The directory for the results, outside EVIDENCE.")
   private Path out;
 
   @Option(
       names = "--shard",
       paramLabel = "I/N",
-      description = "Do only part I of N, counted from 0.")
+      description = "Do only part I of N, counting from 0.")
   private String shard;
 
-  @Option(names = "--merge", description = "Join the results of the shards in DIR.")
+  @Option(names = "--merge", description = "Merge the results of the shards in DIR.")
   private boolean merges;
 
   @Mixin private FleetOptions options;
@@ -162,7 +163,8 @@ final class FleetCommand extends ConsoleCommand {
   private void compare(Path root, FleetResults results, ShardStates states) throws IOException {
     Matcher part = SHARD.matcher(Objects.requireNonNullElse(shard, "0/1"));
     if (!part.matches() || Integer.parseInt(part.group(1)) >= Integer.parseInt(part.group(2))) {
-      throw problem("--shard: '" + shard + "' is no shard; four are 0/4, 1/4, 2/4 and 3/4");
+      throw problem(
+          "--shard: '" + shard + "' is not a shard; four shards are 0/4, 1/4, 2/4 and 3/4");
     }
     int index = Integer.parseInt(part.group(1));
     int count = Integer.parseInt(part.group(2));
@@ -188,7 +190,7 @@ final class FleetCommand extends ConsoleCommand {
     List<Bundle> left = results.notDone(own);
     console.advise(
         (shard == null ? "" : "Shard " + shard + ": ")
-            + Phrases.count(left.size(), "bundle", "bundles")
+            + Phrases.count(left.size(), "group", "groups")
             + " of partitions to compare, "
             + (own.size() - left.size())
             + " done already.");

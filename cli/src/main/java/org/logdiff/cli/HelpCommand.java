@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "help",
     helpCommand = true,
-    description = "Shows the help of logdiff, or of one of its commands.",
+    description = "Shows the help for logdiff or for one command.",
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff help [COMMAND]")
 final class HelpCommand implements IHelpCommandInitializable2, Runnable {

@@ -59,8 +59,8 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Shows what is in a broker's files.",
-      "Batches, records, indexes, snapshots, checkpoints, and what the records of internal topics"
-          + " say. Judges nothing."
+      "Batches, records, indexes, snapshots, checkpoints, and the decoded records of"
+          + " internal topics. To find faults, use logdiff check."
     },
     parameterListHeading = "%nPaths:%n",
     optionListHeading = "%nOptions:%n",
@@ -80,8 +80,8 @@ final class InspectCommand extends ConsoleCommand {
       paramLabel = "PATH",
       arity = "1..*",
       description =
-          "A partition directory, a log dir, or any file in them; * and ? in it are wild. Of a log"
-              + " dir only its own files are shown, unless something is looked for.")
+          "A partition directory, a log dir, or any file in them; * and ? are wildcards. For a"
+              + " log dir, partitions are only listed, unless you filter.")
   private List<String> paths = new ArrayList<>();
 
   @Mixin private SelectionOptions selection;
@@ -92,7 +92,7 @@ final class InspectCommand extends ConsoleCommand {
 
   @Option(
       names = "--show-values",
-      description = "Show values and headers themselves; else only their sizes.")
+      description = "Show values and headers. Default: only their sizes.")
   private boolean showValues;
 
   @Option(
@@ -100,15 +100,17 @@ final class InspectCommand extends ConsoleCommand {
       paramLabel = "HOW",
       defaultValue = "auto",
       description =
-          "Show values so: auto, none, string, hex, json, int64, or by a program, which gets one line"
-              + " of base64 for each and gives one line back. All but auto and none show values.")
+          "How to decode values: auto, none, string, hex, json, int64, or a command that reads"
+              + " one line of base64 per value and prints one line for it. All but auto and none"
+              + " imply --show-values.")
   private String decode;
 
   @Option(
       names = "--cut",
       paramLabel = "N",
       defaultValue = "256",
-      description = "Show so many bytes of a key or value; 0 for all. Default: 256. JSON has all.")
+      description =
+          "Show at most N bytes of a key or value; 0 for all. Default: 256. JSON is never cut.")
   private int cut;
 
   @Option(names = "--hex", description = "Show the bytes, with the field that each belongs to.")
@@ -117,15 +119,15 @@ final class InspectCommand extends ConsoleCommand {
   @Option(
       names = "--explain",
       description =
-          "Say of each record how its transaction ended and which record superseded it. Reads the"
-              + " whole partition twice more.")
+          "For each record, show how its transaction ended and which record superseded it."
+              + " Reads the whole partition two more times.")
   private boolean explain;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       converter = Moment.class,
-      description = "When delete horizons are looked at. Default: now.")
+      description = "The time against which delete horizons are shown. Default: now.")
   private Instant at;
 
   @Option(
@@ -133,7 +135,7 @@ final class InspectCommand extends ConsoleCommand {
       paramLabel = "TOPIC",
       converter = InternalTopicName.class,
       description =
-          "Read records as those of this internal topic, where the directory's name does not tell.")
+          "Decode records as those of this internal topic, if the directory has another name.")
   private InternalTopic payload;
 
   @Option(
@@ -169,7 +171,7 @@ final class InspectCommand extends ConsoleCommand {
   @Override
   public Integer call() {
     if (cut < 0) {
-      throw new ParameterException(spec.commandLine(), "--cut: " + cut + " is not 0 or more");
+      throw new ParameterException(spec.commandLine(), "--cut must be at least 0, not " + cut);
     }
     requireOneForm();
     String objection = output.objection(List.of(examined()));
@@ -208,7 +210,8 @@ final class InspectCommand extends ConsoleCommand {
     try {
       return ExaminedPlaces.of(paths);
     } catch (InvalidPathException e) {
-      throw new ParameterException(spec.commandLine(), "'" + e.getInput() + "' is no path");
+      throw new ParameterException(
+          spec.commandLine(), "'" + e.getInput() + "' is not a valid path");
     }
   }
 

@@ -47,7 +47,7 @@ final class Mishap {
       console.complain("internal error: " + problem + hint(console));
     } else if (String.valueOf(outOfMemory.getMessage()).contains("direct buffer")) {
       console.complain(
-          "out of memory outside the heap: try a smaller --memory or fewer --threads, or allow more"
+          "out of off-heap memory: try a smaller --memory or fewer --threads, or allow more"
               + " with LOGDIFF_OPTS=-XX:MaxDirectMemorySize=SIZE");
     } else {
       console.complain(
@@ -66,7 +66,7 @@ final class Mishap {
   }
 
   private static String hint(Console console) {
-    return console.wantsStackTraces() ? "" : " (LOGDIFF_DEBUG=1 shows where)";
+    return console.wantsStackTraces() ? "" : " (LOGDIFF_DEBUG=1 prints the stack trace)";
   }
 
   private static OutOfMemoryError outOfMemoryBehind(Throwable problem) {

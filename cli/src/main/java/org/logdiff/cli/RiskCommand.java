@@ -42,9 +42,9 @@ import picocli.CommandLine.Parameters;
     name = "risk",
     sortOptions = false,
     description = {
-      "Shows what is about to be lost, and the time left.",
-      "Tombstones and transaction markers that are still on some replica, that another one needs,"
-          + " and that the cleaners may remove."
+      "Shows what compaction is about to remove too early, and the time left.",
+      "These are tombstones and transaction markers that one replica still has and another"
+          + " one needs."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff risk DIR DIR... [OPTION...]",
@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
       "0:Nothing is at risk.",
       "1:Something is at risk, or the comparison finds an error.",
       "2:Something that was asked for could not be done.",
-      "3:Nothing is at risk as far as was seen, but not everything was."
+      "3:Nothing was found at risk, but not everything could be examined."
     })
 final class RiskCommand extends ConsoleCommand {
   /** Of one partition: more than anyone reads. */
@@ -65,8 +65,8 @@ final class RiskCommand extends ConsoleCommand {
       paramLabel = "DIR",
       arity = "0..*",
       description = {
-        "The log dir of a broker, several log dirs of one broker joined by a comma, or"
-            + " one partition directory. At least two; all replicas, or the answer stays open."
+        "A broker's log dir, several of one broker joined by commas, or a partition"
+            + " directory. Give all replicas, or the answer is undetermined."
       })
   private List<String> directories = new ArrayList<>();
 
@@ -77,13 +77,14 @@ final class RiskCommand extends ConsoleCommand {
       paramLabel = "TIME",
       converter = Moment.class,
       description =
-          "The time to speak about, as in 2026-11-30T21:47:00Z, or in milliseconds since 1970."
+          "Assess the risk at this time, such as 2026-11-30T21:47:00Z or epoch milliseconds."
               + " Default: now.")
   private Instant at;
 
   @Option(
       names = "--ignore-ids",
-      description = "Compare partitions of one name although cluster or topic ids differ.")
+      description =
+          "Compare partitions of the same name even if their cluster ids or topic ids differ.")
   private boolean ignoresIds;
 
   @Mixin private ConfigOption config;

@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
     name = "shell",
     sortOptions = false,
     description = {
-      "Takes commands, to go about in the logs.",
-      "All those of logdiff, with these directories where they name none, and more: from a finding"
-          + " to the bytes beside it."
+      "Starts an interactive shell.",
+      "It has the commands of logdiff, with these directories as their default, and more"
+          + " to go from a finding to the records and bytes around it."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The user has left, or nothing graver came of any command.",
+      "0:You left the shell, or all commands of a script ended with 0.",
       "1:A command found an error.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but a verdict is undetermined."
@@ -50,24 +50,27 @@ final class ShellCommand extends ConsoleCommand {
       paramLabel = "DIR",
       arity = "1..*",
       description =
-          "The log dir of a broker, several log dirs of one broker joined by a comma, or"
-              + " one partition directory. One is enough.")
+          "A broker's log dir, several of one broker joined by commas, or a partition"
+              + " directory. One broker is enough.")
   private List<String> directories = new ArrayList<>();
 
   @Option(
       names = {"-c", "--command"},
       paramLabel = "COMMANDS",
       description =
-          "Run these, separated by ';', and leave. May be repeated. Without it, commands come from"
-              + " the terminal, or from standard input.")
+          "Run these commands, separated by ';', and exit. May be repeated. Default: read"
+              + " commands from the terminal or standard input.")
   private List<String> commands = new ArrayList<>();
 
-  @Option(names = "--place", paramLabel = "PLACE", description = "Begin there, as in kafka2/foo-0.")
+  @Option(
+      names = "--place",
+      paramLabel = "PLACE",
+      description = "Start at this place, such as kafka2/foo-0.")
   private String place;
 
   @Option(
       names = {"-k", "--show-keys"},
-      description = "Show record keys themselves, in all commands.")
+      description = "Show record keys, in all commands.")
   private boolean showKeys;
 
   @Option(names = "--show-values", description = "Show values, in all commands.")
@@ -77,13 +80,10 @@ final class ShellCommand extends ConsoleCommand {
       names = "--at",
       paramLabel = "TIME",
       converter = Moment.class,
-      description =
-          "When delete horizons are looked at and the cleaner comes, in all commands. Default: now.")
+      description = "The time that all commands take as the present. Default: now.")
   private Instant at;
 
-  @Option(
-      names = "--echo",
-      description = "Show each command before what it says, as on a terminal.")
+  @Option(names = "--echo", description = "Print each command before its output.")
   private boolean echo;
 
   @Option(

@@ -42,8 +42,9 @@ import picocli.CommandLine.Parameters;
     name = "start",
     sortOptions = false,
     description = {
-      "Tells what a broker would do with its log dirs if it were started.",
-      "Whether it starts, and what it truncates, deletes or sets aside. Nothing is started, and nothing is written."
+      "Shows what a broker would do with its log dirs if it were started.",
+      "Whether it starts, and what it truncates, deletes or renames. Nothing is started or"
+          + " written."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff start DIR... [--beside DIR...] [OPTION...]",
@@ -54,7 +55,7 @@ import picocli.CommandLine.Parameters;
       "0:It is safe to start; warnings may have been given.",
       "1:Records or metadata would be lost, the broker or a log dir would fail, or the comparison has found an error.",
       "2:Something that was asked for could not be done.",
-      "3:No error was found, but something could not be replayed."
+      "3:No error was found, but part of the startup could not be simulated."
     })
 final class StartCommand extends ConsoleCommand {
   private static final int LISTED_FINDINGS = 100;
@@ -62,7 +63,7 @@ final class StartCommand extends ConsoleCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "DIR",
-      description = "The log dir of a broker, or all of its log dirs joined by a comma.")
+      description = "A broker's log dir, or all of its log dirs joined by commas.")
   private List<String> directories = new ArrayList<>();
 
   @Option(
@@ -70,21 +71,23 @@ final class StartCommand extends ConsoleCommand {
       arity = "1..*",
       paramLabel = "DIR",
       description =
-          "The log dirs of the other brokers and of the controllers. The replicas and the metadata logs are compared too, to tell what the broker loses as a follower or as a leader.")
+          "The log dirs of the other brokers and the controllers. With them, logdiff also"
+              + " checks what the broker would lose as a follower or as the leader.")
   private List<String> beside = new ArrayList<>();
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       converter = Moment.class,
-      description = "When it starts, for retention. Default: now.")
+      description = "The time of the start, which matters for retention. Default: now.")
   private Instant at = Instant.now();
 
   @Option(
       names = "--release",
       paramLabel = "VERSION",
       description =
-          "The Kafka that is to be started, from 3.9 to 4.4, to see whether it can read the cluster's metadata.version.")
+          "The Kafka version to be started, 3.9 to 4.4, to check that it supports the"
+              + " cluster's metadata.version.")
   private String release;
 
   @Mixin private ConfigOption config;
@@ -108,7 +111,7 @@ final class StartCommand extends ConsoleCommand {
         release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
     if (readable.isEmpty()) {
       return refuse(
-          "--release: '" + release + "' is no version from 3.9 to 4.4, as in 4.2 or 4.2.1");
+          "--release: '" + release + "' is not a version from 3.9 to 4.4, such as 4.2 or 4.2.1");
     }
     StartRequest request =
         new StartRequest(

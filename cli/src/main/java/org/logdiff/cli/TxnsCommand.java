@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Shows the transactions of one replica.",
-      "Also what holds its consumers up. With several directories, or a transactional id: the transactions of one producer across all partitions."
+      "Also what blocks its read_committed consumers. With several directories or a"
+          + " transactional id: one producer's transactions across all partitions."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -44,16 +45,16 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The transactions were listed, whatever they are.",
-      "2:Something that was asked for could not be done, or not all was readable."
+      "0:The transactions were listed, even if some are stuck.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  logdiff txns /mnt/kafka1 --partition foo-0 --open",
       "  logdiff txns /mnt/kafka1/foo-0 --producer 2000",
       "",
-      "Outcomes are those that this replica's broker serves; where a marker is lost on",
-      "it, they are not the true ones. Only a comparison of replicas can tell."
+      "Outcomes are shown as this replica serves them. If it missed a marker, they are",
+      "wrong; only comparing the replicas can show that."
     })
 final class TxnsCommand extends ConsoleCommand {
   /** Each listed transaction is kept on the heap, some hundred bytes. */
@@ -66,8 +67,7 @@ final class TxnsCommand extends ConsoleCommand {
       paramLabel = "DIR",
       arity = "1..*",
       description = {
-        "The log dir of a broker, several log dirs of one broker joined by a comma, or"
-            + " one partition directory."
+        "A broker's log dir, several of one broker joined by commas, or a partition directory."
       })
   private List<String> directories;
 
@@ -78,7 +78,7 @@ final class TxnsCommand extends ConsoleCommand {
 
   @Option(
       names = "--aborted",
-      description = "Only aborted ones, by marker or index. With --open: both.")
+      description = "Only transactions aborted by a marker or the .txnindex. With --open: both.")
   private boolean aborted;
 
   @Option(
@@ -128,7 +128,7 @@ final class TxnsCommand extends ConsoleCommand {
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {
-      console.complain("not all could be read; what is listed may be wrong");
+      console.complain("part of the log was unreadable; what is listed may be wrong");
     }
     return ExitStatus.of(report).and(write(report, request, detail)).code();
   }
@@ -138,7 +138,8 @@ final class TxnsCommand extends ConsoleCommand {
       throw problem("several directories need --transactional-id ID or --producer N");
     }
     if (partition.given(spec.commandLine()).isPresent()) {
-      throw problem("--partition goes with one DIR, and without --transactional-id");
+      throw problem(
+          "--partition needs a single DIR, and cannot be combined with --transactional-id");
     }
     List<List<Path>> brokers = brokers(directories);
     String objection = output.objection(brokers);
@@ -188,7 +189,7 @@ final class TxnsCommand extends ConsoleCommand {
   private TransactionsRequest request() {
 
     if (producerId != null && producerId < 0) {
-      throw problem("--producer: " + producerId + " is no producer id; they begin at 0");
+      throw problem("--producer: " + producerId + " is not a producer id; ids begin at 0");
     }
     if (limit < 0 || limit > MOST_LISTED) {
       throw problem("--limit: " + limit + " is not between 0 and " + MOST_LISTED);

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
     name = "verify-evidence",
     sortOptions = false,
     description = {
-      "Checks a document that --json has written.",
-      "Against its schema, against the bytes that it holds, and, given directories, against the"
-          + " files and by comparing the replicas again."
+      "Verifies a report that --json has written.",
+      "Checks it against its schema and the bytes that it contains. Given directories,"
+          + " also checks the files and compares the replicas again."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -50,28 +50,28 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:All that was checked holds.",
-      "1:Something does not hold.",
+      "0:All checks passed.",
+      "1:A check failed.",
       "2:Something could not be checked."
     })
 final class VerifyEvidenceCommand extends ConsoleCommand {
   private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
   private static final long MEMORY_BYTES = 512L << 20;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "The document.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "The JSON report.")
   private String document;
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "DIR",
-      description = "As they were given to the comparison, wherever they are now.")
+      description = "The directories that were compared, wherever they are now.")
   private List<String> directories = new ArrayList<>();
 
   @Option(
       names = "--redact",
       paramLabel = "FILE",
-      description = "The secret that a redacted document was made with.")
+      description = "The secret that a redacted report was made with.")
   private String salt;
 
   @Mixin private FormOptions form;
@@ -159,10 +159,10 @@ final class VerifyEvidenceCommand extends ConsoleCommand {
       if (read.isObject()) {
         return read;
       }
-      console.complain(document + " is no evidence: a document is a JSON object");
+      console.complain(document + " is not a logdiff report: expected a JSON object");
     } catch (JsonProcessingException e) {
       console.complain(
-          document + " is no JSON document: " + place(e.getLocation()) + e.getOriginalMessage());
+          document + " is not valid JSON: " + place(e.getLocation()) + e.getOriginalMessage());
     } catch (IOException e) {
       console.complain("cannot read " + document + ": " + OutputFile.reason(e));
     }

@@ -64,7 +64,12 @@ class AcrossPartitionsTest {
         JsonRun.of(without("__transaction_state-0"), "-p", "foo-0").at("/partitions/0/findings");
     assertEquals(
         List.of("lost-abort-marker", "split-transaction"), findings.findValuesAsText("id"));
-    assertTrue(findings.get(0).path("reasoning").toString().contains("orders-0 has the ABORT"));
+    assertTrue(
+        findings
+            .get(0)
+            .path("reasoning")
+            .toString()
+            .contains("orders-0 has this producer's ABORT"));
   }
 
   @Test

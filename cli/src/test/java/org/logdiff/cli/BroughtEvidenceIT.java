@@ -54,9 +54,9 @@ class BroughtEvidenceIT {
       delimiter = '#',
       value = {
         "lost-tombstone # truncate -s -7 kafka2/foo-0/*18.log; logdiff kafka? -p foo-0 # lost-tombstone on kafka2 # 1",
-        "lost-tombstone # rm -r kafka2/foo-0; logdiff kafka? # should be there by the metadata # 3",
+        "lost-tombstone # rm -r kafka2/foo-0; logdiff kafka? # should exist according to the metadata # 3",
         "lost-tombstone # tar czf 2.tgz kafka2; truncate -s 900 2.tgz; rm -r kafka2; logdiff . -t __c*s # 2.tgz # 3",
-        "healthy # tar cf 2.tar kafka2; truncate -s 20480 2.tar; logdiff kafka1 2.tar kafka3 # 2.tar: the archive is damaged or cut short # 2",
+        "healthy # tar cf 2.tar kafka2; truncate -s 20480 2.tar; logdiff kafka1 2.tar kafka3 # 2.tar: the archive is damaged or truncated # 2",
         "healthy # gzip kafka2/foo-0/*592.log; truncate -s -5 kafka2/foo-0/*.gz; logdiff kafka? # 592.log.gz: the archive is damaged # 2",
         "healthy # gzip kafka2/foo-0/*592.log; logdiff check kafka2/foo-0/*.gz # Verdict: no errors # 0",
         "lost-tombstone # mkdir d; cp -r kafka2/{foo-0,meta*} d; rm d/foo-0/*18.*; logdiff kafka1 kafka2,d -p foo-0 # kafka2/foo-0 counts # 1",

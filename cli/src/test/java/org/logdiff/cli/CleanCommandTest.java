@@ -144,7 +144,7 @@ class CleanCommandTest {
           """
           600 | Removed: a later record has the same key. The latest record of its key is at offset 656.
           5   | Kept: the latest value of its key.
-          34  | Its batch (34-34): none of its transaction is left, and its delete horizon is past
+          34  | Its batch (34-34): its transaction has no data left and its delete horizon has passed
           2   | The batch 2-2 covers it, but is empty: its transaction marker was removed
           20  | Offsets 7-33 were compacted away, here or on the leader.
           689 | It holds a record with a value. It cannot be compacted now: it is in the active segment, which begins at offset 686.
@@ -181,10 +181,10 @@ class CleanCommandTest {
     Path full = Files.createDirectory(temporary.resolve("full"));
     Files.createFile(full.resolve("mine"));
     assertEquals(2, run(BROKER, "--write", full.toString()));
-    assertTrue(test.err().contains("is there already, and is not empty"), test::err);
+    assertTrue(test.err().contains("already exists and is not empty"), test::err);
     Path broker = copy();
     assertEquals(2, run(broker, "--write", broker.resolve("out").toString()));
-    assertTrue(test.err().contains("which is under examination"), test::err);
+    assertTrue(test.err().contains("which is being examined"), test::err);
     assertFalse(Files.exists(broker.resolve("out")));
   }
 
@@ -210,7 +210,7 @@ class CleanCommandTest {
     assertEquals(2, run(broker));
     String text = test.out().replaceAll("\\s+", " ");
     assertTrue(text.contains("the cleaner's pass cannot be replayed"), text);
-    assertTrue(text.contains("00000000000000000592.log at position "), text);
+    assertTrue(text.contains("00000000000000000592.log at byte "), text);
   }
 
   private Path copy() throws IOException {

@@ -100,7 +100,7 @@ class CollectCommandTest {
     assertFalse(contents(broker).contains(PRIVATE));
     Files.write(
         broker.resolve(FIRST), Arrays.copyOf(batch, batch.length - 1), StandardOpenOption.APPEND);
-    assertTrue(run("collect", broker).err().contains("may hold plain values"));
+    assertTrue(run("collect", broker).err().contains("may contain plain values"));
     String redacted = contents(broker, "--redact", secret('a'));
     assertFalse(redacted.contains(PRIVATE) || redacted.contains("a-key"));
   }

@@ -178,7 +178,8 @@ class CoverageTest {
 
   @Test
   void largeLogsOfGroupsAreSkippedWithAWordUnlessThereIsAFinding() throws IOException {
-    String skipped = "__consumer_offsets and __share_group_state: their logs have more than 16 MiB";
+    String skipped =
+        "__consumer_offsets and __share_group_state: their logs are larger than 16 MiB";
     assertFalse(run(Samples.named("healthy").directory(), "-p", "foo-0").words().contains(skipped));
     assertRun(0, skipped, run(withLargeGroups("healthy"), "-p", "foo-0"));
     String broken = "lost-abort-marker-read-tv2-killed";

@@ -83,7 +83,7 @@ class EvidenceOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"xyz, 'line 1: ''xyz'' is no fingerprint'", "ABCDEF, line 1: 'ABCDEF' is no"})
+  @CsvSource({"xyz, 'line 1: ''xyz'' is not a fingerprint'", "ABCDEF, line 1: 'ABCDEF' is no"})
   void aFileOfKnownFindingsIsReadStrictly(String content, String complaint) throws IOException {
     Path known = Files.writeString(folder.resolve("known"), content);
     TestConsole test = compare("healthy", "--known", known.toString());
@@ -275,7 +275,7 @@ class EvidenceOptionsTest {
   void aShortSecretIsRefused() throws IOException {
     Path secret = Files.writeString(folder.resolve("short"), "0123456789abcde");
     TestConsole test = compare("healthy", "--redact", secret.toString());
-    assertTrue(test.err().contains("15 bytes are no secret"), test.err());
+    assertTrue(test.err().contains("15 bytes are too short for a secret"), test.err());
   }
 
   private static final String FINDING = "/partitions/0/findings/0";

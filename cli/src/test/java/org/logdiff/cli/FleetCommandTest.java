@@ -95,7 +95,7 @@ class FleetCommandTest {
   void passesOverWhatIsDoneUnlessItHasChanged() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(fleet);
     assertEquals(0, run("fleet", fleet, "--out", out).status());
-    assertTrue(run("fleet", fleet, "--out", out).err().startsWith("0 bundles"));
+    assertTrue(run("fleet", fleet, "--out", out).err().startsWith("0 groups"));
     new Mutation.FlipBit("kafka1/foo-0/00000000000000000000.log", 800).apply(sample.directory());
     Files.setLastModifiedTime(
         sample.broker("kafka1").resolve("foo-0/00000000000000000000.log"), FileTime.fromMillis(0));
@@ -121,7 +121,7 @@ class FleetCommandTest {
             .filter(row -> row.get("verdict").asText().equals("failed"))
             .map(row -> row.get("partition").asText())
             .toList());
-    assertTrue(run("fleet", fleet, "--out", out).err().startsWith("2 bundles"));
+    assertTrue(run("fleet", fleet, "--out", out).err().startsWith("2 groups"));
   }
 
   @Test
@@ -141,9 +141,9 @@ class FleetCommandTest {
                 "--known",
                 out.resolve("clusters/lost-tombstone.jsonl"))
             .status());
+    assertTrue(run("fleet", fleet, "--out", fleet.resolve("out")).err().contains("being examined"));
     assertTrue(
-        run("fleet", fleet, "--out", fleet.resolve("out")).err().contains("under examination"));
-    assertTrue(run("fleet", fleet, "--out", out, "--shard", "4/4").err().contains("is no shard"));
+        run("fleet", fleet, "--out", out, "--shard", "4/4").err().contains("is not a shard"));
   }
 
   private static String essence(JsonNode partition) {

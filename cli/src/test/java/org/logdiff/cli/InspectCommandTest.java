@@ -89,11 +89,9 @@ class InspectCommandTest {
     TestConsole test = new TestConsole();
     assertEquals(2, Program.run(test.console, "inspect", partition.toString()));
     assertTrue(
-        test.err().contains("00000000000000000000.log: a directory, where a file belongs"),
+        test.err().contains("00000000000000000000.log: expected a file, found a directory"),
         test.err());
-    assertTrue(
-        test.err().contains("leader-epoch-checkpoint: a symbolic link that cannot be followed"),
-        test.err());
+    assertTrue(test.err().contains("leader-epoch-checkpoint: a broken symbolic link"), test.err());
   }
 
   @Test
@@ -356,8 +354,7 @@ class InspectCommandTest {
     assertEquals(2, status);
     assertEquals(1, test.err().lines().count(), test.err());
     assertTrue(
-        test.err()
-            .contains("the decoder 'read x; echo y' failed: it has ended, with exit status 0"),
+        test.err().contains("the decoder 'read x; echo y' failed: it has exited with status 0"),
         test.err());
     assertTrue(test.out().contains("\"three\""), test.out());
   }
@@ -366,23 +363,23 @@ class InspectCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--offsets 5..3 | its end is before its start",
-        "--offsets x | is no range of offsets",
-        "--time 2026-11-30 | is no range of times",
-        "--time yesterday.. | is no time",
+        "--offsets 5..3 | ends before it starts",
+        "--offsets x | is not a range of offsets",
+        "--time 2026-11-30 | is not a time range",
+        "--time yesterday.. | is not a time",
         "--key 0x123 | is not an even number of hex digits",
-        "--key /(/ | is no regular expression",
-        "--grep ( | is no regular expression",
-        "--producer x | is no producer id",
-        "--kind new | is none of data, marker, tombstone, empty, damaged",
-        "--producer 1/2 --epoch 2 | names the producer's epoch already",
+        "--key /(/ | is not a regular expression",
+        "--grep ( | is not a regular expression",
+        "--producer x | is not a producer id",
+        "--kind new | is not one of data, marker, tombstone, empty, damaged",
+        "--producer 1/2 --epoch 2 | already has a producer epoch",
         "--epoch 1 --leader-epoch 1 | one of them",
         "--limit 0 | is not at least 1",
         "--tail 0 | is not at least 1",
-        "--limit 1 --tail 1 | one of them, not both",
+        "--limit 1 --tail 1 | cannot be combined",
         "--batches --records | mutually exclusive",
-        "--cut -1 | is not 0 or more",
-        "--payload foo | is none of __consumer_offsets",
+        "--cut -1 | must be at least 0",
+        "--payload foo | is not one of __consumer_offsets",
       })
   void badOptions(String options, String complaint) {
     TestConsole test = new TestConsole();

@@ -27,7 +27,7 @@ class OtherIdsTest {
             Samples.named("healthy").broker("kafka2"),
             "--ignore-ids",
             "--partition=foo-0");
-    assertSays(3, "logs of two clusters whose offsets differ", run);
+    assertSays(3, "logs of two different clusters whose offsets do not match", run);
     assertFalse(run.out().contains("unclean"), run.out());
   }
 

@@ -102,7 +102,7 @@ class PageOptionsTest {
     sample.brokers().forEach(broker -> arguments.add(broker.toString()));
     arguments.addAll(List.of("--partition", "foo-0", option, inside.toString()));
     assertEquals(2, Program.run(test.console, arguments.toArray(String[]::new)));
-    assertTrue(test.err().contains("which is under examination"), test.err());
+    assertTrue(test.err().contains("which is being examined"), test.err());
     assertEquals("", test.out());
     assertFalse(Files.exists(inside));
   }

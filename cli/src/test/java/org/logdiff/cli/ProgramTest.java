@@ -71,20 +71,20 @@ class ProgramTest {
       value = {
         "| no directories given: name at least two brokers' log dirs",
         "inspct /a /b | 'inspct' is neither a directory here nor a command; commands: COMMANDS",
-        "/a /b help | 'help' is a command and must come before its arguments, but follows /a /b; a directory of that name is written ./help",
-        "--show-keys help | 'help' is a command and must come before its arguments, but follows --show-keys; a directory of that name is written ./help",
-        "--json x help | 'help' is a command and must come before its arguments, but follows --json x; a directory of that name is written ./help",
+        "/a /b help | 'help' is a command and must come first, but follows /a /b; write a directory of that name as ./help",
+        "--show-keys help | 'help' is a command and must come first, but follows --show-keys; write a directory of that name as ./help",
+        "--json x help | 'help' is a command and must come first, but follows --json x; write a directory of that name as ./help",
         "help nope | there is no command 'nope'; commands: COMMANDS",
         "/a /b --bogus | Unknown option: '--bogus'",
         "/a /b --partition foo | --partition: 'foo' is not a partition; write foo-0, foo:0 or --topic foo --partition 0",
         "/a /b --partition | Missing required parameter for option '--partition' (T-P)",
         "/a /b --json x --json y | option '--json' (FILE) should be specified only once",
-        "/a /b --threads 0 | --threads: 0 is not at least 1",
+        "/a /b --threads 0 | --threads must be at least 1, not 0",
         "/a /b --threads many | Invalid value for option '--threads': 'many' is not an int",
-        "/a /b --memory 1x | Invalid value for option '--memory': '1x' is no size as in 512m or 2g",
-        "/a /b --io-nice fast | Invalid value for option '--io-nice': 'fast' is no size as in 512m or 2g",
+        "/a /b --memory 1x | Invalid value for option '--memory': '1x' is not a size such as 512m or 2g",
+        "/a /b --io-nice fast | Invalid value for option '--io-nice': 'fast' is not a size such as 512m or 2g",
         "/a /b --color blue | Invalid value for option '--color': 'blue' is not auto, always or never",
-        "/a /b,,/c | '/b,,/c' names an empty directory",
+        "/a /b,,/c | '/b,,/c' contains an empty directory name",
       })
   void badArguments(String line, String complaint) {
     String[] arguments = line == null ? new String[0] : line.split(" ");
@@ -213,7 +213,7 @@ class ProgramTest {
     assertTrue(
         complaints.get(0).endsWith("/no/such.json: there is no " + folder + "/no"), test.err());
     assertTrue(complaints.get(1).endsWith(": it is a directory"), test.err());
-    assertTrue(complaints.get(2).endsWith(", which is under examination"), test.err());
+    assertTrue(complaints.get(2).endsWith(", which is being examined"), test.err());
   }
 
   @ParameterizedTest
@@ -258,8 +258,7 @@ class ProgramTest {
   void internalErrorsAreOneLine() {
     assertEquals(2, run(failingWith(new IllegalStateException("boo\nhoo")), "/x", "/y"));
     assertEquals(
-        "logdiff: internal error: java.lang.IllegalStateException: boo\\x0ahoo"
-            + " (LOGDIFF_DEBUG=1 shows where)\n",
+        "logdiff: internal error: java.lang.IllegalStateException: boo\\x0ahoo (LOGDIFF_DEBUG=1 prints the stack trace)\n",
         test.err());
   }
 
@@ -282,9 +281,7 @@ class ProgramTest {
             "/x",
             "/y"));
     assertEquals(
-        "logdiff: out of memory: try fewer --threads, or allow more with LOGDIFF_OPTS=-Xmx2g\n"
-            + "logdiff: out of memory outside the heap: try a smaller --memory or fewer --threads, or"
-            + " allow more with LOGDIFF_OPTS=-XX:MaxDirectMemorySize=SIZE\n",
+        "logdiff: out of memory: try fewer --threads, or allow more with LOGDIFF_OPTS=-Xmx2g\nlogdiff: out of off-heap memory: try a smaller --memory or fewer --threads, or allow more with LOGDIFF_OPTS=-XX:MaxDirectMemorySize=SIZE\n",
         test.err());
   }
 

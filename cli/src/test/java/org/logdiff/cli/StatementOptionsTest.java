@@ -65,7 +65,7 @@ class StatementOptionsTest {
       delimiter = '|',
       value = {
         "kafak2 | no broker has this name",
-        "2=yesterday.. | is no time",
+        "2=yesterday.. | is not a time",
         "2=2026-12-02..2026-12-01 | ends before it begins",
         "2=2026-12-02 | FROM..UNTIL",
         "none,2 | together with a broker"
@@ -82,7 +82,7 @@ class StatementOptionsTest {
     List<String> command =
         new ArrayList<>(List.of("verify-evidence", document, "--redact", secret));
     command.addAll(brokers);
-    assertTrue(run(0, command).out().contains("The evidence holds."));
+    assertTrue(run(0, command).out().contains("The report is verified."));
   }
 
   @Test

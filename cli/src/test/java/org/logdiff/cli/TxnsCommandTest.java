@@ -72,7 +72,7 @@ class TxnsCommandTest {
     Path first = copy(CAPTURED.resolve("healthy/kafka1"), "a");
     Path second = copy(CAPTURED.resolve("healthy/kafka1"), "b");
     assertEquals(2, run(first + "," + second, "--partition", "foo-0"));
-    assertTrue(test.err().contains("foo-0: there more than once: "), test::err);
+    assertTrue(test.err().contains("foo-0: found more than once: "), test::err);
   }
 
   @Test
@@ -94,7 +94,7 @@ class TxnsCommandTest {
   @CsvSource({
     "--limit, -1, --limit: -1 is not between 0 and 100000",
     "--limit, 100001, --limit: 100001 is not between 0 and 100000",
-    "--producer, -1, --producer: -1 is no producer id; they begin at 0",
+    "--producer, -1, --producer: -1 is not a producer id; ids begin at 0",
     "--partition, foo, --partition: 'foo' is not a partition"
   })
   void badOptions(String option, String value, String complaint) {
@@ -117,7 +117,7 @@ class TxnsCommandTest {
     Path logDir = copy(CAPTURED.resolve("hanging-on-all/kafka1"), "kafka1");
     Path inside = logDir.resolve("out.json");
     assertEquals(2, run(logDir.toString(), "--json", inside.toString()));
-    assertTrue(test.err().contains("which is under examination"), test::err);
+    assertTrue(test.err().contains("which is being examined"), test::err);
     assertFalse(Files.exists(inside));
     Path beside = temporary.resolve("out.json");
     assertEquals(0, run(logDir.toString(), "--json", beside.toString()));

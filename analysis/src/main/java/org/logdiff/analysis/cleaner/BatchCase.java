@@ -8,21 +8,21 @@ package org.logdiff.analysis.cleaner;
  */
 public enum BatchCase {
   /** Data of an aborted transaction. */
-  A('a', true, "its transaction was aborted: all records go"),
+  A('a', true, "its transaction was aborted, so all its records are removed"),
   /** Any other data batch. */
-  B('b', false, "data: record by record"),
+  B('b', false, "a data batch: each record is decided separately"),
   /** A control batch without a record. */
   C('c', true, "an empty control batch: there is no record to keep"),
   /** A control batch that ends no transaction. */
-  D('d', false, "a control record that ends no transaction is kept"),
+  D('d', false, "a control record that is not a transaction marker is always kept"),
   /** An end marker of which the pass has met data. */
-  E('e', false, "the marker stays: a batch of its transaction is still in the log"),
+  E('e', false, "the marker is kept while a batch of its transaction is in the log"),
   /** An end marker without data and without a delete horizon. */
-  F('f', false, "none of its transaction is left in the log: its delete horizon is set now"),
+  F('f', false, "its transaction has no data left, so the marker gets a delete horizon now"),
   /** An end marker without data whose horizon is ahead. */
-  G('g', false, "none of its transaction is left, but its delete horizon is not past"),
+  G('g', false, "its transaction has no data left, but its delete horizon has not passed"),
   /** An end marker without data whose horizon is past. */
-  H('h', true, "none of its transaction is left, and its delete horizon is past: it goes");
+  H('h', true, "its transaction has no data left and its delete horizon has passed");
 
   private final char letter;
   private final boolean discards;

@@ -8,13 +8,13 @@ package org.logdiff.analysis.cleaner;
  */
 public enum KeptFor {
   /** The last data batch of a producer that is still active. */
-  LAST_SEQUENCE('t', "it holds the last sequence of a producer that is still active"),
+  LAST_SEQUENCE('t', "it holds the last sequence number of an active producer"),
   /** A marker at the current epoch of an active producer without data in its state. */
-  LAST_EPOCH('u', "it holds the current epoch of a producer that is still active"),
+  LAST_EPOCH('u', "it holds the current epoch of an active producer"),
   /** See {@link CleanerProfile#carriesLogEnd}. */
-  LOG_END('v', "it carries the end of the log"),
+  LOG_END('v', "it preserves the log end offset"),
   /** Nothing: without records it goes. */
-  NOTHING('-', "nothing needs it without records");
+  NOTHING('-', "the empty batch is not needed");
 
   private final char letter;
   private final String words;

@@ -50,7 +50,7 @@ public final class LogStateReader {
       SegmentFiles of = files.get(segment.baseOffset());
       if (of == null) {
         throw new IOException(
-            segment.log().path() + ": has vanished while it was read; a broker is at work");
+            segment.log().path() + ": disappeared while it was being read; the broker is running");
       }
       segments.add(segment(segment, of));
     }

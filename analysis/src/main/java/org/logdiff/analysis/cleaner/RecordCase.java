@@ -11,7 +11,7 @@ public enum RecordCase {
   /** The control record of a batch that is not discarded. */
   CONTROL('j', true, "a control record that is not discarded"),
   /** Beyond the end of the key map. */
-  BEYOND_MAP('k', true, "it lies beyond what this pass cleans by"),
+  BEYOND_MAP('k', true, "it is beyond the range that the offset map covers"),
   /** Without a key. */
   NO_KEY('l', false, "a record without a key cannot be compacted"),
   /** A later record of its key was mapped. */
@@ -19,11 +19,11 @@ public enum RecordCase {
   /** A value, the latest. */
   LATEST_VALUE('n', true, "the latest value of its key"),
   /** A tombstone whose batch gets its horizon now. */
-  NEW_TOMBSTONE('o', true, "a tombstone: its delete horizon is set now"),
+  NEW_TOMBSTONE('o', true, "a tombstone, which gets its delete horizon now"),
   /** A tombstone whose horizon is ahead. */
-  WAITING_TOMBSTONE('p', true, "a tombstone whose delete horizon is not past"),
+  WAITING_TOMBSTONE('p', true, "a tombstone whose delete horizon has not passed"),
   /** A tombstone whose horizon is past. */
-  EXPIRED_TOMBSTONE('q', false, "a tombstone whose delete horizon is past"),
+  EXPIRED_TOMBSTONE('q', false, "a tombstone whose delete horizon has passed"),
   /** A tombstone of magic 0 or 1 in a segment modified late enough. */
   YOUNG_LEGACY_TOMBSTONE('r', true, "an old-format tombstone in a segment modified recently"),
   /** A tombstone of magic 0 or 1 in a segment modified long ago. */

@@ -16,7 +16,7 @@ final class UncleanableLog extends Exception {
 
   static UncleanableLog at(SegmentCursor span, String why) {
     return new UncleanableLog(
-        span.file().path().getFileName() + " at position " + span.position() + ": " + why);
+        span.file().path().getFileName() + " at byte " + span.position() + ": " + why);
   }
 
   static UncleanableLog at(SegmentCursor span, SpanKind kind) {
@@ -24,8 +24,8 @@ final class UncleanableLog extends Exception {
         span,
         switch (kind) {
           case DAMAGED -> "damaged: " + span.damage();
-          case OVERSIZED -> "a batch that is too large to be read";
-          case UNRECOGNISED -> "a batch of an unknown magic";
+          case OVERSIZED -> "a batch that is too large to read";
+          case UNRECOGNISED -> "a batch with an unknown magic byte";
           case BATCH, PREALLOCATED -> throw new IllegalArgumentException(kind.toString());
         });
   }

@@ -11,6 +11,6 @@ public final class UnwritableOutputException extends IOException {
    * @param output file or directory
    */
   public UnwritableOutputException(Path output, String reason, IOException cause) {
-    super("cannot write " + output + ": " + reason + "; what is there is incomplete", cause);
+    super("cannot write " + output + ": " + reason + "; the output is incomplete", cause);
   }
 }

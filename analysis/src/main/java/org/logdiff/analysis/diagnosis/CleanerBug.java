@@ -9,21 +9,21 @@ enum CleanerBug {
   /** Which transactions have data left was forgotten from one group of segments to the next. */
   KAFKA_8351(
       "KAFKA-8351",
-      "a cleaner forgot at a segment's end which transactions had data left, and took a marker in a"
-          + " later segment for one without data",
+      "the cleaner forgot at a segment boundary which transactions still had data, and"
+          + " removed their markers in the next segment",
       "2.2.2 and 2.3.0"),
   /** The index of a segment that was cleaned in part lost the aborted transactions of the rest. */
   KAFKA_13727(
       "KAFKA-13727",
-      "a cleaner whose key map filled up within a segment left aborted transactions of the rest out"
-          + " of the .txnindex, so that it later took their data for committed and removed their"
-          + " ABORT",
+      "when its offset map filled up in the middle of a segment, the cleaner dropped"
+          + " aborted transactions from the .txnindex, later treated their data as committed,"
+          + " and removed their ABORT",
       "2.8.2, 3.0.2, 3.1.1 and 3.2.0"),
   /** A record with the key of a marker superseded markers. */
   KAFKA_14055(
       "KAFKA-14055",
-      "a cleaner took a marker for superseded by a later record whose key has the same bytes as the"
-          + " marker's",
+      "the cleaner removed a marker because a later record's key had the same bytes as the"
+          + " marker's key",
       "3.0.2, 3.2.1 and 3.3.0");
 
   private final String id;

@@ -56,14 +56,13 @@ public record MarkerPlace(
             new Step(
                 Confidence.INFERRED,
                 replica.name()
-                    + "'s snapshot at "
+                    + "'s producer snapshot at offset "
                     + open.offset()
-                    + " shows the transaction open when its log ended there, so the end lies at or"
-                    + " above",
+                    + " shows the transaction still open, so its marker is at or above that offset",
                 "section 6"));
         assumptions.add(
             replica.name()
-                + " was cut off when its log ended at "
+                + " went offline with log end offset "
                 + open.offset()
                 + " ("
                 + open.file().getFileName()
@@ -79,9 +78,9 @@ public record MarkerPlace(
       long after = Math.max(open.offset(), part.lastOffset() + 1);
       if (remaining.beginsWithSingle(after)) {
         offset = after;
-        String where = "directly at the end of the log when the replica was cut off";
+        String where = "at the log end offset that the replica had when it went offline";
         steps.add(
-            new Step(Confidence.INFERRED, "a gap of just one offset lies " + where, "section 6"));
+            new Step(Confidence.INFERRED, "exactly one offset is missing " + where, "section 6"));
         assumptions.add("the marker was the one offset that is missing " + where);
       }
     }

@@ -57,7 +57,7 @@ public final class OldCleanerBugs {
     public Step step(String replica) {
       return new Step(
           Confidence.INFERRED,
-          "the picture also fits "
+          "the evidence also fits "
               + bug.id()
               + ", fixed in "
               + bug.fixedIn()
@@ -65,9 +65,9 @@ public final class OldCleanerBugs {
               + bug.what()
               + "; "
               + sign
-              + ". Then "
+              + ". In that case "
               + replica
-              + " had received it",
+              + " did receive the marker",
           "law M");
     }
 
@@ -77,7 +77,7 @@ public final class OldCleanerBugs {
               List.of(
                   "the cleaner of "
                       + replica
-                      + " removed the marker itself, in a broker without the fix of "
+                      + " removed the marker itself, and that broker lacks the fix for "
                       + bug.id()))
           .by(LifeEvent.CLEANER_BUG, List.of());
     }
@@ -127,9 +127,9 @@ public final class OldCleanerBugs {
                 CleanerBug.KAFKA_8351,
                 "on "
                     + replica.name()
-                    + " a segment begins at "
+                    + " a segment begins at offset "
                     + boundary.getAsLong()
-                    + ", between the data and the marker's place"));
+                    + ", between the data and the marker"));
       }
     }
     return Optional.empty();
@@ -144,9 +144,8 @@ public final class OldCleanerBugs {
               CleanerBug.KAFKA_13727,
               "the .txnindex of "
                   + replica.name()
-                  + " lacks the transaction that its ABORT at "
-                  + abort
-                  + " ends"));
+                  + " has no entry for the transaction aborted at offset "
+                  + abort));
     }
     long cleanedTo = replica.cleanedTo().orElse(-1);
     boolean isWithinSegment =
@@ -159,9 +158,9 @@ public final class OldCleanerBugs {
                 CleanerBug.KAFKA_13727,
                 "the cleaner of "
                     + replica.name()
-                    + " last ended at "
+                    + " last stopped at offset "
                     + cleanedTo
-                    + ", within a segment"))
+                    + ", in the middle of a segment"))
         : Optional.empty();
   }
 
@@ -200,7 +199,7 @@ public final class OldCleanerBugs {
                 context.name(r)
                     + " has such a record, with the key of "
                     + (ofCommit ? "a COMMIT" : "an ABORT")
-                    + ", at "
+                    + ", at offset "
                     + record));
       }
     }

@@ -158,7 +158,7 @@ public final class OutcomeReadings {
   static String outcome(TransactionPart part, boolean isCommit) {
     return "the transaction of producer "
         + part.producerId()
-        + " at "
+        + " at offset "
         + part.firstOffset()
         + (isCommit ? " was committed" : " was aborted");
   }
@@ -179,7 +179,7 @@ public final class OutcomeReadings {
                       FindingKind.LOST_TOMBSTONE,
                       List.of(
                           outcome
-                              + ", and the tombstone was that of the value at "
+                              + ", and the tombstone deleted the value at offset "
                               + otherwise.offset())))
               : List.of();
       case G, Q -> List.of();
@@ -192,7 +192,7 @@ public final class OutcomeReadings {
         ? List.of()
         : List.of(
             new Reading(
-                other, List.of(outcome + ", and the tombstone is the one at " + tombstone)));
+                other, List.of(outcome + ", and the tombstone is the one at offset " + tombstone)));
   }
 
   /**

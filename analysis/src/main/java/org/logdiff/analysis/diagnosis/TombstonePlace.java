@@ -87,15 +87,14 @@ public record TombstonePlace(
         steps.add(
             new Step(
                 Confidence.INFERRED,
-                "the log of "
-                    + replica.name()
-                    + " ended at "
+                replica.name()
+                    + " went offline with log end offset "
                     + cutOff.offset()
-                    + " when it was cut off, so what it never received lies there or above",
+                    + ", so what it missed is at or above that offset",
                 "section 6"));
         assumptions.add(
             replica.name()
-                + " was cut off when its log ended at "
+                + " went offline with log end offset "
                 + cutOff.offset()
                 + " ("
                 + cutOff.file().getFileName()
@@ -112,11 +111,11 @@ public record TombstonePlace(
         steps.add(
             new Step(
                 Confidence.INFERRED,
-                "of these, only "
+                "of these, only offset "
                     + offset.getAsLong()
                     + " can have held a record of producer "
                     + orphan.producerId()
-                    + ", who wrote the value: its sequence numbers have no gap at the others",
+                    + ", which wrote the value: its sequence numbers have no gap at the other offsets",
                 "section 6"));
         assumptions.add("the producer that wrote the value also wrote the tombstone");
       }
@@ -127,10 +126,12 @@ public record TombstonePlace(
         steps.add(
             new Step(
                 Confidence.INFERRED,
-                "at the others a lost end marker is taken to have been, so the tombstone was at "
+                "the other offsets presumably held lost transaction markers, so the tombstone was at"
+                    + " offset "
                     + offset.getAsLong(),
                 "section 6"));
-        assumptions.add("the lost end markers were where their findings take them to have been");
+        assumptions.add(
+            "the lost transaction markers were at the offsets that their findings name");
       }
     }
     if (undecided.isEmpty()) {
@@ -139,9 +140,10 @@ public record TombstonePlace(
     steps.add(
         new Step(
             Confidence.OBSERVED,
-            "there is a tombstone of the key at "
+            "the key has a tombstone at offset "
                 + undecided.stream().map(Object::toString).collect(Collectors.joining(", "))
-                + ", in a transaction without a proven outcome: if it was committed, it is the one",
+                + ", in a transaction whose outcome is not proven; if that was committed, this is the"
+                + " missed tombstone",
             "5.1 f, section 6"));
     return new TombstonePlace(
         withEach(within, undecided.stream().filter(u -> u < replicaEnd).toList()),

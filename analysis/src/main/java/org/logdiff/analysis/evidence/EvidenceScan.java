@@ -224,7 +224,7 @@ public final class EvidenceScan implements AutoCloseable {
           stable,
           () -> new BeyondStableScan(stable),
           all::add,
-          request.progress().apply("counting beyond the last stable offset"));
+          request.progress().apply("counting records beyond the last stable offset"));
     }
     return IntStream.range(0, stable.length).mapToObj(all::of).toList();
   }
@@ -260,7 +260,7 @@ public final class EvidenceScan implements AutoCloseable {
           markerKeys.addAll(scan.markerKeys);
           scan.histories.forEach((hash, history) -> histories.get(hash).addAll(history));
         },
-        request.progress().apply("histories of keys"));
+        request.progress().apply("reading key histories"));
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
     hideMisplacedRecords(sorted, histories);
     if (word.askAbout(partsOf(sorted, histories))) {

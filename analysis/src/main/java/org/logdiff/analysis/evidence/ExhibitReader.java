@@ -54,6 +54,16 @@ public final class ExhibitReader {
     return read;
   }
 
+  /** The same findings, each exhibit with the name of its broker; nothing is read. */
+  public List<Finding> named(List<Finding> findings) {
+    return findings.stream()
+        .map(
+            finding ->
+                finding.with(
+                    finding.timeline(), finding.exhibits().stream().map(this::named).toList()))
+        .toList();
+  }
+
   /** Witnesses know only the log dir that they have read. */
   private Exhibit named(Exhibit exhibit) {
     return logDirs.entrySet().stream()
@@ -74,7 +84,7 @@ public final class ExhibitReader {
     try {
       return exhibit.with(content(exhibit, withBytes));
     } catch (IOException e) {
-      failures.add("an exhibit could not be read back: " + e.getMessage());
+      failures.add("the evidence could not be read again: " + e.getMessage());
       return exhibit;
     }
   }

@@ -71,7 +71,7 @@ final class KeySieve {
           survey.leavingRecords,
           () -> new KeyStateScan(notedKeys, touched, ranges, transactions, hasTransactions),
           scan -> {},
-          request.progress().apply("final states of keys"));
+          request.progress().apply("comparing the latest value of each key"));
     }
     if (notedKeys.isKept()) {
       suspects.addAll(
@@ -98,7 +98,9 @@ final class KeySieve {
         walk.walk(
             () -> new KeyStateScan(table, touched, ranges, transactions, hasTransactions),
             scan -> {},
-            request.progress().apply(inRound(round, postponed) + "final states of keys"));
+            request
+                .progress()
+                .apply(inRound(round, postponed) + "comparing the latest value of each key"));
         suspects.addAll(table, request.threads());
       }
       postponed.addAll(table.postponed());

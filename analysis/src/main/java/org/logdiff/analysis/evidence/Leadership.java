@@ -3,6 +3,7 @@ package org.logdiff.analysis.evidence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -27,7 +28,8 @@ public final class Leadership {
           ClusterMetadataLog.read(List.of(), Set.of()),
           "",
           List.of(),
-          replica -> OptionalLong.empty());
+          replica -> OptionalLong.empty(),
+          Map.of());
 
   /** {@code MetadataVersion.IBP_3_7_IV0}. */
   private static final int FIRST_LEVEL_OF_3_7 = 15;
@@ -38,20 +40,29 @@ public final class Leadership {
   private final String topic;
   private final List<PartitionEvent> events;
   private final Function<Replica, OptionalLong> metadataEnds;
+  private final Map<Integer, String> names;
 
   /**
    * @param events of the partition, in order
    * @param metadataEnds where a broker's own copy of the metadata log ends; empty without one
+   * @param names of the brokers that were given, by node id
    */
   public Leadership(
       ClusterMetadataLog metadata,
       String topic,
       List<PartitionEvent> events,
-      Function<Replica, OptionalLong> metadataEnds) {
+      Function<Replica, OptionalLong> metadataEnds,
+      Map<Integer, String> names) {
+    this.names = names;
     this.metadata = metadata;
     this.topic = topic;
     this.events = events;
     this.metadataEnds = metadataEnds;
+  }
+
+  /** A broker has one name in a report: that of its directory, if one was given. */
+  public String nameOf(int nodeId) {
+    return names.getOrDefault(nodeId, "broker " + nodeId);
   }
 
   public List<PartitionEvent> events() {
@@ -198,9 +209,8 @@ public final class Leadership {
           reigns.add(
               new TimelineEntry(
                   Confidence.OBSERVED,
-                  "node "
-                      + event.leader()
-                      + (untilMs == null ? " has led since" : " led")
+                  nameOf(event.leader())
+                      + (untilMs == null ? " has been the leader since" : " was the leader")
                       + (event.isUnclean() ? ", after an unclean election" : ""),
                   null,
                   event.timestampMs(),

@@ -12,14 +12,14 @@ public final class Offsets {
   private Offsets() {}
 
   public static String text(OffsetRange range) {
-    return range.count() == 1 ? Long.toString(range.first()) : range.first() + ".." + range.last();
+    return range.count() == 1 ? Long.toString(range.first()) : range.first() + "-" + range.last();
   }
 
   /** As of a list, and that it was cut, if so. */
   public static String text(Candidates candidates) {
     return text(candidates.ranges())
         + (candidates.isCut()
-            ? ", where the last range of gaps stands for many gaps and what lies between them"
+            ? " (the last range covers many gaps and the records between them)"
             : "");
   }
 

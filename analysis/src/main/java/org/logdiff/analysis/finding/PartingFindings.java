@@ -239,7 +239,7 @@ public final class PartingFindings {
   }
 
   private Finding election(PartitionEvent election) {
-    String elected = "node " + election.leader() + " was elected uncleanly";
+    String elected = leadership.nameOf(election.leader()) + " was elected uncleanly";
     long start = context.startOfEpoch(election.leaderEpoch());
     return new FindingBuilder(
             FindingKind.UNCLEAN_ELECTION,

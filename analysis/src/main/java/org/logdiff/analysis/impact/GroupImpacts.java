@@ -67,7 +67,7 @@ final class GroupImpacts {
               NamedText.of(
                   "The tombstone" + at + " deletes a part of " + type.inWords() + " ",
                   name,
-                  " that records which should be gone still refer to");
+                  ", which is still referred to by records that should be gone");
           case PARTITION_OWNED ->
               NamedText.of(
                   "The record" + at + " assigns a partition that a former member of group ",
@@ -195,7 +195,7 @@ final class GroupImpacts {
           NamedText.of(
               "The " + wrong.group.type().inWords() + " ",
               name,
-              " has " + count(returned, "member") + " again that had left. ",
+              " gets back " + count(returned, "member") + " that had left. ",
               returned == 1 ? "It keeps its assignment" : "They keep their assignments",
               " until the session timeout."));
     }

@@ -81,8 +81,8 @@ final class RestoreImpacts {
     return loss.impact(
         Impact.Kind.STREAMS_RESTORE,
         NamedText.of(
-            "By its name this is a Kafka Streams changelog: restoring the state store from this"
-                + " replica ",
+            "Judging by its name, this is a Kafka Streams changelog: restoring the state store"
+                + " from this replica ",
             Words.and(faults(loss).stream().map(fault -> fault.store).toList()),
             "."));
   }
@@ -97,7 +97,9 @@ final class RestoreImpacts {
     return loss.impact(
         Impact.Kind.CONNECT_RESTORE,
         NamedText.of(
-            "By its records this is Kafka Connect's " + name + " topic: a worker that starts",
+            "Judging by its records, this is Kafka Connect's "
+                + name
+                + " topic: a worker that starts",
             " and reads this replica ",
             Words.and(faults(loss).stream().map(fault -> fault.in(topic)).toList()),
             topic == ConnectTopic.CONFIGS ? connectors(loss) : "",

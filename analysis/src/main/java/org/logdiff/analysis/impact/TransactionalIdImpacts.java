@@ -61,7 +61,7 @@ final class TransactionalIdImpacts {
     }
     // TransactionMetadata.isDistributedTwoPhaseCommitTxn
     if (state.timeoutMs() == Integer.MAX_VALUE) {
-      return NamedText.of("It is of a two-phase commit, so it never times out.");
+      return NamedText.of("It belongs to a two-phase commit, so it never times out.");
     }
     return NamedText.of(
         "Once it has timed out, at "

@@ -44,7 +44,7 @@ public final class Inspection {
     try {
       List<Path> paths = PathPattern.expand(given);
       if (paths.isEmpty()) {
-        listener.failed(given + ": no file or directory has such a name");
+        listener.failed(given + ": no file or directory matches");
       }
       paths.forEach(this::taken);
     } catch (IOException e) {
@@ -74,7 +74,7 @@ public final class Inspection {
     try {
       DirectoryEntry entry = ReadOnlyFile.describe(path);
       if (entry == null) {
-        listener.failed(path + ": there is no such file or directory");
+        listener.failed(path + ": no such file or directory");
       } else if (entry.isDirectory()) {
         directory(path);
       } else {
@@ -89,7 +89,7 @@ public final class Inspection {
     LogDirectory logDir = LogDirectory.list(path).orElse(null);
     PartitionDirectory partition = PartitionDirectory.list(path).orElse(null);
     if (logDir == null || partition == null) {
-      listener.failed(path + ": there is no such directory");
+      listener.failed(path + ": no such directory");
     } else if (isPartition(partition, logDir)) {
       partition(partition);
     } else if (logDir.hasMetaProperties() || !logDir.partitions().isEmpty()) {
@@ -161,7 +161,7 @@ public final class Inspection {
                 .map(id -> name.get().state().suffix().substring(1))));
     for (DirectoryEntry entry : directory.unrecognised()) {
       if (entry.isDirectory() && isNameOfFile(entry.name())) {
-        listener.failed(entry.path() + ": a directory, where a file belongs");
+        listener.failed(entry.path() + ": expected a file, found a directory");
       }
     }
     if (!request.selection().isNarrowed()) {
@@ -211,7 +211,7 @@ public final class Inspection {
   }
 
   private static String leadsNowhere(DirectoryEntry link) {
-    return link.path() + ": a symbolic link that cannot be followed";
+    return link.path() + ": a broken symbolic link";
   }
 
   private static LogPart part(SegmentFiles files, boolean isClosed) {
@@ -237,7 +237,7 @@ public final class Inspection {
       } else if (what.kind() == FileKind.UNRECOGNISED) {
         listener.found(new Item.Listed(path, what.kind(), sizeBytes, OptionalInt.empty()));
         if (isGiven) {
-          listener.failed(path + ": no file of a broker, as far as its name and content tell");
+          listener.failed(path + ": neither its name nor its content is that of a Kafka file");
         }
       } else {
         listener.found(

@@ -17,12 +17,17 @@ public final class KeyFilter {
 
   private final Predicate<Bytes> test;
 
-/** Null unless the keys are looked for by one. */
-private final Pattern pattern;
+  /** Null unless the keys are looked for by one. */
+  private final Pattern pattern;
 
-private KeyFilter(Predicate<Bytes> test) { this(test, null); }
+  private KeyFilter(Predicate<Bytes> test) {
+    this(test, null);
+  }
 
-private KeyFilter(Predicate<Bytes> test, Pattern pattern) { this.test = test; this.pattern = pattern; }
+  private KeyFilter(Predicate<Bytes> test, Pattern pattern) {
+    this.test = test;
+    this.pattern = pattern;
+  }
 
   /** Those that pass a test. */
   public static KeyFilter of(Predicate<Bytes> test) {
@@ -42,7 +47,8 @@ private KeyFilter(Predicate<Bytes> test, Pattern pattern) { this.test = test; th
     if (text.length() > 1 && text.startsWith("/") && text.endsWith("/")) {
       Pattern pattern = Pattern.compile(text.substring(1, text.length() - 1));
       return new KeyFilter(
-          key -> pattern.matcher(new String(key.toArray(), StandardCharsets.UTF_8)).find(), pattern);
+          key -> pattern.matcher(new String(key.toArray(), StandardCharsets.UTF_8)).find(),
+          pattern);
     }
     return new KeyFilter(Bytes.ofUtf8(text)::equals);
   }

@@ -184,11 +184,11 @@ final class LogInspection {
       to.found(
           new Item.Note(
               segment.part().log(),
-              "not read from offset "
+              "stopped reading at offset "
                   + cursor.baseOffset()
-                  + " on: the last "
+                  + ": all timestamps in the last "
                   + lateBytes
-                  + " bytes were all later than asked for"));
+                  + " bytes were after the requested time; --scan reads on"));
       return true;
     }
 

@@ -39,7 +39,7 @@ final class PartitionNotes {
     byOffset.forEach(
         (offset, indexes) ->
             notes.add(
-                "the log of the segment at "
+                "the .log file of the segment at offset "
                     + offset
                     + " is missing: there "
                     + (indexes.size() == 1 ? "is only its " : "are only its ")

@@ -145,7 +145,7 @@ public final class Intake {
       }
       List<Place> found = finder.in(shown);
       if (finder.hasGivenUp()) {
-        failures.add(path + ": holds too many directories to look through; give the log dirs");
+        failures.add(path + ": has too many directories to search; name the log dirs");
         put(GivenEntry.notUsed(path, "", true));
         return List.of();
       }
@@ -172,13 +172,13 @@ public final class Intake {
         found.size() == 1
                 && (found.get(0).path().equals(path) || SlimCopies.isOne(found.get(0).path()))
             ? ""
-            : "holds "
+            : "contains "
                 + found.stream()
                     .limit(12)
                     .map(place -> place.path().toString())
                     .collect(Collectors.joining(", "))
                 + (found.size() > 12 ? " and more" : "")
-                + (found.size() == 1 ? ", which is taken" : ", which are taken one by one");
+                + (found.size() == 1 ? ", which was used" : ", which were each used");
     Optional<GivenEntry> archive = GivenEntry.ofArchive(path, shown);
     if (what.isEmpty()) {
       return archive.orElse(GivenEntry.used(path));
@@ -286,11 +286,11 @@ public final class Intake {
     if (!taken.add(partition)) {
       return GivenEntry.notUsed(
           held.path(),
-          "a further copy of "
+          "another copy of "
               + partition
               + " ("
               + PartitionCopy.of(held.path(), partition).extent()
-              + "); the one beside it counts ("
+              + "); the one next to it was used ("
               + PartitionCopy.of(held.path().resolveSibling(partition.toString()), partition)
                   .extent()
               + ")",
@@ -305,11 +305,11 @@ public final class Intake {
     held.names().forEach(name -> names.add(name.toString()));
     return GivenEntry.notUsed(
         held.path(),
-        "holds segments, but "
+        "has segments, but "
             + (names.isEmpty()
-                ? "its name is not that of a partition directory, as foo-0"
+                ? "it is not named like a partition directory, such as foo-0"
                 : "may be " + String.join(" or ", names))
-            + "; give a copy that name",
+            + "; rename a copy of it to TOPIC-PARTITION",
         true);
   }
 

@@ -23,10 +23,10 @@ final class LogDirLeftover {
   static GivenEntry of(DirectoryEntry entry, Set<TopicPartition> held) {
     Optional<TopicPartition> partition = PartitionNames.proper(entry.name());
     if (entry.isBrokenLink()) {
-      return GivenEntry.notUsed(entry.path(), "a symbolic link that leads nowhere", true);
+      return GivenEntry.notUsed(entry.path(), "a broken symbolic link", true);
     }
     if (partition.isPresent()) {
-      return GivenEntry.notUsed(entry.path(), "a file, where a partition directory belongs", true);
+      return GivenEntry.notUsed(entry.path(), "expected a partition directory, found a file", true);
     }
     if (!entry.isDirectory()) {
       return file(entry, held);
@@ -44,13 +44,15 @@ final class LogDirLeftover {
         }
       }
       return inside.isEmpty()
-          ? GivenEntry.notUsed(entry.path(), "no directory that a broker puts there", false)
+          ? GivenEntry.notUsed(entry.path(), "not a directory that a broker creates", false)
           : GivenEntry.notUsed(
               entry.path(),
-              "holds " + String.join(", ", inside) + "; to look at that too, give it by itself",
+              "contains "
+                  + String.join(", ", inside)
+                  + "; to examine that too, pass it as an argument",
               true);
     } catch (IOException e) {
-      return GivenEntry.notUsed(entry.path(), "may not be read", true);
+      return GivenEntry.notUsed(entry.path(), "permission denied", true);
     }
   }
 
@@ -58,20 +60,20 @@ final class LogDirLeftover {
     if (LogFileName.parse(entry.name()).kind() == LogFileName.Kind.LOG) {
       return GivenEntry.notUsed(
           entry.path(),
-          "a segment beside the partition directories; put those of one partition into a directory"
-              + " of its name, as foo-0",
+          "a segment outside any partition directory; move a partition's segments into a"
+              + " directory named after it, such as foo-0",
           true);
     }
     if (!PlaceFinder.isNamedArchive(entry.name())) {
-      return GivenEntry.notUsed(entry.path(), "no file that a broker puts there", false);
+      return GivenEntry.notUsed(entry.path(), "not a file that a broker creates", false);
     }
     Set<TopicPartition> names = PartitionNames.in(entry.name());
     boolean isKnown = names.stream().anyMatch(held::contains);
     return GivenEntry.notUsed(
         entry.path(),
         isKnown
-            ? "an archive of a partition that lies beside it"
-            : "an archive; to look at that too, give it by itself",
+            ? "an archive of a partition whose directory is next to it"
+            : "an archive; to examine that too, pass it as an argument",
         !isKnown);
   }
 }

@@ -116,8 +116,10 @@ public final class PlaceFinder {
                 .anyMatch(withoutNumbers(entry.name())::equals);
     return GivenEntry.notUsed(
         entry.path(),
-        (isEmpty ? "is empty" : "holds no log dir and no partition directory")
-            + (isAccident ? "; if it is a broker's, see whether its mount or copy has failed" : ""),
+        (isEmpty ? "is empty" : "contains no log dir and no partition directory")
+            + (isAccident
+                ? "; if it should be a broker's, check whether the mount or the copy failed"
+                : ""),
         isAccident);
   }
 
@@ -138,8 +140,8 @@ public final class PlaceFinder {
             GivenEntry.notUsed(
                 entry.path(),
                 entry.isBrokenLink()
-                    ? "a symbolic link that leads nowhere"
-                    : "is named like an archive, and is none; copy it again",
+                    ? "a broken symbolic link"
+                    : "is named like an archive but is not one; copy it again",
                 true));
         return Optional.empty();
       }
@@ -147,7 +149,7 @@ public final class PlaceFinder {
       return Optional.of(ReadOnlyFile.list(entry.path()));
     } catch (AccessDeniedException e) {
       if (!entry.name().equals(LogDirLeftover.LOST_AND_FOUND)) {
-        unread.add(GivenEntry.notUsed(entry.path(), "may not be read", true));
+        unread.add(GivenEntry.notUsed(entry.path(), "permission denied", true));
       }
     } catch (IOException e) {
       unread.add(GivenEntry.notUsed(entry.path(), String.valueOf(e.getMessage()), true));

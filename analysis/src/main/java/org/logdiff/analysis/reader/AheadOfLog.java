@@ -140,7 +140,7 @@ final class AheadOfLog {
                         && report.transactions().listed().isEmpty())
         .map(
             end ->
-                "with leader epoch %d, which in the log ends before %d"
+                "with leader epoch %d, but in the log that epoch ends before offset %d"
                     .formatted(position.leaderEpoch(), end));
   }
 
@@ -178,11 +178,12 @@ final class AheadOfLog {
             List.of(
                 new Step(
                     Confidence.DERIVED,
-                    "consumers get only committed records, and the log no longer has those before that position",
+                    "consumers only get committed records, and the log no longer has the records before"
+                        + " that offset",
                     "section 6")))
         .assumptions(
             List.of(
-                "the offset came from reading, and was not set by hand",
+                "the group reached that offset by consuming, not by an offset reset",
                 byTime(position).isPresent()
                     ? "the clocks of the group coordinator and the controller agree"
                     : "the client commits the leader epoch of the last record that it read; some commit an older one"))

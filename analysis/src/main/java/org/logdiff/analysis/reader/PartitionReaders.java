@@ -180,7 +180,9 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             Standing.NOT_YET,
             null,
             group.last,
-            "to spare it, do not let " + records.finding().replica() + " lead")
+            "to keep it unaffected, do not let "
+                + records.finding().replica()
+                + " become the leader")
         : passage;
   }
 
@@ -218,7 +220,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             Standing.HELD_UP,
             replica.name(),
             findings,
-            "committed %s; on %s its lag is %d to the last stable offset %d, and %d to the high watermark"
+            "committed %s; on %s its lag is %d to the last stable offset (%d) and %d to the high watermark"
                 .formatted(
                     Passage.at(group.last),
                     replica.name(),

@@ -32,7 +32,7 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
     long earliestMs =
         Math.max(records.wrongFromMs(), before == null ? 0 : before.atMs() - FETCHED_AHEAD_MS);
     if (after.atMs() < records.wrongFromMs()) {
-      return new Passage(Standing.SPARED, before, after, "before " + replica + " went wrong");
+      return new Passage(Standing.SPARED, before, after, "before the fault on " + replica);
     }
     Set<Integer> possible = during(leaders, earliestMs, after.atMs());
     if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
@@ -45,16 +45,18 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
                       Standing.MAY_HAVE_READ,
                       before,
                       after,
-                      "broker %d led at about that time, and %s may have copied the fault from it"
-                          .formatted(source, replica)))
+                      replica
+                          + " may have copied the fault from the broker that was the leader at about that time"))
           .orElse(
-              new Passage(Standing.SPARED, before, after, replica + " did not lead in that time"));
+              new Passage(
+                  Standing.SPARED, before, after, replica + " was not the leader at that time"));
     }
     if (before != null
         && before.atMs() >= records.surelyWrongFromMs()
         && during(leaders, before.atMs(), after.atMs())
             .equals(Collections.singleton(records.nodeId()))) {
-      return new Passage(Standing.HAS_READ, before, after, replica + " led all that time");
+      return new Passage(
+          Standing.HAS_READ, before, after, replica + " was the leader all that time");
     }
     // A deleted value was once read rightly, and an idle group commits the same position again and
     // again.
@@ -68,17 +70,18 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
           Standing.HAS_READ,
           before,
           after,
-          "only a consumer that got the record at " + (after.offset() - 1) + " commits that");
+          "a consumer commits that offset only after it got the record at offset "
+              + (after.offset() - 1));
     }
     return new Passage(
         Standing.MAY_HAVE_READ,
         before,
         after,
         possible.isEmpty()
-            ? "no metadata log tells who was the leader"
+            ? "there is no metadata log to tell who was the leader"
             : before == null
-                ? "no earlier commit is left, and " + replica + " had led by then"
-                : replica + " led at about that time");
+                ? "no earlier commit is left, and " + replica + " had been the leader by then"
+                : replica + " was the leader at about that time");
   }
 
   /** Empty if unknown. */
@@ -109,6 +112,6 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
   }
 
   static String at(GroupPosition position) {
-    return position.offset() + " at " + Instant.ofEpochMilli(position.atMs());
+    return "offset " + position.offset() + " at " + Instant.ofEpochMilli(position.atMs());
   }
 }

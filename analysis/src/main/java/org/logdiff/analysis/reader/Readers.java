@@ -30,7 +30,8 @@ public final class Readers {
     if (logs.sizeBytes() > ALWAYS_READ_BYTES
         && reports.stream().allMatch(report -> report.findings().isEmpty())) {
       logs.skip(
-          "their logs have more than 16 MiB, and are then read only if a partition has a finding. A group that has committed beyond a log's end is not found");
+          "their logs are larger than 16 MiB and are only read when a partition has a finding,"
+              + " so a group that committed beyond a log end offset is not detected");
       return reports;
     }
     Map<String, PartitionReaders> readers = new HashMap<>();

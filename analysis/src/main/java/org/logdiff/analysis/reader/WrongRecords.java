@@ -99,11 +99,11 @@ record WrongRecords(
 
   String inWords() {
     return switch (finding.kind()) {
-          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> "the deleted value at ";
-          case LOST_ABORT_MARKER -> "the aborted records from ";
-          case LOST_COMMIT_MARKER -> "the committed records from ";
-          case UNEXPLAINED_LOSS -> "the missing records from ";
-          default -> "the transaction from ";
+          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> "the deleted value at offset ";
+          case LOST_ABORT_MARKER -> "the aborted records from offset ";
+          case LOST_COMMIT_MARKER -> "the committed records from offset ";
+          case UNEXPLAINED_LOSS -> "the missing records from offset ";
+          default -> "the transaction from offset ";
         }
         + firstOffset();
   }

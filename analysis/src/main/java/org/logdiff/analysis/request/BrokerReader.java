@@ -74,7 +74,7 @@ final class BrokerReader {
             + byNode.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + " of " + e.getKey())
                 .collect(Collectors.joining("; "))
-            + "; give the directories of different brokers apart");
+            + "; separate different brokers with spaces");
     return true;
   }
 
@@ -111,14 +111,13 @@ final class BrokerReader {
   }
 
   private static IOException vanished(Path path) {
-    return new IOException(path + ": has vanished");
+    return new IOException(path + ": has disappeared");
   }
 
   private LogDir logDir(String name, LogDirectory listing) {
     LogDir logDir = LogDir.read(listing, new SmallFiles(name, notes, failures));
     if (logDir.meta().isPresent() && logDir.meta().get().nodeId().isEmpty()) {
-      notes.add(
-          new NotExamined(name, MetaProperties.FILE_NAME, "does not say which node it is", false));
+      notes.add(new NotExamined(name, MetaProperties.FILE_NAME, "has no node id", false));
     }
     return logDir;
   }
@@ -130,8 +129,8 @@ final class BrokerReader {
     if (fileName == null || PartitionDirectoryName.parse(fileName.toString()).isEmpty()) {
       failures.add(
           path
-              + ": holds segments, but its name is not that of a partition directory, as foo-0;"
-              + " give a copy that name");
+              + ": has segments, but is not named like a partition directory, such as foo-0; rename"
+              + " a copy of it");
       return;
     }
     Path parent = absolute.getParent();
@@ -150,7 +149,7 @@ final class BrokerReader {
             .toList();
     return inside.isEmpty()
         ? ": no meta.properties and no partition directories"
-        : "; it looks like the parent of some: " + String.join(", ", inside);
+        : "; these directories in it look like log dirs: " + String.join(", ", inside);
   }
 
   static boolean isLogDir(Path directory) {

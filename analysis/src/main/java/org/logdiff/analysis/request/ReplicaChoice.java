@@ -49,7 +49,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     if (intake.brokers().size() != 1) {
       if (!intake.brokers().isEmpty()) {
         failures.add(
-            "holds directories of several brokers; give those of one: "
+            "contains directories of several brokers; choose one broker: "
                 + intake.brokers().stream()
                     .map(paths -> paths.get(0).toString())
                     .collect(Collectors.joining(", ")));
@@ -135,8 +135,8 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
           NearestNames.to(wanted, held.keySet().stream().map(Object::toString).toList());
       failures.add(
           wanted
-              + ": the directory holds no such partition"
-              + (nearest.isEmpty() ? "" : "; the nearest are " + String.join(", ", nearest)));
+              + ": no such partition in this directory"
+              + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
     }
     return partition;
   }
@@ -153,16 +153,16 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return Optional.of(candidates.get(0));
     }
     if (held.isEmpty()) {
-      failures.add(broker.name() + ": holds no partition");
+      failures.add(broker.name() + ": has no partitions");
     } else if (candidates.isEmpty()) {
       failures.add(
           broker.name()
-              + ": holds only internal topics; name a partition with --partition, as "
+              + ": has only internal topics; choose a partition with --partition, such as "
               + held.firstKey());
     } else {
       failures.add(
           broker.name()
-              + ": holds "
+              + ": has "
               + candidates.size()
               + " partitions; choose one with --partition: "
               + candidates.stream()
@@ -181,7 +181,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     }
     failures.add(
         partition
-            + ": there more than once: "
+            + ": found more than once: "
             + found.stream().map(s -> s.directory().toString()).collect(Collectors.joining(", "))
             + "; give only the one that the broker uses");
     return Optional.empty();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,7 +52,7 @@ public final class RequestResolver {
   private final boolean areNamedOneByOne;
   private final SortedMap<TopicPartition, ReplicaSource> lone = new TreeMap<>();
   private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
-  private final Set<Integer> nodeIds = new HashSet<>();
+  private final Map<Integer, String> namesByNodeId = new HashMap<>();
 
   /** Of all partitions. */
   public RequestResolver(List<List<Path>> given) {
@@ -92,8 +93,12 @@ public final class RequestResolver {
     return Collections.unmodifiableMap(logDirs);
   }
 
+  public Map<Integer, String> namesByNodeId() {
+    return Map.copyOf(namesByNodeId);
+  }
+
   public GivenBrokers given() {
-    return new GivenBrokers(Set.copyOf(nodeIds), areNamedOneByOne);
+    return new GivenBrokers(Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne);
   }
 
   /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
@@ -121,9 +126,9 @@ public final class RequestResolver {
             brokers
                     .get(0)
                     .nodeId()
-                    .map(id -> "all that was given is of one broker, node " + id)
-                    .orElse("all that was given is of one broker")
-                + "; a comparison needs two");
+                    .map(id -> "all directories belong to one broker (node id " + id + ")")
+                    .orElse("all directories belong to one broker")
+                + "; a comparison needs at least two");
       }
       return new TreeMap<>();
     }
@@ -218,8 +223,8 @@ public final class RequestResolver {
       notes.add(
           new NotExamined(
               broker.name(),
-              "taken together with " + known.name(),
-              "both are log dirs of node " + broker.nodeId().orElseThrow(),
+              "treated as one broker with " + known.name(),
+              "both log dirs have node id " + broker.nodeId().orElseThrow(),
               false));
       List<Broker.OwnLogDir> dirs = new ArrayList<>(known.logDirs());
       dirs.addAll(broker.logDirs());
@@ -249,9 +254,8 @@ public final class RequestResolver {
             + byCluster.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + " to cluster " + e.getKey())
                 .collect(Collectors.joining("; "))
-            + "; either some are of another cluster, or the cluster got a new id, as when its"
-            + " ZooKeeper or metadata was set up anew on old volumes; to compare them all the same:"
-            + " --ignore-ids");
+            + "; if the cluster got a new id, for example because its ZooKeeper or metadata was"
+            + " recreated on old volumes, compare them with --ignore-ids");
     return true;
   }
 
@@ -259,7 +263,7 @@ public final class RequestResolver {
     Map<TopicPartition, List<ReplicaSource>> own = new TreeMap<>();
     for (Broker.OwnLogDir dir : broker.logDirs()) {
       logDirs.putIfAbsent(dir.files().path(), broker.name());
-      broker.nodeId().ifPresent(nodeIds::add);
+      broker.nodeId().ifPresent(id -> namesByNodeId.putIfAbsent(id, broker.name()));
       for (PartitionDirectoryName name : dir.listing().partitions()) {
         add(own, broker, dir.files(), dir.files().path().resolve(name.name()), name);
       }
@@ -316,7 +320,7 @@ public final class RequestResolver {
             .toList();
     failures.add(
         first.name()
-            + ": holds "
+            + ": has "
             + first.partition()
             + " more than once: "
             + copies.stream().map(Object::toString).collect(Collectors.joining(", "))
@@ -341,16 +345,15 @@ public final class RequestResolver {
               broker.name(),
               directory.getFileName().toString(),
               switch (name.state()) {
-                    case FUTURE -> "a copy in the making, to move the replica to another log dir";
+                    case FUTURE -> "a future replica, still being copied from another log dir";
                     case DELETE -> "a replica that is about to be deleted";
-                    case STRAY -> "a replica that the cluster does not place on this broker";
+                    case STRAY -> "a stray replica: the cluster does not assign it to this broker";
                     case CURRENT -> "";
                   }
                   + " ("
                   + PartitionCopy.of(directory, name.partition()).extent()
-                  + "); only a directory named "
-                  + name.partition()
-                  + " counts",
+                  + "); the broker only uses a directory named "
+                  + name.partition(),
               false));
       return;
     }
@@ -382,8 +385,8 @@ public final class RequestResolver {
                             + ": "
                             + entry.path()
                             + (entry.isBrokenLink()
-                                ? ": a symbolic link that leads nowhere"
-                                : ": a file, where a partition directory belongs")));
+                                ? ": a broken symbolic link"
+                                : ": expected a partition directory, found a file")));
   }
 
   private SortedMap<TopicPartition, List<ReplicaSource>> select() {
@@ -396,8 +399,8 @@ public final class RequestResolver {
             NearestNames.to(wanted, sources.keySet().stream().map(Object::toString).toList());
         failures.add(
             wanted
-                + ": no directory holds such a partition"
-                + (nearest.isEmpty() ? "" : "; the nearest are " + String.join(", ", nearest)));
+                + ": no such partition in any of the directories"
+                + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
       } else {
         named.add(partition.get());
       }
@@ -410,7 +413,7 @@ public final class RequestResolver {
             sources.keySet().stream().map(TopicPartition::topic).distinct().toList();
         failures.add(
             selection.topicGlobs().get(i)
-                + ": no directory holds such a topic; the nearest are "
+                + ": no such topic in any of the directories; similar names: "
                 + String.join(", ", NearestNames.to(selection.topicGlobs().get(i), topics)));
       }
     }
@@ -460,14 +463,14 @@ public final class RequestResolver {
             selected.put(partition, found);
           } else if (isNamed) {
             failures.add(
-                partition + ": only " + found.get(0).name() + " holds it; nothing to compare");
+                partition + ": only " + found.get(0).name() + " has it; nothing to compare");
           } else {
             lone.put(partition, found.get(0));
             notes.add(
                 new NotExamined(
                     found.get(0).name(),
                     partition.toString(),
-                    "no other of the given directories holds it",
+                    "none of the other directories has it",
                     false));
           }
         });

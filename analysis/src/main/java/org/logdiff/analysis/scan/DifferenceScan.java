@@ -350,8 +350,8 @@ public final class DifferenceScan implements AlignmentListener {
                   r, span.file().path(), span.damage(), reachesEnd, span.expectedOffset()));
         }
       }
-      case OVERSIZED -> addUnread(cursor, "larger than is taken into memory");
-      case UNRECOGNISED -> addUnread(cursor, "a magic that is not known yet");
+      case OVERSIZED -> addUnread(cursor, "too large to load into memory");
+      case UNRECOGNISED -> addUnread(cursor, "an unknown magic byte");
       case PREALLOCATED, BATCH -> {}
     }
   }

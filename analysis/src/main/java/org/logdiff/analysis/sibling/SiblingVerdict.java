@@ -83,7 +83,7 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
   CoordinatorWord.Decision toDecision() {
     return new CoordinatorWord.Decision(
         marker().isCommit(),
-        "%s has the %s of this producer at %d, epoch %d, written at %s: %s"
+        "%s has this producer's %s at offset %d, epoch %d, written at %s: %s"
             .formatted(
                 own.get(0).partition(),
                 marker().kind(),
@@ -91,13 +91,14 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
                 marker().epoch(),
                 Instant.ofEpochMilli(marker().timestampMs()),
                 isProven
-                    ? "under protocol 2 that ends this transaction in all its partitions"
-                    : "it is the first after the data"),
+                    ? "with transaction.version=2 that marker ends this transaction in all its partitions"
+                    : "it is the first marker after the data"),
         isProven ? Confidence.DERIVED : Confidence.INFERRED,
         isProven
             ? List.of()
             : List.of(
-                "the data's timestamps are the times of sending, and no other transaction of the producer ended between"),
+                "the records' timestamps are their send times, and no other transaction of the"
+                    + " producer ended in between"),
         List.of(marker().exhibit()),
         OptionalLong.empty(),
         OptionalLong.empty());

@@ -80,7 +80,7 @@ public record SplitTransactions(
                             null,
                             part.firstOffset()),
                         loss.replica(),
-                        "a transaction holds in part only: %s %s, %s %s on %s"
+                        "the transaction is not atomic: %s %s, %s %s on %s"
                             .formatted(
                                 Words.some(answer.partitions(), MOST_NAMED),
                                 outcome(isCommit),

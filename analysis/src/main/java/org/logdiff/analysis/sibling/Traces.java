@@ -96,7 +96,7 @@ final class Traces {
         }
         walk.finish();
         if (!walk.isWhole()) {
-          note(log.broker, log.partition.toString(), "parts of it are damaged or have vanished");
+          note(log.broker, log.partition.toString(), "parts of it are damaged or have disappeared");
         }
       } catch (IOException e) {
         note(log.broker, log.partition.toString(), Unreadable.why(e));

@@ -262,8 +262,8 @@ public final class ReplicaView {
     private String trouble(SpanKind kind) {
       return switch (kind) {
         case DAMAGED -> "damage: " + batch.damage();
-        case OVERSIZED -> "a batch that is too large to be read";
-        default -> "a batch of an unknown magic";
+        case OVERSIZED -> "a batch that is too large to read";
+        default -> "a batch with an unknown magic byte";
       };
     }
 

@@ -677,12 +677,13 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       }
       if (end.producerEpoch() == epoch + 1 && protocols[producer].isProtocol2(epoch)) {
         return end.kind().get() == ProducerEvent.Kind.COMMIT
-            ? "a COMMIT one epoch above the data ends just that data"
-            : "the producer bumps its epoch at each end, and this ABORT is one above the data";
+            ? "a COMMIT whose producer epoch is one above the data's ends exactly that transaction"
+            : "the producer bumps its epoch with every transaction, and this ABORT's epoch is one"
+                + " above the data's";
       }
       return hidesEnd(lastOffset, end.offset())
           ? null
-          : "no offset between the data and the marker could hide another end";
+          : "no offset between the data and the marker could have held another marker";
     }
   }
 }

@@ -146,6 +146,6 @@ public final class GroupLogs {
   }
 
   private void note(String what, String why) {
-    notes.add(new NotExamined(null, "positions of groups in " + what, why, false));
+    notes.add(new NotExamined(null, "committed offsets in " + what, why, false));
   }
 }

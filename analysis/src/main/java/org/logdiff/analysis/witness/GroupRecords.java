@@ -71,7 +71,7 @@ final class GroupRecords implements RecordVisitor {
   @Override
   public boolean trouble(Path file, long position, String why) {
     if (firstTrouble == null) {
-      firstTrouble = file.getFileName() + " at position " + position + ": " + why;
+      firstTrouble = file.getFileName() + " at byte " + position + ": " + why;
     }
     return true;
   }
@@ -104,7 +104,7 @@ final class GroupRecords implements RecordVisitor {
     MessageValue.Struct key = fields(reading.key());
     MessageValue.Struct value = fields(reading.value());
     if (key == null || (value == null && record.hasValue())) {
-      trouble(batch.file().path(), batch.position(), "damaged, or of a later Kafka");
+      trouble(batch.file().path(), batch.position(), "damaged, or written by a newer Kafka");
       return;
     }
     Consumer<GroupPosition> sink =
@@ -159,6 +159,6 @@ final class GroupRecords implements RecordVisitor {
         batch.position(),
         batch.length(),
         record.offset(),
-        "the group's position");
+        "the group's committed offset");
   }
 }

@@ -126,13 +126,13 @@ final class MetadataReplay implements RecordVisitor {
     if (!isUnderstood || state.isFull()) {
       fallSilent(
           batch.file().path()
-              + " at position "
+              + " at byte "
               + batch.position()
               + ", offset "
               + record.offset()
               + (isUnderstood
                   ? ": more than " + MetadataState.CHANGE_LIMIT + " changes"
-                  : decoded.map(r -> ": of a newer version: " + r).orElse(": damaged")));
+                  : decoded.map(r -> ": written by a newer Kafka: " + r).orElse(": damaged")));
       return;
     }
     take(decoded.get().body(), point(batch, record));
@@ -177,7 +177,7 @@ final class MetadataReplay implements RecordVisitor {
 
   @Override
   public boolean trouble(Path file, long position, String why) {
-    fallSilent(file + " at position " + position + ": " + why);
+    fallSilent(file + " at byte " + position + ": " + why);
     return false;
   }
 

@@ -44,16 +44,16 @@ final class OutcomeJudge {
 
   private static final String SENDING_TIMES = "the application does not set its own timestamps";
   private static final String ONE_PROTOCOL =
-      "the producer did not change from the older transaction protocol to protocol 2 within this"
-          + " epoch";
+      "the producer did not switch to transaction.version=2 within this producer epoch";
   private static final String NO_LATE_BATCH =
-      "no batch arrived after its own end marker, which the older protocol allows without verification (KAFKA-14402)";
+      "no batch arrived after its own transaction marker, which can happen without"
+          + " transaction verification (KAFKA-14402)";
   private static final String END_GIVEN =
-      "no broker whose log dirs were not given has gone on with that partition of "
+      "no broker outside the given log dirs has later records in that partition of "
           + TransactionCoordinatorLog.TOPIC;
   private static final String NOT_REPLICATED =
-      "the coordinator's record was replicated: only one log dir has it, and it lies above every"
-          + " stored high watermark";
+      "the coordinator's record was replicated, although only one log dir has it and it is"
+          + " above every checkpointed high watermark";
 
   private final ProducerHistory history;
   private final short dataEpoch;

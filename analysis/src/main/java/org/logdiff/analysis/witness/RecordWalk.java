@@ -26,7 +26,7 @@ final class RecordWalk {
     for (SegmentFiles segment : segments) {
       Optional<ReadOnlyFile> log = segment.log().open();
       if (log.isEmpty()) {
-        if (!visitor.trouble(segment.log().path(), 0, "vanished while the log was read")) {
+        if (!visitor.trouble(segment.log().path(), 0, "disappeared while the log was being read")) {
           return;
         }
         continue;

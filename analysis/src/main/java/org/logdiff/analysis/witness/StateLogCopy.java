@@ -116,7 +116,7 @@ final class StateLogCopy implements RecordVisitor {
             .orElse(null);
     if (decoded instanceof TransactionLogRecord.State state && concerns(state)) {
       if (entries.size() == entryLimit) {
-        note(at(batch), "more than " + entryLimit + " entries; this one is not kept");
+        note(at(batch), "more than " + entryLimit + " entries; this one was skipped");
         return;
       }
       entries.add(entry(batch, record, state));
@@ -126,7 +126,7 @@ final class StateLogCopy implements RecordVisitor {
           at(batch),
           "record at offset "
               + record.offset()
-              + (decoded == null ? " is damaged" : " is of a newer version: " + decoded));
+              + (decoded == null ? " is damaged" : " was written by a newer Kafka: " + decoded));
       return;
     }
     readable.add(record.offset(), record.offset());
@@ -150,12 +150,12 @@ final class StateLogCopy implements RecordVisitor {
 
   @Override
   public boolean trouble(Path file, long position, String why) {
-    note(file + " at position " + position, why);
+    note(file + " at byte " + position, why);
     return true;
   }
 
   private static String at(SegmentCursor batch) {
-    return batch.file().path() + " at position " + batch.position();
+    return batch.file().path() + " at byte " + batch.position();
   }
 
   private void note(String what, String why) {

@@ -25,7 +25,7 @@ import org.logdiff.analysis.report.PartitionReport;
  * where a marker was lost in another way, none is named unless the picture fits it too.
  */
 class OldCleanerBugsTest {
-  private static final Pattern NAMED = Pattern.compile("the picture also fits (KAFKA-\\d+)");
+  private static final Pattern NAMED = Pattern.compile("the evidence also fits (KAFKA-\\d+)");
   private static final String ABORT_KEY = "\0\0\0\0";
   private static final String COMMIT_KEY = "\0\0\0\1";
   private static final TopicConfig SMALL_SEGMENTS = TopicConfig.standard().withSegmentBytes(100);

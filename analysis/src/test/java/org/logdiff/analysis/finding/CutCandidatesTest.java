@@ -57,7 +57,7 @@ class CutCandidatesTest {
     assertEquals(isCut ? 1 : 0, notes.size(), report.notExamined()::toString);
     assertTrue(notes.stream().noneMatch(NotExamined::leavesVerdictOpen));
     boolean isSaid =
-        finding.reasoning().stream().anyMatch(s -> s.statement().contains("stands for many gaps"));
+        finding.reasoning().stream().anyMatch(s -> s.statement().contains("covers many gaps"));
     assertEquals(isCut, isSaid);
     assertFalse(finding.candidateOffsets().isEmpty());
     assertTrue(finding.candidateOffsets().size() <= LISTED);

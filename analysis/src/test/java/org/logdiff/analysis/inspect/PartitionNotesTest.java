@@ -58,8 +58,8 @@ class PartitionNotesTest {
     };
     List<String> expected =
         List.of(
-            "the log of the segment at 5 is missing: there are only its .index, .timeindex",
-            "the log of the segment at 9 is missing: there is only its .txnindex");
+            "the .log file of the segment at offset 5 is missing: there are only its .index, .timeindex",
+            "the .log file of the segment at offset 9 is missing: there is only its .txnindex");
     assertEquals(expected, notes(false, files));
     assertEquals(expected, notes(true));
   }

@@ -116,7 +116,7 @@ class IntakeLawTest {
           entry.use() == Use.USED && entry.mayHideFault(), which + ": used and open " + entry);
       if (entry.use() == Use.NOT_USED && !entry.mayHideFault()) {
         assertTrue(
-            !holdsLogs(entry.path()) || entry.why().startsWith("a further copy of"),
+            !holdsLogs(entry.path()) || entry.why().startsWith("another copy of"),
             which + ": silent " + entry);
       }
     }

@@ -192,8 +192,7 @@ class IntakeTest {
                 new NotExamined(
                     null,
                     unknown.toString(),
-                    "holds segments, but its name is not that of a partition directory, as foo-0;"
-                        + " give a copy that name",
+                    "has segments, but it is not named like a partition directory, such as foo-0; rename a copy of it to TOPIC-PARTITION",
                     true)),
         () -> report.notExamined().toString());
   }

@@ -50,8 +50,7 @@ class SmallFilesTest {
     NotExamined note = noteOn(report, file);
     assertEquals("kafka3", note.replica());
     assertTrue(
-        note.why().startsWith("damaged: ") || note.why().equals("does not say which node it is"),
-        note.why());
+        note.why().startsWith("damaged: ") || note.why().equals("has no node id"), note.why());
   }
 
   @ParameterizedTest
@@ -68,9 +67,7 @@ class SmallFilesTest {
     Files.delete(file);
     Files.createSymbolicLink(file, Path.of("nothing"));
     ComparisonReport report = compare();
-    assertEquals(
-        List.of("kafka3: " + file + ": a symbolic link to something that is not there"),
-        report.failures());
+    assertEquals(List.of("kafka3: " + file + ": a broken symbolic link"), report.failures());
     assertLostTombstoneOfThree(report);
     assertTrue(noteOn(report, file).leavesVerdictOpen());
   }

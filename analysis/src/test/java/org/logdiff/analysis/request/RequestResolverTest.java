@@ -115,8 +115,7 @@ class RequestResolverTest {
         bad.resolve("partition.metadata"), "version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAFw");
     failsButGoesOn(
         bad
-            + ": holds segments, but its name is not that of a partition directory, as foo-0;"
-            + " give a copy that name",
+            + ": has segments, but is not named like a partition directory, such as foo-0; rename a copy of it",
         bad);
   }
 
@@ -133,7 +132,7 @@ class RequestResolverTest {
 
   @Test
   void onlyOneBroker() {
-    fails("all that was given is of one broker, node 1; a comparison needs two", one);
+    fails("all directories belong to one broker (node id 1); a comparison needs at least two", one);
   }
 
   @Test
@@ -152,13 +151,16 @@ class RequestResolverTest {
             .notes()
             .contains(
                 new NotExamined(
-                    "second", "taken together with kafka1", "both are log dirs of node 1", false)));
+                    "second",
+                    "treated as one broker with kafka1",
+                    "both log dirs have node id 1",
+                    false)));
     assertTrue(
         resolver
             .notes()
             .contains(
                 new NotExamined(
-                    "kafka1", "other-0", "no other of the given directories holds it", false)));
+                    "kafka1", "other-0", "none of the other directories has it", false)));
   }
 
   @Test
@@ -173,7 +175,7 @@ class RequestResolverTest {
             .failures()
             .get(0)
             .matches(
-                "kafka1: holds foo-0 more than once: .*kafka1/foo-0 .offsets 0 to 18, .*second/foo-0 .offsets 0 to 18, .* do not tell .*"),
+                "kafka1: has foo-0 more than once: .*kafka1/foo-0 .offsets 0 to 18, .*second/foo-0 .offsets 0 to 18, .* do not tell .*"),
         resolver.failures()::toString);
     assertEquals(2, resolved.get(TopicPartition.parse("foo-0").orElseThrow()).size());
   }
@@ -199,7 +201,7 @@ class RequestResolverTest {
                 + one
                 + " of node 1 of cluster \\S+; "
                 + two
-                + " of node 2 of cluster \\S+; give the directories of different brokers apart"),
+                + " of node 2 of cluster \\S+; separate different brokers with spaces"),
         failure);
   }
 
@@ -209,10 +211,10 @@ class RequestResolverTest {
     Path replica = three.resolve("foo-0");
     Files.move(replica, temporary.resolve("elsewhere"));
     Files.createSymbolicLink(replica, Path.of("foo-0"));
-    failsButGoesOn("kafka3: " + replica + ": a symbolic link that leads nowhere", three);
+    failsButGoesOn("kafka3: " + replica + ": a broken symbolic link", three);
     Files.delete(replica);
     Files.createFile(replica);
-    failsButGoesOn("kafka3: " + replica + ": a file, where a partition directory belongs", three);
+    failsButGoesOn("kafka3: " + replica + ": expected a partition directory, found a file", three);
   }
 
   @Test
@@ -234,7 +236,7 @@ class RequestResolverTest {
   void aReplicaOfADeletedTopicIsLeftAside() throws IOException {
     becomesAnotherTopic(two);
     leavesAside(
-        "of a topic that was deleted: its topic id is AAAAAAAAAAAAAAAAAAAAFw, now "
+        "belongs to a deleted topic: its topic id is AAAAAAAAAAAAAAAAAAAAFw, the current one is "
             + topicIdOf(one));
   }
 
@@ -244,8 +246,7 @@ class RequestResolverTest {
     Path meta = two.resolve("meta.properties");
     Files.writeString(meta, Files.readString(meta).replace("node.id=2", "node.id=9"));
     leavesAside(
-        "the cluster has it on nodes 1, 2, 3 now;"
-            + " to compare this one all the same, give a copy of the directory by itself");
+        "the partition is now assigned to brokers 1, 2, 3; to compare this replica anyway, pass a copy of its directory as an argument");
   }
 
   private void leavesAside(String why) {
@@ -263,7 +264,7 @@ class RequestResolverTest {
     ComparisonReport named =
         Comparison.run(request(each(one, two), List.of("foo-0"), List.of()), Progress.NONE);
     assertEquals(
-        List.of("foo-0: no other of the given directories holds it as the cluster has it now"),
+        List.of("foo-0: none of the other directories has the current replica of it"),
         named.failures());
   }
 
@@ -295,10 +296,9 @@ class RequestResolverTest {
     assertEquals(1, report.failures().size());
     String failure = report.failures().get(0);
     assertTrue(
-        failure.startsWith(
-            "foo-0: the directories hold different topics of that name: kafka1, kafka3 topic id "),
-        failure);
-    assertTrue(failure.contains("; kafka2 topic id AAAAAAAAAAAAAAAAAAAAFw; it was"), failure);
+        failure.startsWith("foo-0: the topic ids differ: kafka1, kafka3 topic id "), failure);
+    assertTrue(
+        failure.contains("; kafka2 topic id AAAAAAAAAAAAAAAAAAAAFw; the topic was"), failure);
     assertTrue(report.partitions().stream().noneMatch(p -> p.partition().equals("foo-0")));
     assertTrue(!report.partitions().isEmpty(), "other partitions are compared");
     assertEquals(Verdict.UNDETERMINED, report.verdict());
@@ -312,7 +312,8 @@ class RequestResolverTest {
     assertEquals(1, resolver.failures().size());
     String failure = resolver.failures().get(0);
     assertTrue(
-        failure.startsWith("fooo-0: no directory holds such a partition; the nearest are foo-0, "),
+        failure.startsWith(
+            "fooo-0: no such partition in any of the directories; similar names: foo-0, "),
         failure);
     assertEquals("[foo-0]", resolved.keySet().toString());
   }
@@ -325,7 +326,7 @@ class RequestResolverTest {
         resolver
             .failures()
             .get(0)
-            .startsWith("foo: no directory holds such a partition; the nearest are foo-0"));
+            .startsWith("foo: no such partition in any of the directories; similar names: foo-0"));
   }
 
   @Test
@@ -336,7 +337,7 @@ class RequestResolverTest {
     assertEquals("[foo-0]", resolved.keySet().toString());
     assertEquals(1, resolver.failures().size());
     assertTrue(
-        resolver.failures().get(0).startsWith("b*z: no directory holds such a topic; the nearest"));
+        resolver.failures().get(0).startsWith("b*z: no such topic in any of the directories;"));
   }
 
   @Test
@@ -354,7 +355,7 @@ class RequestResolverTest {
         one.resolve("solo-0").resolve("00000000000000000000.log"));
     RequestResolver resolver = resolverOf(request(each(one, two), List.of("solo-0"), List.of()));
     assertTrue(resolver.resolve().isEmpty());
-    assertEquals(List.of("solo-0: only kafka1 holds it; nothing to compare"), resolver.failures());
+    assertEquals(List.of("solo-0: only kafka1 has it; nothing to compare"), resolver.failures());
   }
 
   @Test

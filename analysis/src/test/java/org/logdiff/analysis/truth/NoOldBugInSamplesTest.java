@@ -25,7 +25,8 @@ class NoOldBugInSamplesTest {
           .flatMap(finding -> finding.reasoning().stream())
           .forEach(
               step ->
-                  assertFalse(step.statement().contains("the picture also fits"), step::statement));
+                  assertFalse(
+                      step.statement().contains("the evidence also fits"), step::statement));
     }
   }
 }

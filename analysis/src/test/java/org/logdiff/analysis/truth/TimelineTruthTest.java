@@ -31,7 +31,7 @@ class TimelineTruthTest {
   private static final Pattern WRITTEN =
       Pattern.compile("the .* at (\\d+) was written at (\\S+), by its timestamp");
   private static final Pattern AWAY =
-      Pattern.compile("node 2 was out of the ISR from (\\S+) to (\\S+), by .*");
+      Pattern.compile("kafka2 was out of the ISR from (\\S+) to (\\S+), by .*");
   private static final Pattern REMOVABLE =
       Pattern.compile("it could be removed from (\\S+) on at the earliest .*");
 

@@ -158,7 +158,7 @@ class TransactionCoordinatorLogTest {
     assertEquals(Optional.empty(), isCommit(witness, 0));
     assertEquals(4, witness.of(ID).size());
     assertEquals(2, witness.notes().size());
-    assertTrue(witness.notes().get(0).why().contains("newer version"));
+    assertTrue(witness.notes().get(0).why().contains("newer Kafka"));
   }
 
   @Test

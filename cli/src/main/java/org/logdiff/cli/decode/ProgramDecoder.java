@@ -75,7 +75,7 @@ public final class ProgramDecoder implements ValueDecoder, AutoCloseable {
             new ProcessBuilder("/bin/sh", "-c", command).redirectError(Redirect.INHERIT).start();
         feeder = Executors.newSingleThreadExecutor(ProgramDecoder::daemon);
       } else if (process.getInputStream().available() > 0) {
-        throw new IOException("it gave more than one line for a value");
+        throw new IOException("it printed more than one line for a value");
       }
       feeder.execute(() -> feed(process.getOutputStream(), value));
       return Optional.of(line(process.getInputStream()));
@@ -112,7 +112,7 @@ public final class ProgramDecoder implements ValueDecoder, AutoCloseable {
       if (isInTime && (out.available() > 0 || !process.isAlive())) {
         int b = out.read();
         if (b < 0) {
-          throw new IOException("it has ended");
+          throw new IOException("it has exited");
         } else if (b == '\n') {
           return line.toString(StandardCharsets.UTF_8);
         } else if (line.size() < LONGEST_LINE_BYTES) {
@@ -120,9 +120,9 @@ public final class ProgramDecoder implements ValueDecoder, AutoCloseable {
         }
       } else if (!isInTime) {
         throw new IOException(
-            "no whole line came for "
+            "no complete line came within "
                 + patienceMs
-                + " ms; it must give one for each that it gets, and not keep it in a buffer");
+                + " ms; it must print and flush one line for each line that it reads");
       } else {
         Thread.sleep(PAUSE_MS);
       }
@@ -133,7 +133,7 @@ public final class ProgramDecoder implements ValueDecoder, AutoCloseable {
   private String why(IOException e) {
     try {
       boolean hasEnded = process != null && process.waitFor(GRACE_MS, TimeUnit.MILLISECONDS);
-      return hasEnded ? "it has ended, with exit status " + process.exitValue() : e.getMessage();
+      return hasEnded ? "it has exited with status " + process.exitValue() : e.getMessage();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return e.getMessage();

@@ -43,14 +43,14 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
         return "will not write " + wanted.get() + ": " + reason;
       }
       if (Files.exists(target) && (!Files.isDirectory(target) || !isEmpty(target))) {
-        return "will not write " + wanted.get() + ": it is there already, and is not empty";
+        return "will not write " + wanted.get() + ": it already exists and is not empty";
       }
       if (!Files.isWritable(Files.exists(target) ? target : target.getParent())) {
-        return "cannot write " + wanted.get() + ": no permission";
+        return "cannot write " + wanted.get() + ": permission denied";
       }
       return null;
     } catch (InvalidPathException e) {
-      return "cannot write '" + wanted.get() + "': it is no path";
+      return "cannot write '" + wanted.get() + "': not a valid path";
     } catch (IOException e) {
       return "cannot write " + wanted.get() + ": " + OutputFile.reason(e);
     }

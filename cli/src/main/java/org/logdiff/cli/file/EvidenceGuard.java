@@ -75,7 +75,7 @@ public final class EvidenceGuard {
   String reasonForPartition(Path real) {
     for (Path directory : examined) {
       if (real.startsWith(directory)) {
-        return "it lies in " + directory + ", which is under examination";
+        return "it is inside " + directory + ", which is being examined";
       }
     }
     for (Path around = real; around != null; around = around.getParent()) {
@@ -87,6 +87,6 @@ public final class EvidenceGuard {
   }
 
   private static String inLogDir(Path directory) {
-    return "it lies in " + directory + ", which looks like a broker's";
+    return "it is inside " + directory + ", which looks like a broker's log dir";
   }
 }

@@ -19,7 +19,7 @@ public final class InputFile {
    */
   public static byte[] readAll(Path path, int limitBytes) throws IOException {
     if (Files.isDirectory(path)) {
-      throw new IOException("a directory, where a file belongs");
+      throw new IOException("expected a file, found a directory");
     }
     try (InputStream in = Files.newInputStream(path)) {
       byte[] bytes = in.readNBytes(limitBytes + 1);

@@ -28,7 +28,7 @@ public final class InputText {
   public static String read(Path path, int limitBytes) throws IOException {
     byte[] bytes = InputFile.readAll(path, limitBytes);
     if (startsWith(bytes, ZIP) || startsWith(bytes, RTF)) {
-      throw new IOException("a document of an office program; save it as plain text");
+      throw new IOException("an office document; save it as plain text");
     }
     return decoded(bytes);
   }
@@ -37,7 +37,7 @@ public final class InputText {
   static String decoded(byte[] bytes) throws IOException {
     String text = text(bytes);
     if (text.indexOf('\0') >= 0) {
-      throw new IOException("no plain text");
+      throw new IOException("not plain text");
     }
     // Letters and blanks of full width, as East Asian keyboards type them, become ordinary ones.
     return Normalizer.normalize(text, Normalizer.Form.NFKC)

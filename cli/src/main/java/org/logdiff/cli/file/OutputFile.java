@@ -40,7 +40,7 @@ public final class OutputFile {
     try {
       target = target();
     } catch (InvalidPathException e) {
-      return "cannot write '" + given + "': it is no path";
+      return "cannot write '" + given + "': not a valid path";
     } catch (IOException e) {
       return "cannot write " + given + ": " + reason(e);
     }
@@ -52,7 +52,7 @@ public final class OutputFile {
       return "will not write " + given + ": " + reason;
     }
     if (!Files.isWritable(Files.exists(target) ? target : target.getParent())) {
-      return "cannot write " + given + ": no permission";
+      return "cannot write " + given + ": permission denied";
     }
     return null;
   }

@@ -29,7 +29,8 @@ public final class TarZst implements ArchiveSink {
             out.write(bytes, from, length);
             sizeBytes += length;
             if (!isRead.getAsBoolean()) {
-              throw new IOException("the archive is cut short: its reader has gone");
+              throw new IOException(
+                  "the archive is incomplete: the program that was reading it has exited");
             }
           }
 

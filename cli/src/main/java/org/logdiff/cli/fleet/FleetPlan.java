@@ -32,7 +32,8 @@ public record FleetPlan(List<Bundle> bundles, List<String> ignored) {
     List<String> ignored = new ArrayList<>();
     DirectoryEntry root = ReadOnlyFile.describe(evidence);
     if (root == null || !root.isDirectory()) {
-      throw new IOException(evidence + ": is no directory; give the one that holds CLUSTER/BROKER");
+      throw new IOException(
+          evidence + ": not a directory; give the one that contains CLUSTER/BROKER");
     }
     for (DirectoryEntry entry : ReadOnlyFile.list(evidence)) {
       boolean isCluster =
@@ -42,7 +43,7 @@ public record FleetPlan(List<Bundle> bundles, List<String> ignored) {
       (isCluster ? clusters : ignored).add(entry.name());
     }
     if (clusters.isEmpty()) {
-      throw new IOException(evidence + ": holds no cluster; lay it out as CLUSTER/BROKER");
+      throw new IOException(evidence + ": contains no cluster; lay it out as CLUSTER/BROKER");
     }
     List<Bundle> bundles = planning.of(clusters);
     Map<String, Long> weights =

@@ -82,7 +82,8 @@ public final class FleetSummary {
   }
 
   FleetSummary(List<String> ignored) {
-    ignored.forEach(name -> list(notes, List.of("no cluster's folder or archive"), name));
+    ignored.forEach(
+        name -> list(notes, List.of("neither a cluster's folder nor an archive"), name));
   }
 
   void add(FleetRow cluster, List<FleetRow> partitions) {
@@ -183,7 +184,7 @@ public final class FleetSummary {
   /** Each failure with the clusters and partitions that have it. */
   public Map<String, List<String>> failures() {
     return verdicts.isEmpty() && failures.isEmpty()
-        ? Map.of("no partition is as --partition and --topic ask", List.of("all clusters"))
+        ? Map.of("no partition matches --partition and --topic", List.of("all clusters"))
         : failures;
   }
 

@@ -117,7 +117,7 @@ public final class FleetWorker {
     }
     if (Thread.currentThread().isInterrupted()) {
       throw new java.util.concurrent.CancellationException(
-          "interrupted: some partitions were passed over");
+          "interrupted: some partitions were skipped");
     }
   }
 }

@@ -33,7 +33,7 @@ public final class SelectionOptions {
       names = "--offsets",
       paramLabel = "A..B",
       converter = OffsetSpan.Converter.class,
-      description = "Only these offsets, both inclusive; A.., ..B and A are ranges too.")
+      description = "Only these offsets, both inclusive. A.., ..B and A also work.")
   private OffsetSpan offsets = new OffsetSpan(Long.MIN_VALUE, Long.MAX_VALUE);
 
   @Option(
@@ -41,13 +41,13 @@ public final class SelectionOptions {
       paramLabel = "A..B",
       converter = TimeSpan.Converter.class,
       description =
-          "Only timestamps from A to B: dates, times in UTC, or milliseconds. Reading ends when only"
-              + " later ones come for a while, and says so.")
+          "Only timestamps from A to B: dates, times in UTC, or epoch milliseconds. Stops"
+              + " reading once timestamps stay later than B; see --scan.")
   private TimeSpan time = new TimeSpan(Long.MIN_VALUE, Long.MAX_VALUE);
 
   @Option(
       names = "--scan",
-      description = "Read every batch, whatever indexes and the order of timestamps promise.")
+      description = "Read every batch, without relying on indexes or on the order of timestamps.")
   private boolean scan;
 
   @Option(
@@ -60,14 +60,14 @@ public final class SelectionOptions {
   @Option(
       names = "--producer",
       paramLabel = "ID[/EPOCH]",
-      description = "Only this producer id, and of it only this epoch.")
+      description = "Only this producer id, and optionally only this epoch.")
   private String producer;
 
   @Option(
       names = "--epoch",
       paramLabel = "N",
       description =
-          "With --producer only this epoch of the producer; without, the same as --leader-epoch.")
+          "With --producer: only this producer epoch. Otherwise the same as --leader-epoch.")
   private Integer epoch;
 
   @Option(
@@ -86,7 +86,7 @@ public final class SelectionOptions {
   @Option(
       names = "--grep",
       paramLabel = "REGEX",
-      description = "Only records with this in their decoded value.")
+      description = "Only records whose decoded value matches.")
   private String grep;
 
   @Option(
@@ -101,7 +101,7 @@ public final class SelectionOptions {
       description = "Only the last N entries of each partition or file.")
   private Long tail;
 
-  @Option(names = "--reverse", description = "The last ones first.")
+  @Option(names = "--reverse", description = "Show the last entries first.")
   private boolean reverse;
 
   @ArgGroup private DetailOptions detail;
@@ -134,7 +134,7 @@ public final class SelectionOptions {
    */
   public Selection selection(CommandLine command) {
     if (limit != null && tail != null) {
-      throw new ParameterException(command, "--limit and --tail: one of them, not both");
+      throw new ParameterException(command, "--limit cannot be combined with --tail");
     }
     Long most = tail == null ? limit : tail;
     if (most != null && most < 1) {
@@ -174,7 +174,7 @@ public final class SelectionOptions {
           command,
           "--epoch: --producer "
               + producer
-              + " names the producer's epoch already; for the leader's there is --leader-epoch");
+              + " already has a producer epoch; for the leader epoch use --leader-epoch");
     }
     return OptionalInt.of(Integer.parseInt(producerParts.group(2)));
   }
@@ -185,7 +185,7 @@ public final class SelectionOptions {
     }
     if (leaderEpoch != null) {
       throw new ParameterException(
-          command, "--epoch and --leader-epoch are the same without --producer: one of them");
+          command, "without --producer, --epoch means --leader-epoch; give only one of them");
     }
     return OptionalInt.of(epoch);
   }
@@ -197,7 +197,7 @@ public final class SelectionOptions {
     Matcher parts = PRODUCER.matcher(producer);
     if (!parts.matches()) {
       throw new ParameterException(
-          command, "--producer: '" + producer + "' is no producer id as in 1000 or 1000/3");
+          command, "--producer: '" + producer + "' is not a producer id such as 1000 or 1000/3");
     }
     return parts;
   }
@@ -215,7 +215,7 @@ public final class SelectionOptions {
       return Optional.ofNullable(grep).map(Pattern::compile);
     } catch (PatternSyntaxException e) {
       throw new ParameterException(
-          command, "--grep: '" + grep + "' is no regular expression: " + e.getDescription());
+          command, "--grep: '" + grep + "' is not a regular expression: " + e.getDescription());
     }
   }
 
@@ -232,7 +232,7 @@ public final class SelectionOptions {
                           command,
                           "--kind: '"
                               + word
-                              + "' is none of "
+                              + "' is not one of "
                               + Arrays.stream(RecordKind.values())
                                   .map(kind -> kind.name().toLowerCase(Locale.ROOT))
                                   .collect(Collectors.joining(", ")))));

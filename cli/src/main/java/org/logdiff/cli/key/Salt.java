@@ -43,7 +43,7 @@ public final class Salt {
     byte[] secret = InputFile.readAll(file, LONGEST_FILE_BYTES);
     if (secret.length < FEWEST_BYTES) {
       throw new IOException(
-          "%d bytes are no secret; make one of at least %d: head -c 32 /dev/urandom > FILE"
+          "%d bytes are too short for a secret; create one of at least %d: head -c 32 /dev/urandom > FILE"
               .formatted(secret.length, FEWEST_BYTES));
     }
     int last = secret[secret.length - 1];

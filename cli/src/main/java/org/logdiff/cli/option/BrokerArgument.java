@@ -22,12 +22,12 @@ public final class BrokerArgument {
 
   private static Path path(String text, String argument) {
     if (text.isEmpty()) {
-      throw new TypeConversionException("'" + argument + "' names an empty directory");
+      throw new TypeConversionException("'" + argument + "' contains an empty directory name");
     }
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new TypeConversionException("'" + argument + "' is no path: " + e.getReason());
+      throw new TypeConversionException("'" + argument + "' is not a valid path: " + e.getReason());
     }
   }
 }

@@ -10,7 +10,8 @@ public final class CapacityOptions extends ThreadsOption {
       defaultValue = MemoryBudget.AUTO,
       converter = MemoryBudget.class,
       description =
-          "How much memory tables outside the heap may take, as in 512m. Default: a quarter of what is free.")
+          "Off-heap memory for the tables of keys, such as 512m. Default: a quarter of the"
+              + " free memory.")
   private long memoryBytes;
 
   public long memoryBytes() {

@@ -22,10 +22,10 @@ public final class ConfigOption {
       names = {"-c", "--config"},
       paramLabel = "K=V",
       description =
-          "A setting of the topic or the brokers, as in cleanup.policy=compact or segment.ms=24h,"
-              + " or a file with some: server.properties, or what kafka-configs.sh or"
-              + " kafka-topics.sh --describe print, or KafkaTopic resources. Only K=V with a topic's"
-              + " key overrides the topic's own setting. May be repeated.")
+          "A topic or broker setting, such as cleanup.policy=compact or segment.ms=24h; or a"
+              + " file: server.properties, the output of kafka-configs.sh or kafka-topics.sh"
+              + " --describe, or KafkaTopic resources. Only K=V with a topic-level name overrides"
+              + " the topic's own setting. May be repeated.")
   private List<String> config = new ArrayList<>();
 
   /**

@@ -24,8 +24,7 @@ public final class EvidenceOptions {
       names = "--reveal",
       paramLabel = "HASH",
       description =
-          "Show the key behind a hash in a document; one that was made with --redact needs it here"
-              + " too.")
+          "Show the key that has this hash. If the hash was made with --redact, pass that too.")
   private String reveal;
 
   public boolean showsValues() {

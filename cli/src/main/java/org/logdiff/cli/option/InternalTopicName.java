@@ -16,7 +16,7 @@ public final class InternalTopicName implements ITypeConverter<InternalTopic> {
                 new TypeConversionException(
                     "'"
                         + text
-                        + "' is none of "
+                        + "' is not one of "
                         + Arrays.stream(InternalTopic.values())
                             .map(InternalTopic::topic)
                             .collect(Collectors.joining(", "))));

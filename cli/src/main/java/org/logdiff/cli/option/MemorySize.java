@@ -18,12 +18,12 @@ public final class MemorySize implements ITypeConverter<Long> {
   public Long convert(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (!size.matches()) {
-      throw new TypeConversionException("'" + text + "' is no size as in 512m or 2g");
+      throw new TypeConversionException("'" + text + "' is not a size such as 512m or 2g");
     }
     int shift = size.group(2).isEmpty() ? 0 : 10 * (UNITS.indexOf(size.group(2)) + 1);
     long count = Long.parseLong(size.group(1));
     if (count > Long.MAX_VALUE >> shift) {
-      throw new TypeConversionException("'" + text + "' is more than any machine has");
+      throw new TypeConversionException("'" + text + "' is too large");
     }
     if (count << shift < SMALLEST) {
       throw new TypeConversionException("'" + text + "' is less than 1m");

@@ -40,7 +40,7 @@ public final class Moment implements ITypeConverter<Instant> {
       throw new TypeConversionException(
           "'"
               + text
-              + "' is no time as in 2026-11-30, 2026-11-30T21:41:21.425Z or 1796074881425 (UTC)");
+              + "' is not a time such as 2026-11-30, 2026-11-30T21:41:21.425Z or 1796074881425 (UTC)");
     }
   }
 }

@@ -26,12 +26,12 @@ public record OffsetSpan(long first, long last) {
                 first.isEmpty() ? Long.MIN_VALUE : Long.parseLong(first),
                 last.isEmpty() ? Long.MAX_VALUE : Long.parseLong(last));
         if (span.first > span.last) {
-          throw new TypeConversionException("'" + text + "': its end is before its start");
+          throw new TypeConversionException("'" + text + "' ends before it starts");
         }
         return span;
       } catch (NumberFormatException e) {
         throw new TypeConversionException(
-            "'" + text + "' is no range of offsets as in 10..20, 10.., ..20 or 10");
+            "'" + text + "' is not a range of offsets such as 10..20, 10.., ..20 or 10");
       }
     }
   }

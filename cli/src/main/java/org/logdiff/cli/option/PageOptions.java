@@ -12,9 +12,7 @@ public final class PageOptions {
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description =
-          "Write a report for people as one HTML page, with pictures, that needs no network and no"
-              + " script.")
+      description = "Write the report as one self-contained HTML page; - is standard output.")
   private String report;
 
   @Option(

@@ -18,8 +18,8 @@ public final class ReadingOptions {
       paramLabel = "RATE",
       converter = MemorySize.class,
       description =
-          "Read at most so many bytes in a second, as in 100M, and past the page cache where the"
-              + " file system allows it: for machines on which a broker works.")
+          "For use next to a running broker: read at most RATE bytes per second, such as 100M,"
+              + " and bypass the page cache where the file system allows it.")
   private Long bytesPerSecond;
 
   /** Runs a command at the pace that its arguments ask for. */
@@ -33,7 +33,7 @@ public final class ReadingOptions {
       if (pace.filesThroughCache() > 0) {
         console.advise(
             IO_NICE
-                + ": files read through the page cache, since their file system knows no other way: "
+                + ": files read through the page cache, because their file system has no direct I/O: "
                 + pace.filesThroughCache());
       }
       return status;

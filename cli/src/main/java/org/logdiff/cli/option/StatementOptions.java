@@ -16,7 +16,8 @@ public final class StatementOptions {
 
   @Option(
       names = "--no-unclean-election",
-      description = "You know that there was no unclean leader election, and no leader lost data.")
+      description =
+          "State that there was no unclean leader election, and that no leader lost data.")
   private boolean hadNoUncleanElection;
 
   @Option(
@@ -24,9 +25,9 @@ public final class StatementOptions {
       paramLabel = "BROKER",
       split = ",",
       description =
-          "Names all brokers that were out of the ISR for delete.retention.ms or longer, or copied"
-              + " a replica anew: by node id or name, with times if known, as in 2 or"
-              + " 2=2026-11-30T21:00Z..2026-12-02T08:00Z; or none. May be repeated.")
+          "State all brokers that were out of the ISR for delete.retention.ms or longer, or"
+              + " that fetched a replica from scratch. Use node ids or names, with times if known:"
+              + " 2, 2=2026-11-30T21:00Z..2026-12-02T08:00Z, or none. May be repeated.")
   private List<String> away = new ArrayList<>();
 
   /**

@@ -9,7 +9,7 @@ public class ThreadsOption {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "How many threads work. Default: one for each processor.")
+      description = "The number of threads. Default: one per processor.")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   /**
@@ -17,7 +17,7 @@ public class ThreadsOption {
    */
   public int threads(CommandLine command) {
     if (threads < 1) {
-      throw new ParameterException(command, "--threads: " + threads + " is not at least 1");
+      throw new ParameterException(command, "--threads must be at least 1, not " + threads);
     }
     return threads;
   }

@@ -17,7 +17,7 @@ public record TimeSpan(long fromMs, long toMs) {
       int dots = text.indexOf("..");
       if (dots < 0) {
         throw new TypeConversionException(
-            "'" + text + "' is no range of times as in 2026-11-30T21:00..2026-11-30T22:00");
+            "'" + text + "' is not a time range such as 2026-11-30T21:00..2026-11-30T22:00");
       }
       String from = text.substring(0, dots);
       String to = text.substring(dots + 2);
@@ -26,7 +26,7 @@ public record TimeSpan(long fromMs, long toMs) {
               from.isEmpty() ? Long.MIN_VALUE : Moment.parse(from, false).toEpochMilli(),
               to.isEmpty() ? Long.MAX_VALUE : Moment.parse(to, true).toEpochMilli());
       if (span.fromMs > span.toMs) {
-        throw new TypeConversionException("'" + text + "': its end is before its start");
+        throw new TypeConversionException("'" + text + "' ends before it starts");
       }
       return span;
     }

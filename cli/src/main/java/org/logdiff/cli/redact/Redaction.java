@@ -8,12 +8,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -93,6 +96,10 @@ public final class Redaction {
       return names.in(path);
     } else if (value instanceof Finding finding) {
       return of(finding);
+    } else if (value instanceof PartitionReport partition) {
+      return of(partition);
+    } else if (value instanceof Assessment assessment) {
+      return assessment.with(this::of);
     } else if (value instanceof ReplicaSummary replica) {
       return of(replica);
     } else if (value instanceof KeyEvidence) {
@@ -107,8 +114,17 @@ public final class Redaction {
       Map<Object, Object> copy = new LinkedHashMap<>();
       map.forEach((key, each) -> copy.put(part(key), part(each)));
       return copy;
+    } else if (value instanceof Record record) {
+      return copy(record);
+    } else if (value == null
+        || value instanceof Number
+        || value instanceof Boolean
+        || value instanceof Enum<?>
+        || value instanceof OptionalInt
+        || value instanceof OptionalLong) {
+      return value;
     }
-    return value instanceof Record record ? copy(record) : value;
+    throw new IllegalStateException("cannot redact " + value.getClass());
   }
 
   private Object copy(Record record) {

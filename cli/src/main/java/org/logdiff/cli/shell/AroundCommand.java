@@ -21,7 +21,7 @@ final class AroundCommand extends ShowingCommand {
       names = "--rows",
       paramLabel = "N",
       defaultValue = "6",
-      description = "How many offsets above and below at which anything is. Default: 6.")
+      description = "How many entries to show before and after the offset. Default: 6.")
   private int rows;
 
   AroundCommand(Session session) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
       "  cd foo-0          the same partition on all brokers",
       "  cd kafka3         the same partition and offset on another broker",
       "  cd 16.log         a file; leading zeros may be left out",
-      "  cd ..             one up; cd alone: to the top"
+      "  cd ..             up one level; cd alone goes to the top"
     })
 final class CdCommand extends SessionCommand {
   @Parameters(arity = "0..1", paramLabel = "PLACE", description = "Where to go.")
@@ -33,7 +33,7 @@ final class CdCommand extends SessionCommand {
     session()
         .move(
             found.orElseThrow(
-                () -> new NotHere("there is no '" + place + "' here; ls shows what there is")));
+                () -> new NotHere("there is no '" + place + "' here; ls lists what there is")));
     return DONE;
   }
 }

@@ -49,7 +49,8 @@ final class Comparisons {
 
   private void compare(List<String> partitions) throws NotHere {
     if (session.holdings().brokers().size() < 2) {
-      throw new NotHere("only one broker's directories were given; a comparison needs two");
+      throw new NotHere(
+          "only one broker's directories were given; a comparison needs at least two");
     }
     ComparisonRequest request =
         new ComparisonRequest(

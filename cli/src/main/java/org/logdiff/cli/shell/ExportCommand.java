@@ -19,16 +19,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Writes what was found, seen and noted to a file.",
-      "The evidence of the last diff, as --json writes it, with the batches that you have seen,"
-          + " your marks and your notes. verify-evidence checks it."
+      "Writes the findings and your notes to a file.",
+      "Writes the JSON report of the last diff, plus the batches that you have looked at,"
+          + " your marks and your notes. verify-evidence can check it."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "export FILE")
 final class ExportCommand extends SessionCommand {
-  @Parameters(
-      paramLabel = "FILE",
-      description = "Must not lie below a directory under examination.")
+  @Parameters(paramLabel = "FILE", description = "Must be outside the log dirs.")
   private String file;
 
   private final LineRunner runner;

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  find marker --back",
-      "  find key order-17      also 0x and hex digits, or /a regular expression/",
+      "  find key order-17      also 0x and hex, a report's sha256:..., or /REGEX/",
     })
 final class FindCommand extends ShowingCommand {
   @Parameters(
@@ -39,7 +39,7 @@ final class FindCommand extends ShowingCommand {
       description = "tombstone, marker, gap, damage or key.")
   private String sought;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Which key.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "The key to find.")
   private String key;
 
   @Option(
@@ -55,7 +55,7 @@ final class FindCommand extends ShowingCommand {
   int run() throws NotHere, IOException {
     sought = NearMiss.of(sought, words()).orElse(sought);
     if (sought.equals("key") != (key != null)) {
-      throw problem(key == null ? "find key: which?" : "'" + key + "' is too much");
+      throw problem(key == null ? "find key needs a key" : "unexpected argument '" + key + "'");
     }
     long from = from();
     Steps steps = new Steps(session());
@@ -65,7 +65,7 @@ final class FindCommand extends ShowingCommand {
       case "key" -> key(steps, from);
       case "gap" -> gap(from);
       case "damage" -> damage(from);
-      default -> throw problem("'" + sought + "' is none of " + String.join(", ", words()));
+      default -> throw problem("'" + sought + "' is not one of " + String.join(", ", words()));
     };
   }
 

@@ -16,15 +16,15 @@ import picocli.CommandLine.Parameters;
     name = "finding",
     description = {
       "Shows a finding, and goes there.",
-      "To its partition, on all brokers, and to its offset. 'around', 'why', 'txn' and 'explain'"
-          + " then tell more."
+      "Moves to its partition and offset, on all brokers. Continue with 'around', 'why',"
+          + " 'txn' or 'explain'."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "finding FINDING")
 final class FindingCommand extends ShowingCommand {
   @Parameters(
       paramLabel = "FINDING",
-      description = "Its number in 'findings', or its id if that is one.")
+      description = "Its number in 'findings', or its id if only one finding has it.")
   private String which;
 
   FindingCommand(Session session) {
@@ -46,7 +46,7 @@ final class FindingCommand extends ShowingCommand {
       throw new NotHere(
           meant.isEmpty()
               ? "there is no finding " + which + "; findings lists " + all.size()
-              : meant.size() + " findings are " + which + "; give a number");
+              : meant.size() + " findings have the id " + which + "; give a number");
     }
     show(meant.get(0));
     return DONE;

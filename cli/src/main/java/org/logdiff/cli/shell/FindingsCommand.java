@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
     name = "findings",
     description = {
       "Lists what is wrong. Begin here.",
-      "The findings of the last diff, with numbers for 'finding'. If there was none, compares the"
-          + " partition you are at, or all."
+      "Numbers the findings of the last diff, for 'finding'. If no diff has run, it"
+          + " compares the current partition, or all of them."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "findings [WORD...]")
@@ -25,7 +25,7 @@ final class FindingsCommand extends SessionCommand {
       paramLabel = "WORD",
       arity = "0..*",
       description =
-          "Only findings whose line has all of these: a severity, an id, a broker, a topic.")
+          "Only findings whose line has all these words: a severity, an id, a broker, a topic.")
   private List<String> words = new ArrayList<>();
 
   FindingsCommand(Session session) {
@@ -55,7 +55,7 @@ final class FindingsCommand extends SessionCommand {
           (words.isEmpty() ? "no findings" : "no such findings")
               + "; verdict: "
               + FindingText.verdict(report.verdict())
-              + "; diff tells more");
+              + "; run diff for details");
     }
     listing.table(rows);
     if (!rows.isEmpty()) {

@@ -26,8 +26,8 @@ import picocli.CommandLine.TypeConversionException;
     footerHeading = "%nExamples:%n",
     footer = {
       "  goto 4711",
-      "  goto time 2026-11-30T21:41:21   the first record as late as that, in UTC",
-      "  goto mark here                  what was marked so, wherever it is"
+      "  goto time 2026-11-30T21:41:21   the first record at or after that time (UTC)",
+      "  goto mark here                  the place that was marked 'here'"
     })
 final class GotoCommand extends ShowingCommand {
   @Parameters(index = "0", paramLabel = "WHERE", description = "An offset, or one of these words.")
@@ -44,7 +44,10 @@ final class GotoCommand extends ShowingCommand {
   int run() throws NotHere, IOException {
     boolean takesMore = where.equals("time") || where.equals("mark");
     if (takesMore != (what != null)) {
-      throw problem(takesMore ? "goto " + where + " what?" : "'" + what + "' is too much");
+      throw problem(
+          takesMore
+              ? "goto " + where + " needs an argument"
+              : "unexpected argument '" + what + "'");
     }
     Steps steps = new Steps(session());
     return switch (where) {
@@ -61,7 +64,7 @@ final class GotoCommand extends ShowingCommand {
     try {
       long offset = Long.parseLong(where.replaceFirst("(?<=[0-9])(-|\\.\\.)[0-9]+$", ""));
       if (offset < 0) {
-        throw problem("'" + where + "' is no offset; they begin at 0");
+        throw problem("'" + where + "' is not an offset; offsets begin at 0");
       }
       return offset;
     } catch (NumberFormatException e) {
@@ -98,7 +101,7 @@ final class GotoCommand extends ShowingCommand {
     }
     return steps.go(
         steps.nearest(false, log -> log.fromTime(moment.toEpochMilli())),
-        "no record here is as late as " + moment);
+        "no record here is at or after " + moment);
   }
 
   private int mark(Steps steps) throws NotHere, IOException {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
     name = "hex",
     description = {
       "Shows the bytes at an offset, and their fields.",
-      "Those of the batch and of the record. The same as inspect with --offsets and --hex."
+      "Covers the batch and the record, like inspect with --offsets and --hex."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "hex [OFFSET]")

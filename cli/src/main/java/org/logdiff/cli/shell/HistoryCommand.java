@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 /** Lists what was typed. */
 @Command(
     name = "history",
-    description = {"Lists the last commands.", "Those of earlier sessions at a terminal too."},
+    description = {"Lists the last commands.", "Includes those of earlier interactive sessions."},
     synopsisHeading = "Usage: ",
     customSynopsis = "history [N]")
 final class HistoryCommand extends SessionCommand {

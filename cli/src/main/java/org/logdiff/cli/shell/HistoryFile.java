@@ -36,7 +36,7 @@ final class HistoryFile {
       Path state = directory.get();
       String objection = guard.objection(state);
       if (objection != null) {
-        console.complain("history is not kept: " + objection);
+        console.complain("history is not saved: " + objection);
         return Optional.empty();
       }
       Files.createDirectories(state, permissions("rwx------"));
@@ -46,7 +46,7 @@ final class HistoryFile {
       }
       return Files.isWritable(file) ? Optional.of(file) : Optional.empty();
     } catch (IOException e) {
-      console.complain("history is not kept: " + OutputFile.reason(e));
+      console.complain("history is not saved: " + OutputFile.reason(e));
       return Optional.empty();
     }
   }

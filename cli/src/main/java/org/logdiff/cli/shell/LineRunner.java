@@ -88,7 +88,7 @@ final class LineRunner {
 
   private String unknown(String name) {
     if (name.matches("[0-9]+")) {
-      return "'%s' is no command; 'goto %s' goes to that offset".formatted(name, name);
+      return "'%s' is not a command; 'goto %s' goes to that offset".formatted(name, name);
     }
     List<String> similar = tree.similar(name);
     return "there is no command '"

@@ -9,14 +9,11 @@ import picocli.CommandLine.Parameters;
 /** Names a place, to come back to it. */
 @Command(
     name = "mark",
-    description = {
-      "Names the place where you are, for 'goto mark'.",
-      "Without a name, lists marks."
-    },
+    description = {"Names the current place, for 'goto mark'.", "Without a name, lists marks."},
     synopsisHeading = "Usage: ",
     customSynopsis = "mark [NAME]")
 final class MarkCommand extends SessionCommand {
-  @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name of your own.")
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name for the mark.")
   private String name;
 
   MarkCommand(Session session) {

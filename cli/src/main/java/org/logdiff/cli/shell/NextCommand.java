@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
     name = "next",
     description = {
       "Goes to the next record.",
-      "Or to the next batch without records. On all brokers of a partition, to the next offset at"
-          + " which any of them has something."
+      "An empty batch counts too. On all brokers of a partition, goes to the next offset"
+          + " that any of them has."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "next")

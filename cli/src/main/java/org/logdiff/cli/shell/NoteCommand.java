@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "note",
     description = {
-      "Notes what you write, for 'export'.",
-      "With the place where you are. Without words, lists notes."
+      "Saves a note, for 'export'.",
+      "The note records the current place. Without text, lists the notes."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "note [WORD...]")
 final class NoteCommand extends SessionCommand {
-  @Parameters(arity = "0..*", paramLabel = "WORD", description = "What you want to keep.")
+  @Parameters(arity = "0..*", paramLabel = "WORD", description = "The text of the note.")
   private List<String> words = new ArrayList<>();
 
   NoteCommand(Session session) {

@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "prev",
     description = {
-      "Goes to the record before.",
-      "Without an offset, to the last one. On all brokers of a partition, to the offset before at"
-          + " which any of them has something."
+      "Goes to the previous record.",
+      "Without a current offset, goes to the last record. On all brokers of a partition,"
+          + " goes to the previous offset that any of them has."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "prev")

@@ -173,7 +173,7 @@ final class Session {
   List<HeldReplica> replicas() throws NotHere {
     List<HeldReplica> meant = holdings.at(position);
     if (meant.isEmpty()) {
-      throw new NotHere("no partition is chosen; cd to one, as in: cd " + anyPartition());
+      throw new NotHere("no partition is selected; cd to one, for example: cd " + anyPartition());
     }
     return meant;
   }
@@ -187,7 +187,7 @@ final class Session {
     List<HeldReplica> meant = replicas();
     if (meant.size() > 1) {
       throw new NotHere(
-          "this is %s on all brokers; cd to one, as in: cd %s"
+          "this is %s on all brokers; cd to one of them, for example: cd %s"
               .formatted(meant.get(0).partition(), meant.get(0).broker()));
     }
     return meant.get(0);
@@ -212,7 +212,7 @@ final class Session {
     }
     OptionalLong here = position.offset();
     return here.orElseThrow(
-        () -> new NotHere("no offset is chosen; give one, or go to one, as in: goto 0"));
+        () -> new NotHere("no offset is selected; give one, or go to one, for example: goto 0"));
   }
 
   /** What is read of a replica: the file that was entered, if there is one, else its directory. */

@@ -45,7 +45,7 @@ public final class ShellStart {
     holdings.held().failures().forEach(process::complain);
     if (holdings.held().replicas().isEmpty()) {
       if (holdings.held().failures().isEmpty()) {
-        process.complain("the directories hold no partition");
+        process.complain("the directories contain no partition");
       }
       return SessionCommand.NOT_DONE;
     }
@@ -101,7 +101,7 @@ public final class ShellStart {
     int brokers = session.holdings().brokers().size();
     int partitions = session.holdings().partitions().size();
     session.say(
-        "%s, %s. '%s' says what is wrong; 'help' tells the rest."
+        "%s, %s. '%s' shows what is wrong; 'help' lists all commands."
             .formatted(
                 Phrases.count(brokers, "broker", "brokers"),
                 Phrases.count(partitions, "partition", "partitions"),

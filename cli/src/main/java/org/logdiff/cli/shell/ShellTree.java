@@ -23,8 +23,8 @@ final class ShellTree {
       commandListHeading = "%nCommands:%n",
       footerHeading = "%n",
       footer = {
-        "A command that names no directory is about those of the session, or about",
-        "where you are. ';' separates commands, '#' begins a remark, TAB completes.",
+        "A command without a directory uses those of the session, or the current",
+        "place. ';' separates commands, '#' begins a comment, TAB completes.",
         "Ctrl-C stops a command, Ctrl-D leaves."
       })
   private static final class Root {}

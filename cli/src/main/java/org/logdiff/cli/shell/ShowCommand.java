@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description = {
       "Shows the batch or the record at an offset.",
-      "On each broker that the place means. The same as inspect with --offsets."
+      "Does so for each broker at the current place, like inspect with --offsets."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "show batch | record [OFFSET]")

@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** A command of the shell that shows records, and so can show their keys. */
 abstract class ShowingCommand extends SessionCommand {
-  @Option(names = "--show-keys", description = "Show keys themselves, this time.")
+  @Option(names = "--show-keys", description = "Show keys, for this command only.")
   private boolean showsKeys;
 
   ShowingCommand(Session session) {

@@ -84,9 +84,11 @@ final class Steps {
       return replica.broker() + " cannot be read";
     }
     return replica.broker()
-        + " has nothing at "
+        + " has nothing at offset "
         + offset
-        + before.map(entry -> "; before it " + entry.lastOffset()).orElse("; nothing before it")
-        + after.map(entry -> ", after it " + entry.offset()).orElse(", nothing after it");
+        + before
+            .map(entry -> "; the previous offset is " + entry.lastOffset())
+            .orElse("; nothing before it")
+        + after.map(entry -> ", the next is " + entry.offset()).orElse(", nothing after it");
   }
 }

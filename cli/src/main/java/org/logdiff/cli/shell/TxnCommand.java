@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
     name = "txn",
     description = {
       "Shows the transaction that an offset belongs to.",
-      "By its data or its end marker, on each replica. Reads the whole log of each, as txns does."
+      "The offset may be data or a transaction marker. Reads each replica's whole log, as"
+          + " txns does."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "txn [OFFSET]")
@@ -46,9 +47,9 @@ final class TxnCommand extends SessionCommand {
         new Steps(session())
             .nearest(false, log -> log.at(asked))
             .map(Steps.Found::entry)
-            .orElseThrow(() -> new NotHere("nothing is at " + asked + " here"));
+            .orElseThrow(() -> new NotHere("there is nothing at offset " + asked + " here"));
     if (!entry.header().isTransactional()) {
-      throw new NotHere("what is at " + asked + " belongs to no transaction");
+      throw new NotHere("offset " + asked + " is not part of a transaction");
     }
     TransactionFilter filter =
         new TransactionFilter(false, false, OptionalLong.of(entry.header().producerId()));

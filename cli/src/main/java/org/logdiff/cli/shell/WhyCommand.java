@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     description = {
-      "Says why an offset is there or gone, on each replica.",
-      "By the rules of the cleaner, as 'clean --explain' does, and by what the comparison found."
-          + " Reads the whole log of each."
+      "Explains why an offset is present or gone, on each replica.",
+      "Applies the cleaner's rules, as 'clean --explain' does, and adds the comparison's"
+          + " findings. Reads each replica's whole log."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "why [OFFSET]")

@@ -125,7 +125,7 @@ public final class InspectionText implements ItemRenderer {
     } else if (item instanceof Item.Batch found) {
       logLines.batch(found);
     } else if (item instanceof Item.BatchTrouble found) {
-      page.item(ENTRY_INDENT, "! ", "the batch cannot be read on: " + found.trouble());
+      page.item(ENTRY_INDENT, "! ", "the rest of the batch cannot be read: " + found.trouble());
     } else if (item instanceof Item.Damaged found) {
       damaged(found.damage());
       hex.render(found.layout(), style.showsKeys(), style.showsValues());
@@ -190,7 +190,7 @@ public final class InspectionText implements ItemRenderer {
     listed(
         name(item.file()),
         size(item.kind().words(), item.sizeBytes())
-            + (item.isByContent() ? ", by its content" : ""));
+            + (item.isByContent() ? ", recognised by its content" : ""));
     isInFile = true;
   }
 

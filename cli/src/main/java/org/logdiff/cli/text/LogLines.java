@@ -183,11 +183,11 @@ final class LogLines {
       summary.add(
           explained.transactionFirstOffset().isPresent()
               ? "ends the transaction from " + explained.transactionFirstOffset().getAsLong()
-              : "ends no transaction that is there");
+              : "its transaction has no data left in this log");
     } else if (explained.outcome() != Explained.Outcome.NONE) {
       String end =
           explained.transactionEndOffset().isPresent()
-              ? " by " + explained.transactionEndOffset().getAsLong()
+              ? " by the marker at " + explained.transactionEndOffset().getAsLong()
               : "";
       summary.add(
           Phrases.name(explained.outcome())
@@ -197,7 +197,7 @@ final class LogLines {
               + ")");
     }
     if (explained.supersededBy().isPresent()) {
-      summary.add("superseded by " + explained.supersededBy().getAsLong());
+      summary.add("superseded by offset " + explained.supersededBy().getAsLong());
     }
   }
 

@@ -58,7 +58,7 @@ public final class NeighbourhoodText {
     }
     if (isNarrow) {
       page.heading(
-          0, Style.FAINT, "| there, _ not there, X differs from another, ? unreadable, . outside");
+          0, Style.FAINT, "| present, _ absent, X differs, ? unreadable, . outside the log");
     }
     for (Neighbourhood.Unread unread : found.damage()) {
       page.item(0, "! ", unread.replica() + ": " + damage(unread.item()));

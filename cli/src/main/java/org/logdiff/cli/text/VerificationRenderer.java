@@ -20,7 +20,7 @@ public final class VerificationRenderer {
 
   public void render(Verification verification, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
-    list(page, "Does not hold", verification.problems());
+    list(page, "Failed", verification.problems());
     list(page, "Not checked", verification.notChecked());
     list(
         page,
@@ -31,15 +31,15 @@ public final class VerificationRenderer {
     page.heading(
         0,
         holds ? Style.GOOD : Style.BAD,
-        holds ? "The evidence holds." : "The evidence does not hold.");
+        holds ? "The report is verified." : "The report failed verification.");
     page.paragraph(
         2,
-        Phrases.count(verification.exhibits(), "exhibit", "exhibits")
+        Phrases.count(verification.exhibits(), "location", "locations")
             + ": "
             + verification.exhibitsInDocument()
-            + " checked by their bytes in the document, "
+            + " verified against the report's bytes, "
             + verification.exhibitsInFiles()
-            + " in the files.");
+            + " against the files.");
     if (verification.files() > 0) {
       page.paragraph(
           2, of(verification.filesInManifest(), verification.files(), "file") + " by SHA-256.");
@@ -47,7 +47,8 @@ public final class VerificationRenderer {
     page.paragraph(
         2,
         verification.findingsReproduced() == null
-            ? "The replicas were not compared again: that takes the directories of two brokers."
+            ? "The replicas were not compared again: that needs the directories of at least two"
+                + " brokers."
             : of(verification.findingsReproduced(), verification.findings(), "finding")
                 + " found again by comparing the replicas.");
   }

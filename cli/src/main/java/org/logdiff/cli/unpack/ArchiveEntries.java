@@ -72,7 +72,7 @@ final class ArchiveEntries {
     }
     Optional<Path> target = target(root, entry.getName());
     if (target.isEmpty()) {
-      refuse(entry, "leads outside of the archive");
+      refuse(entry, "points outside the archive");
       return;
     }
     if (entry.isDirectory()) {
@@ -133,8 +133,6 @@ final class ArchiveEntries {
         trouble,
         appleDoubles == 0
             ? List.of()
-            : List.of(
-                "the files ._NAME that macOS adds to an archive (AppleDouble) were left aside: "
-                    + appleDoubles));
+            : List.of("macOS metadata files (._NAME, AppleDouble) were skipped: " + appleDoubles));
   }
 }

@@ -22,7 +22,7 @@ final class Members extends InputStream {
     private static final long serialVersionUID = 1;
 
     NoMemberException() {
-      super("other data follows its end");
+      super("there is extra data after its end");
     }
   }
 

@@ -126,7 +126,7 @@ final class TemporaryPlace {
         leftBytes < 0
             ? "does not fit: "
                 + folder
-                + " is too full, since only half of what is free there is taken; make room, or set"
+                + " is too full (logdiff uses at most half of the free space); make room, or set"
                 + " TMPDIR to a larger disk"
             : "unpacks to more than 1 TiB; unpack it yourself, and give the directory");
   }

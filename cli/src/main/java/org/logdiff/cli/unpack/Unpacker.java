@@ -100,7 +100,7 @@ public final class Unpacker implements StandIns.Unpacking {
       throws IOException {
     if (packing == Packing.OTHER || layer > MOST_LAYERS) {
       throw new RefusedException(
-          "is packed in a way that is not read here; unpack it and give the directory");
+          "uses an unsupported archive format; unpack it and give the directory");
     }
     switch (packing) {
       case TAR -> {
@@ -152,9 +152,9 @@ public final class Unpacker implements StandIns.Unpacking {
       throw new RefusedException(
           is
               + (Arrays.equals(start, new byte[start.length]) // a tar of no file is zeros
-                  ? "is empty; the command that was to write it has probably failed"
-                  : "is not packed as its name says; it may be an error message, or be damaged"
-                      + " or cut short at its start")
+                  ? "is empty; the command that wrote it probably failed"
+                  : "is not the kind of archive that its name says; it may contain an error message, or"
+                      + " its beginning may be damaged")
               + "; copy it again");
     }
     return Packing.NONE;
@@ -170,7 +170,7 @@ public final class Unpacker implements StandIns.Unpacking {
   private static IOException damaged(Exception e) {
     String reason = e instanceof IOException io ? OutputFile.reason(io) : e.toString();
     return new IOException(
-        "the archive is damaged or cut short ("
+        "the archive is damaged or truncated ("
             + (e instanceof EOFException ? "it ends too early" : reason)
             + "), so nothing in it was examined; that says nothing about the broker: copy it again",
         e);

@@ -54,7 +54,8 @@ final class VerifiedTar extends TarArchiveInputStream {
         bytes++;
         others += next != 0 || others > 0 ? 1 : 0;
         if (others > 2 * Packing.TAR_RECORD_BYTES) {
-          throw new IOException("it goes on behind an end mark, as when archives were joined");
+          throw new IOException(
+              "there is data after its end-of-archive mark, as when archives were concatenated");
         }
       }
     } catch (IOException e) {

@@ -42,7 +42,7 @@ final class VerifiedZip implements Closeable {
       zip = ZipFile.builder().setSeekableByteChannel(channel).get();
     } catch (IOException e) {
       channel.close();
-      throw new IOException("the list of its files, at its end, cannot be read", e);
+      throw new IOException("its central directory cannot be read", e);
     }
   }
 
@@ -59,15 +59,14 @@ final class VerifiedZip implements Closeable {
       }
       if (!zip.canReadEntryData(entry)) {
         throw new RefusedException(
-            "is encrypted, or packed in a way that is not read here; unpack it and give the"
-                + " directory");
+            "is encrypted, or uses an unsupported compression; unpack it and give the directory");
       }
     }
     return entries;
   }
 
   private static IOException misfit() {
-    return new IOException("the list of its files, at its end, does not fit its content");
+    return new IOException("its central directory does not match its content");
   }
 
   private boolean hasItsName(ZipArchiveEntry entry) throws IOException {

@@ -44,7 +44,7 @@ final class DocumentCheck {
     if (hasError && verdict.equals("consistent")) {
       problem(
           Place.root(document),
-          "the verdict is consistent, and there is a finding of severity error");
+          "the verdict is consistent, but there is a finding of severity error");
     }
   }
 
@@ -54,7 +54,7 @@ final class DocumentCheck {
             .filter(k -> k.id().equals(finding.text("id")))
             .findFirst();
     if (kind.isEmpty()) {
-      problem(finding, "this version knows no finding '" + finding.text("id") + "'");
+      problem(finding, "this version does not know the finding '" + finding.text("id") + "'");
     } else if (!Names.of(kind.get().severity()).equals(finding.text("severity"))) {
       problem(finding, "its severity is not that of " + kind.get().id());
     }
@@ -91,10 +91,10 @@ final class DocumentCheck {
     }
     int before = problems.size();
     if (bytes.length != exhibit.node().path("length").longValue()) {
-      problem(exhibit, "it has " + bytes.length + " bytes, not the length that it gives");
+      problem(exhibit, "it has " + bytes.length + " bytes, which differs from its stated length");
     }
     if (!digest.of(bytes).equals(exhibit.text("sha256"))) {
-      problem(exhibit, "the SHA-256 of its bytes is another one");
+      problem(exhibit, "the SHA-256 of its bytes does not match");
     }
     if (exhibit.node().hasNonNull("header")) {
       header(exhibit, bytes);
@@ -104,16 +104,16 @@ final class DocumentCheck {
 
   private void header(Place exhibit, byte[] bytes) {
     if (bytes.length < RecordBatchHeader.SIZE_BYTES) {
-      problem(exhibit, "its bytes are too few for a batch");
+      problem(exhibit, "it has too few bytes for a batch");
       return;
     }
     RecordBatchHeader header = RecordBatchHeader.read(bytes, 0);
     HeaderFields.differing(header, exhibit.node().path("header"))
-        .forEach(field -> problem(exhibit, "the bytes give another " + field + " than the header"));
+        .forEach(field -> problem(exhibit, field + " in its bytes differs from the stated header"));
     if (header.sizeBytes() == bytes.length && BatchChecksum.of(bytes) != header.crc()) {
       problem(
           exhibit,
-          "the checksum of the batch does not hold: stored "
+          "the batch's checksum does not match: stored "
               + HexFormat.of().toHexDigits((int) header.crc()));
     }
   }

@@ -127,8 +127,8 @@ final class FilesCheck {
               place.pointer(),
               found.get(0)
                   + (isWhole
-                      ? " is not as the document says"
-                      : " holds other bytes at position " + position)));
+                      ? " does not match the report"
+                      : " has different bytes at position " + position)));
     }
     return false;
   }

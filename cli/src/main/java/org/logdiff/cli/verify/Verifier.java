@@ -68,7 +68,9 @@ public final class Verifier {
       inside.check(document);
       if (isSealed && !directories.isEmpty()) {
         notChecked.add(
-            new Problem("/isRedacted", "the files: that takes the salt; give it by --redact FILE"));
+            new Problem(
+                "/isRedacted",
+                "the files: the report is redacted, so pass its secret with --redact FILE"));
       }
       if (!isSealed && !directories.isEmpty()) {
         outside.check(document);
@@ -77,7 +79,7 @@ public final class Verifier {
         reproduced = reproduce(comparison.apply(partitions().stream().map(plain).toList()));
       }
     } else {
-      notChecked.add(new Problem("", "nothing but its shape, which is wrong"));
+      notChecked.add(new Problem("", "the content, because the report does not match its schema"));
     }
     problems.addAll(inside.problems());
     problems.addAll(outside.problems());
@@ -112,13 +114,12 @@ public final class Verifier {
         } else {
           differences.add(
               new Problem(
-                  finding.pointer(), "comparing again does not give " + finding.text("id")));
+                  finding.pointer(), "comparing again does not find " + finding.text("id")));
         }
       }
     }
     if (!found.isEmpty() && !isCutShort()) {
-      differences.add(
-          new Problem("", "comparing again gives findings that are not in the document: " + found));
+      differences.add(new Problem("", "comparing again finds what is not in the report: " + found));
     }
     return reproduced;
   }

@@ -45,13 +45,13 @@ class ProgramDecoderTest {
     "cat /dev/zero",
   })
   void oneThatGivesNoLineIsGivenUp(String command) {
-    isGivenUp(command, SHORT_PATIENCE_MS, "no whole line came");
+    isGivenUp(command, SHORT_PATIENCE_MS, "no complete line came");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "exit 3, exit status 3",
-    "no-such-program-here, exit status 127",
+    "exit 3, with status 3",
+    "no-such-program-here, with status 127",
     "while read x; do printf 'a\\nb\\n'; done, more than one line",
   })
   void oneThatDoesNotDoAsAskedIsGivenUp(String command, String complaint) {

@@ -40,8 +40,7 @@ class OutputFileTest {
             linkToFile)) {
       String objection = OutputFile.at(target.toString()).objection(guard);
       assertTrue(
-          String.valueOf(objection).endsWith("which is under examination"),
-          target + ": " + objection);
+          String.valueOf(objection).endsWith("which is being examined"), target + ": " + objection);
     }
     assertNull(OutputFile.at(elsewhere.resolve("x.json").toString()).objection(guard));
     assertNull(OutputFile.at(folder.resolve("kafka1.json").toString()).objection(guard));
@@ -84,7 +83,7 @@ class OutputFileTest {
             "home/foo-0/x.json")) {
       String objection = objectionTo(place);
       assertTrue(
-          String.valueOf(objection).endsWith("which looks like a broker's"),
+          String.valueOf(objection).endsWith("which looks like a broker's log dir"),
           place + ": " + objection);
     }
     for (String place : List.of("other/x.json", "bare/x.json", "home/x.json", "home/work/x.json")) {

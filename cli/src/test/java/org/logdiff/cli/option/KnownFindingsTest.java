@@ -63,7 +63,7 @@ class KnownFindingsTest {
         "line 2: 'f05e' is not a fingerprint (24 hexadecimal digits)",
         assertThrows(IOException.class, () -> read(ONE + "\nf05e\n")).getMessage());
     assertEquals(
-        "a document of an office program; save it as plain text",
+        "an office document; save it as plain text",
         assertThrows(IOException.class, () -> read("PK\u0003\u0004...")).getMessage());
   }
 }

@@ -50,14 +50,14 @@ class HistoryFileTest {
     Path file = Files.createFile(folder.resolve("file"));
     TestConsole console = new TestConsole(true, Map.of("XDG_STATE_HOME", file.toString()));
     assertTrue(of(console).isEmpty());
-    assertTrue(console.err().contains("history is not kept"), console.err());
+    assertTrue(console.err().contains("history is not saved"), console.err());
   }
 
   @Test
   void itNeverLiesInTheEvidence() {
     TestConsole console = new TestConsole(true, Map.of("XDG_STATE_HOME", folder + "/state"));
     assertTrue(of(console, folder).isEmpty());
-    assertTrue(console.err().contains("under examination"), console.err());
+    assertTrue(console.err().contains("being examined"), console.err());
     assertFalse(Files.exists(folder.resolve("state")));
   }
 }

@@ -34,7 +34,7 @@ class ShellInTerminalIT {
   void completionPagesInterruptsHistoryAndTheEnd() throws IOException {
     Path state = folder.resolve("state");
     try (Tmux tmux = shell(80, 24, "XDG_STATE_HOME=" + state)) {
-      tmux.await("3 brokers, 4 partitions. 'findings' says what is wrong; .*");
+      tmux.await("3 brokers, 4 partitions. 'findings' shows what is wrong; .*");
       tmux.await("logdiff>");
 
       tmux.keys("findi", "Tab");

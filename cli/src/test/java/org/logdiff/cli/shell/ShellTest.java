@@ -115,7 +115,7 @@ class ShellTest {
             "export " + file,
             "verify-evidence " + file);
     assertEquals(0, result.status(), result.err());
-    assertTrue(result.out().contains("The evidence holds."), result.out());
+    assertTrue(result.out().contains("The report is verified."), result.out());
     JsonNode session = new ObjectMapper().readTree(file.toFile()).path("session");
     assertEquals(
         List.of(4L, 6L, 2L, 3L),
@@ -125,7 +125,7 @@ class ShellTest {
     assertEquals(4, session.path("seen").size());
     assertEquals("kafka2/foo-0@3", session.path("marks").path(0).path("place").asText());
     assertEquals("here it was", session.path("notes").path(0).path("text").asText());
-    assertTrue(result.out().contains("12 in the files"), result.out());
+    assertTrue(result.out().contains("12 against the files"), result.out());
   }
 
   @Test
@@ -160,7 +160,7 @@ class ShellTest {
     long before = files(place);
     Sessions.Result result = Sessions.run(evidence, 3, command.formatted(place));
     assertEquals(2, result.status());
-    assertTrue(result.err().contains("under examination"), result.err());
+    assertTrue(result.err().contains("being examined"), result.err());
     assertEquals(before, files(place));
   }
 

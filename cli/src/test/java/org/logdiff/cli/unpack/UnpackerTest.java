@@ -147,7 +147,7 @@ class UnpackerTest {
     assertArrayEquals(content, Files.readAllBytes(unpacked.path().resolve("kafka1/a.log")));
     assertArrayEquals(content, Files.readAllBytes(unpacked.path().resolve("kafka1/foo-0/b.log")));
     assertEquals(
-        List.of("../c.log leads outside of the archive, and was not unpacked"), unpacked.trouble());
+        List.of("../c.log points outside the archive, and was not unpacked"), unpacked.trouble());
   }
 
   @Test
@@ -231,7 +231,7 @@ class UnpackerTest {
     // A tar is cut in and between its records. Zip ends with the length of a comment that is none.
     int step = how.isEmpty() ? 128 : 3;
     for (int length = whole.length - (how.equals("zip") ? 3 : step); length > 0; length -= step) {
-      assertRefused("cut short", Arrays.copyOf(whole, length));
+      assertRefused("truncated", Arrays.copyOf(whole, length));
     }
   }
 
@@ -258,7 +258,7 @@ class UnpackerTest {
     tar[1024] ^= 1;
     assertRefused("the checksum of a header is wrong", tar);
     Arrays.fill(tar, 1024, 2048, (byte) 0);
-    assertRefused("goes on behind an end mark", tar);
+    assertRefused("is data after its end-of-archive mark", tar);
   }
 
   @ParameterizedTest
@@ -311,7 +311,7 @@ class UnpackerTest {
     assertRefused("once decompressed, is empty", packed(new byte[0], "gz"));
     assertRefused("is empty", tarOf(Map.of()));
     byte[] banner = "Authorized use only.\r\n".getBytes(StandardCharsets.UTF_8);
-    assertRefused("may be an error message", banner);
+    assertRefused("may contain an error message", banner);
     for (String how : List.of("", "gz", "zst", "zip")) {
       assertRefused("has 22 bytes of text in front", joined(banner, small(how)));
     }
@@ -347,8 +347,8 @@ class UnpackerTest {
     assertEquals(
         List.of(
             "foo-0 is a link or a device, and was not unpacked",
-            "../outside leads outside of the archive, and was not unpacked",
-            "a/../../outside leads outside of the archive, and was not unpacked"),
+            "../outside points outside the archive, and was not unpacked",
+            "a/../../outside points outside the archive, and was not unpacked"),
         unpacked.trouble());
     assertTrue(Files.exists(unpacked.path().resolve("inside")));
     assertTrue(Files.exists(unpacked.path().resolve("var/lib/kafka/a")));

@@ -163,7 +163,7 @@ class ReleasedTest {
   void evidenceHolds(Path file) {
     String sample = file.endsWith("evidence-of-marker.json") ? STUCK : LOST;
     String said = succeeding("verify-evidence", file.toString(), "samples/captured/" + sample);
-    assertTrue(said.contains("The evidence holds."), said);
+    assertTrue(said.contains("The report is verified."), said);
   }
 
   @Test
@@ -193,7 +193,8 @@ class ReleasedTest {
     for (String line : Files.readAllLines(release.resolve("options.txt"))) {
       String[] parts = line.split(": ");
       List<String> words =
-          List.of(succeeding((parts[0] + " --help").strip().split(" ")).split("[\\s,=\\[]+"));
+          List.of(
+              succeeding("help", parts[0].isEmpty() ? "compare" : parts[0]).split("[\\s,=\\[]+"));
       assertTrue(words.containsAll(List.of(parts[1].split(" "))), line);
     }
   }

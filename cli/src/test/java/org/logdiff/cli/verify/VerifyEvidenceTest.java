@@ -36,10 +36,10 @@ class VerifyEvidenceTest {
     assertEquals(0, verify(test, write(evidence("--show-values"))));
     assertEquals(
         """
-        The evidence holds.
-          6 exhibits: 6 checked by their bytes in the document, 0 in the files.
-          The replicas were not compared again: that takes the directories of two
-          brokers.
+        The report is verified.
+          6 locations: 6 verified against the report's bytes, 0 against the files.
+          The replicas were not compared again: that needs the directories of at least
+          two brokers.
         """,
         test.out());
   }
@@ -54,7 +54,7 @@ class VerifyEvidenceTest {
     assertEquals(0, verify(test, document, directories.toArray(String[]::new)), test.out());
     assertTrue(
         test.out()
-            .contains("6 exhibits: 6 checked by their bytes in the document, 6 in the files."),
+            .contains("6 locations: 6 verified against the report's bytes, 6 against the files."),
         test.out());
     assertTrue(test.out().contains("1 of 1 finding found again"), test.out());
     assertTrue(test.out().matches("(?s).* (\\d+) of \\1 files by SHA-256.*"), test.out());
@@ -70,9 +70,9 @@ class VerifyEvidenceTest {
     Files.write(log, bytes);
     TestConsole test = new TestConsole();
     assertEquals(1, verify(test, document, directories(moved).toArray(String[]::new)));
-    assertTrue(test.out().contains("holds other bytes at position 0"), test.out());
-    assertTrue(test.out().contains("is not as the document says"), test.out());
-    assertTrue(test.out().contains("comparing again does not give lost-tombstone"), test.out());
+    assertTrue(test.out().contains("has different bytes at position 0"), test.out());
+    assertTrue(test.out().contains("does not match the report"), test.out());
+    assertTrue(test.out().contains("comparing again does not find lost-tombstone"), test.out());
   }
 
   @Test
@@ -86,19 +86,22 @@ class VerifyEvidenceTest {
   static Stream<Arguments> forgeries() {
     return Stream.of(
         forgery("another severity", f -> f.put("severity", "info"), "its severity is not that of"),
-        forgery("an unknown id", f -> f.put("id", "lost-hope"), "knows no finding 'lost-hope'"),
+        forgery(
+            "an unknown id",
+            f -> f.put("id", "lost-hope"),
+            "does not know the finding 'lost-hope'"),
         forgery("an offset elsewhere", f -> f.put("offset", 4), "is not one of its candidate"),
         forgery(
-            "other bytes",
+            "different bytes",
             f -> exhibit(f).put("bytes", "BAAA" + exhibit(f).get("bytes").textValue().substring(4)),
-            "the SHA-256 of its bytes is another one"),
+            "the SHA-256 of its bytes does not match"),
         forgery("fewer bytes", f -> exhibit(f).put("bytes", "AAAA"), "it has 3 bytes"),
         forgery("no bytes", f -> exhibit(f).put("bytes", "!"), "are not base64"),
         forgery("another hash", f -> exhibit(f).put("sha256", "0".repeat(64)), "SHA-256"),
         forgery(
             "another header",
             f -> ((ObjectNode) exhibit(f).get("header")).put("producerEpoch", 9),
-            "the bytes give another producerEpoch than the header"),
+            "producerEpoch in its bytes differs from the stated header"),
         forgery("a missing field", f -> f.remove("remedy"), "required property 'remedy' not found"),
         forgery("a wrong type", f -> f.put("summary", 1), "string expected"));
   }
@@ -122,7 +125,7 @@ class VerifyEvidenceTest {
     ((ArrayNode) document.at("/partitions/0/findings")).removeAll();
     TestConsole test = new TestConsole();
     assertEquals(1, verify(test, write(document), directories(sample()).toArray(String[]::new)));
-    assertTrue(test.out().contains("gives findings that are not in the document"), test.out());
+    assertTrue(test.out().contains("finds what is not in the report"), test.out());
   }
 
   @Test
@@ -131,11 +134,11 @@ class VerifyEvidenceTest {
     Files.writeString(file, "{\n \"a\": }");
     TestConsole test = new TestConsole();
     assertEquals(2, verify(test, file));
-    assertTrue(test.err().contains("is no JSON document: line 2, column 7"), test.err());
+    assertTrue(test.err().contains("is not valid JSON: line 2, column 7"), test.err());
     Files.writeString(file, "[".repeat(100_000));
     TestConsole deep = new TestConsole();
     assertEquals(2, verify(deep, file));
-    assertTrue(deep.err().contains("is no JSON document: "), deep.err());
+    assertTrue(deep.err().contains("is not valid JSON: "), deep.err());
     TestConsole missing = new TestConsole();
     assertEquals(2, verify(missing, folder.resolve("none.json")));
     assertTrue(missing.err().contains("cannot read "), missing.err());
@@ -143,7 +146,7 @@ class VerifyEvidenceTest {
       Files.writeString(file, other);
       TestConsole none = new TestConsole();
       assertEquals(2, verify(none, file));
-      assertTrue(none.err().contains("is no evidence"), none.err());
+      assertTrue(none.err().contains("is not"), none.err());
     }
   }
 

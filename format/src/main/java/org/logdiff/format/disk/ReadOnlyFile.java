@@ -157,8 +157,8 @@ public final class ReadOnlyFile implements Closeable {
       throw new IOException(
           path
               + (attributes.isDirectory()
-                  ? ": a directory, where a file belongs"
-                  : ": a pipe, a socket or a device, where a file belongs; it was not opened"));
+                  ? ": expected a file, found a directory"
+                  : ": expected a file, found a pipe, a socket or a device; it was not opened"));
     }
     try {
       return FileChannel.open(path, StandardOpenOption.READ);
@@ -279,7 +279,7 @@ public final class ReadOnlyFile implements Closeable {
     return new IOException(
         path
             + (e instanceof NoSuchFileException
-                ? ": a symbolic link to something that is not there"
+                ? ": a broken symbolic link"
                 : ": a symbolic link that cannot be followed: " + e.getReason()),
         e);
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SpecialFileTest {
   private static final String REASON =
-      ": a pipe, a socket or a device, where a file belongs; it was not opened";
+      ": expected a file, found a pipe, a socket or a device; it was not opened";
 
   @TempDir Path directory;
 
@@ -54,7 +54,7 @@ class SpecialFileTest {
   @Test
   void aDirectory() throws IOException {
     refuses(
-        Files.createDirectory(directory.resolve("x.log")), ": a directory, where a file belongs");
+        Files.createDirectory(directory.resolve("x.log")), ": expected a file, found a directory");
   }
 
   @Test

@@ -237,7 +237,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
   /** Leaders of an internal log write some; they have no producer. */
   private void otherControl(SegmentCursor batch) {
     if (batch.producerId() >= 0) {
-      note(batch, "a control record of a producer that is neither COMMIT nor ABORT");
+      note(batch, "a producer's control record that is neither COMMIT nor ABORT");
     }
   }
 
@@ -247,8 +247,8 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
         span,
         switch (kind) {
           case DAMAGED -> "damaged: " + span.damage();
-          case OVERSIZED -> "a batch that is too large to be read";
-          default -> "a batch of an unknown magic";
+          case OVERSIZED -> "a batch that is too large to read";
+          default -> "a batch with an unknown magic byte";
         });
     open.values().forEach(transaction -> transaction.addDamage(span.expectedOffset()));
   }
@@ -264,7 +264,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
           new NotExamined(
               replica.name(),
               span.file().path().getFileName()
-                  + " at position "
+                  + " at byte "
                   + span.position()
                   + ", "
                   + span.length()
