@@ -32,12 +32,21 @@ final class FirstScreen {
    */
   void write(Summary summary, PartitionReport pictured, List<Integer> numbers, Plan plan)
       throws IOException {
-    html.begin("section", "class", plan.steps().isEmpty() ? "first" : "first with-plan");
+    html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
-    for (Summary.Paragraph paragraph : summary.paragraphs()) {
-      html.element("p", paragraph.text(), "class", Phrases.name(paragraph.style()));
-      list(paragraph.points());
+    List<Summary.Paragraph> paragraphs = summary.paragraphs();
+    int above = Math.min(1, paragraphs.size());
+    paragraphs(paragraphs.subList(0, above));
+    if (pictured != null && pictured.outline() != null) {
+      html.element("h2", "The replicas of " + pictured.partition());
+      new OutlineFigure(html, pictured).draw(numbers);
     }
+    html.endLine();
+    if (!plan.steps().isEmpty()) {
+      plan(plan);
+    }
+    html.begin("div", "class", "present");
+    paragraphs(paragraphs.subList(above, paragraphs.size()));
     if (!summary.notExamined().open().isEmpty()) {
       html.element("p", "Not examined, which leaves the verdict open:", "class", "warning");
       list(summary.notExamined().open().stream().limit(MOST_OPEN).toList());
@@ -49,15 +58,14 @@ final class FirstScreen {
     if (!notes.isEmpty()) {
       html.element("p", notes, "class", "note");
     }
-    if (pictured != null && pictured.outline() != null) {
-      html.element("h2", "The replicas of " + pictured.partition());
-      new OutlineFigure(html, pictured).draw(numbers);
+    html.endLine().endLine();
+  }
+
+  private void paragraphs(List<Summary.Paragraph> paragraphs) throws IOException {
+    for (Summary.Paragraph paragraph : paragraphs) {
+      html.element("p", paragraph.text(), "class", Phrases.name(paragraph.style()));
+      list(paragraph.points());
     }
-    html.endLine();
-    if (!plan.steps().isEmpty()) {
-      plan(plan);
-    }
-    html.endLine();
   }
 
   private void list(List<String> points) throws IOException {

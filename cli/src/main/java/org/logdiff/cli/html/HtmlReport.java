@@ -92,7 +92,7 @@ public final class HtmlReport {
             pictured,
             pictured == null ? List.of() : numbers(1, pictured.findings().size()),
             Plans.of(report));
-    if (report.partitions().size() > 1 && !overview.gravestFirst().isEmpty()) {
+    if (overview.gravestFirst().size() > 1) {
       FleetSection.write(html, overview);
     }
     overview(html, ordered, sections);
@@ -180,7 +180,7 @@ public final class HtmlReport {
     html.element(
         "p",
         counts(report.partitions())
-            + " Kafka replicas compared by logdiff, "
+            + " Report by logdiff, "
             + Times.readableIn(run.finishedAt())
             + ".",
         "class",

@@ -29,6 +29,7 @@ import org.logdiff.cli.text.Summary.Paragraph;
 /** The tombstones and transaction markers that one broker missed, or is about to miss. */
 final class MissedRecords implements Cause {
   private static final int OUTAGES_SHOWN = 2;
+  private static final int SYMPTOMS_SHOWN = 3;
 
   private final List<PlacedFinding> findings;
   private final String broker;
@@ -44,7 +45,7 @@ final class MissedRecords implements Cause {
         findings.stream()
             .sorted(
                 Comparator.comparing((PlacedFinding placed) -> !placed.isOnLeader())
-                    .thenComparing(placed -> Symptom.of(placed.finding())))
+                    .thenComparing(placed -> Symptom.of(placed)))
             .toList();
     PlacedFinding first = findings.get(0);
     broker = first.finding().replica();
@@ -90,18 +91,19 @@ final class MissedRecords implements Cause {
               + "diverge when it catches up.");
     }
     PlacedFinding gravest = findings.get(0);
-    Symptom symptom = Symptom.of(gravest.finding());
+    Symptom symptom = Symptom.of(gravest);
     if (symptom == Symptom.NONE_SEEN) {
       return Optional.of(broker + " " + probably + "lacks a transaction marker.");
     }
-    String clause = (isOnlyProbable ? "Most likely, " : "") + symptom.words();
+    String clause = (isOnlyProbable ? "most likely, " : "") + symptom.words();
+    if (gravest.isOnLeader()) {
+      return Optional.of("Right now, " + clause + ".");
+    }
     return Optional.of(
         Phrases.capital(clause)
-            + (gravest.isOnLeader()
-                ? " now."
-                : isLeaderKnown(gravest)
-                    ? " if " + broker + " becomes the leader."
-                    : " whenever " + broker + " is the leader."));
+            + (isLeaderKnown(gravest)
+                ? " if " + broker + " becomes the leader."
+                : " whenever " + broker + " is the leader."));
   }
 
   @Override
@@ -374,7 +376,7 @@ final class MissedRecords implements Cause {
   private static Map<Symptom, List<PlacedFinding>> symptoms(List<PlacedFinding> some) {
     Map<Symptom, List<PlacedFinding>> bySymptom = new EnumMap<>(Symptom.class);
     for (PlacedFinding placed : some) {
-      bySymptom.computeIfAbsent(Symptom.of(placed.finding()), any -> new ArrayList<>()).add(placed);
+      bySymptom.computeIfAbsent(Symptom.of(placed), any -> new ArrayList<>()).add(placed);
     }
     bySymptom.remove(Symptom.NONE_SEEN);
     return bySymptom;
@@ -406,14 +408,22 @@ final class MissedRecords implements Cause {
                   + Phrases.partitions(PlacedFinding.partitions(others))
                   + ".");
     }
+    String names = Phrases.partitions(PlacedFinding.partitions(others));
+    String effects = Words.and(clauses.subList(0, Math.min(clauses.size(), SYMPTOMS_SHOWN))) + ".";
+    if (!isLeaderKnown(others.get(0))) {
+      return Optional.of(
+          (partitions.size() == 1 ? "" : "Affected: " + names + ". ")
+              + "Whenever it is the leader, "
+              + effects);
+    }
     return Optional.of(
-        (isLeaderKnown(others.get(0)) ? "If it becomes the leader" : "Whenever it is the leader")
-            + (partitions.size() == 1
+        (partitions.size() == 1
                 ? ""
-                : " of " + Phrases.partitions(PlacedFinding.partitions(others)))
-            + ", "
-            + String.join("; ", clauses)
-            + ".");
+                : others.size() == findings.size()
+                    ? "Affected: " + names + ". "
+                    : "It is not the leader of " + names + ". ")
+            + "If it becomes the leader, "
+            + effects);
   }
 
   private String words(Symptom symptom, List<PlacedFinding> alike) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
@@ -75,7 +76,7 @@ public final class Phrases {
    */
   static String partitions(Collection<String> names) {
     if (names.size() <= PARTITIONS_SHOWN) {
-      return Words.and(names);
+      return Words.and(new TreeSet<>(names));
     }
     Map<String, List<String>> byTopic = new LinkedHashMap<>();
     for (String name : names) {

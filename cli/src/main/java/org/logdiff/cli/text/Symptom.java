@@ -6,14 +6,20 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.message.InternalTopic;
 
 /** What consumers notice of a lost tombstone or marker, the gravest first. */
 enum Symptom {
   ABORTED_READ("consumers get aborted records"),
   COMMITTED_HIDDEN("consumers miss committed records"),
   STUCK("consumers with read_committed are stuck"),
+  OFFSETS_PENDING("consumer groups can be blocked by a pending offset commit"),
+  OFFSETS_WRONG("consumer groups can get wrong committed offsets"),
   WRONG_OUTCOME("consumers may get a transaction with the wrong outcome"),
   KEYS_BACK("consumers see deleted keys again"),
+  GROUPS_BACK("deleted groups or committed offsets are back"),
+  TRANSACTIONAL_IDS_BACK("expired transactional ids are back"),
   OTHER_VALUES("consumers get wrong values for some keys"),
   /** The marker that decides in place of the lost one has the same outcome, or no data is left. */
   NONE_SEEN("the replicas differ, though no effect on consumers was found");
@@ -30,7 +36,27 @@ enum Symptom {
   }
 
   /** The gravest that the finding has while its replica is the leader. */
-  static Symptom of(Finding finding) {
+  static Symptom of(PlacedFinding placed) {
+    Symptom symptom = of(placed.finding());
+    InternalTopic topic =
+        TopicPartition.parse(placed.partition())
+            .flatMap(partition -> InternalTopic.of(partition.topic()))
+            .orElse(null);
+    // No consumer reads these: a coordinator does.
+    if (topic == InternalTopic.CONSUMER_OFFSETS) {
+      return switch (symptom) {
+        case STUCK -> OFFSETS_PENDING;
+        case KEYS_BACK -> GROUPS_BACK;
+        case NONE_SEEN -> NONE_SEEN;
+        default -> OFFSETS_WRONG;
+      };
+    }
+    return topic == InternalTopic.TRANSACTION_STATE && symptom == KEYS_BACK
+        ? TRANSACTIONAL_IDS_BACK
+        : symptom;
+  }
+
+  private static Symptom of(Finding finding) {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
     }
