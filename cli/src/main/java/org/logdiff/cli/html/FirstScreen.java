@@ -35,7 +35,11 @@ final class FirstScreen {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
     List<Summary.Paragraph> paragraphs = summary.paragraphs();
+    // The first cause, and the single sentences after it, such as who has read it.
     int above = Math.min(1, paragraphs.size());
+    while (above < paragraphs.size() && paragraphs.get(above).points().isEmpty()) {
+      above++;
+    }
     paragraphs(paragraphs.subList(0, above));
     if (pictured != null && pictured.outline() != null) {
       html.element("h2", "The replicas of " + pictured.partition());

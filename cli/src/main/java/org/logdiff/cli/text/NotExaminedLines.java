@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
@@ -20,7 +21,7 @@ public final class NotExaminedLines {
   /** Items with one reason. */
   private static final class Alike {
     final Set<String> partitions = new LinkedHashSet<>();
-    final Set<String> replicas = new LinkedHashSet<>();
+    final Set<String> replicas = new TreeSet<>();
     final Set<String> items = new LinkedHashSet<>();
 
     String subject() {

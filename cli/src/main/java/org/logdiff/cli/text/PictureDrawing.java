@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.cli.console.Paint.Style;
@@ -20,7 +21,7 @@ final class PictureDrawing {
   private static final int SMALL_ROWS = 3;
 
   /** If the names leave less for the words, the replicas get one character each. */
-  private static final int NARROWEST_WORDS = 24;
+  private static final int NARROWEST_WORDS = 20;
 
   private final Page page;
 
@@ -66,18 +67,23 @@ final class PictureDrawing {
     if (!isOfOnlyPartition) {
       page.heading(INDENT, Style.FAINT, "For example, in " + assessment.partition() + ":");
     }
-    render(
-        picture.replicas().stream()
-            .map(
-                name ->
-                    assessment
-                            .replica(name)
-                            .filter(replica -> assessment.placement().isLeader(replica.broker()))
-                            .isPresent()
-                        ? name + " (leader)"
-                        : name)
-            .toList(),
-        rows);
+    render(picture.replicas().stream().map(name -> label(name, assessment)).toList(), rows);
+  }
+
+  private static String label(String name, Assessment assessment) {
+    List<String> marks = new ArrayList<>();
+    assessment
+        .replica(name)
+        .ifPresent(
+            replica -> {
+              if (replica.is(ReplicaState.WRONG)) {
+                marks.add("wrong");
+              }
+              if (assessment.placement().isLeader(replica.broker())) {
+                marks.add("leader");
+              }
+            });
+    return marks.isEmpty() ? name : name + " (" + String.join(", ", marks) + ")";
   }
 
   private static boolean differs(Picture.Row row) {

@@ -129,7 +129,7 @@ public final class StartRenderer {
                   + Phrases.partitions(preferred)
                   + ", so it can take over soon after it starts."));
     }
-    List<String> changes = broker.processStarts() ? changes(broker.logs()) : List.of();
+    List<String> changes = broker.mustNotStart() ? List.of() : changes(broker.logs());
     if (!changes.isEmpty()) {
       paragraphs.add(
           new Paragraph(

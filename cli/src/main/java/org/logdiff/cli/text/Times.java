@@ -21,6 +21,9 @@ public final class Times {
   private static final Pattern EXACT =
       Pattern.compile("(?<![\\w=./-])(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?Z");
 
+  private static final Pattern ONE_DAY =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d) UTC to \\1 ");
+
   private Times() {}
 
   /** As in {@code 2026-11-30T21:41:21.425Z}; the number itself for -1 and what no year has. */
@@ -56,7 +59,7 @@ public final class Times {
 
   /** A sentence with the exact times in it made readable. */
   public static String readableIn(String sentence) {
-    return EXACT.matcher(sentence).replaceAll("$1 $2 UTC");
+    return ONE_DAY.matcher(EXACT.matcher(sentence).replaceAll("$1 $2 UTC")).replaceAll("$1 $2 to ");
   }
 
   private static String day(String exact) {

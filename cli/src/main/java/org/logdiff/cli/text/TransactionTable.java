@@ -91,7 +91,7 @@ final class TransactionTable {
     }
     print(cells, gap);
     if (!day.isEmpty() && columns.stream().anyMatch(c -> c.below().equals(event))) {
-      page.paragraph(INDENT, "All times are on " + day + ", UTC.");
+      page.paragraph(INDENT, "The times in this table are on " + day + ", UTC.");
     }
     if (!left.isEmpty()) {
       page.paragraph(
