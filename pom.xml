@@ -22,6 +22,7 @@
     <module>verification/oracles/kafka-4.4</module>
     <module>format</module>
     <module>analysis</module>
+    <module>live</module>
     <module>cli</module>
   </modules>
 
@@ -44,6 +45,11 @@
       <dependency>
         <groupId>org.logdiff</groupId>
         <artifactId>logdiff-analysis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.logdiff</groupId>
+        <artifactId>logdiff-live</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

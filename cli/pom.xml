@@ -20,6 +20,10 @@
       <artifactId>logdiff-format</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.logdiff</groupId>
+      <artifactId>logdiff-live</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -19,6 +19,13 @@
       <groupId>org.logdiff</groupId>
       <artifactId>logdiff-cli</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <!-- The job reads evidence, and connects to no cluster. -->
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-clients</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.spark</groupId>

@@ -14,8 +14,10 @@ module org.logdiff.analysis {
   exports org.logdiff.analysis.transaction.listing;
   exports org.logdiff.analysis.witness;
 
-  // The records in the manifest of a slim copy.
+  // The records in the manifests of fetched and of slim copies.
   opens org.logdiff.analysis.assess to
+      com.fasterxml.jackson.databind;
+  opens org.logdiff.analysis.fetched to
       com.fasterxml.jackson.databind;
   opens org.logdiff.analysis.select to
       com.fasterxml.jackson.databind;

@@ -20,6 +20,7 @@ import org.logdiff.analysis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.obstacle.CleanerObstacles;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -87,6 +88,7 @@ public final class CleaningReplay {
       return;
     }
     try {
+      FetchManifest.requireBrokersOwn(choice.source().directory(), "clean");
       replayBesideBroker(choice);
     } catch (UnwritableOutputException e) {
       failures.add(e.getMessage());

@@ -79,7 +79,10 @@ public final class ClusterComparison {
             request.ignoresIds());
     sources = resolver.resolve();
     named = new NamedBrokers(request.statement(), resolver, sources.values());
-    this.request = request.withStatement(named.usable());
+    this.request =
+        request
+            .withStatement(named.usable())
+            .with(request.config().with(resolver.given().fetched()), request.ignoresIds());
     witnesses =
         new Witnesses(
             resolver.logDirs(),
@@ -93,7 +96,8 @@ public final class ClusterComparison {
                 .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
                 .map(source -> source.partition().topic())
                 .collect(Collectors.toSet()),
-            request.config());
+            request.config(),
+            resolver.given().fetched());
   }
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
@@ -113,7 +117,9 @@ public final class ClusterComparison {
 
   /** What cannot be done with what was given. */
   public List<String> failures() {
-    return sources.isEmpty() && resolver.failures().isEmpty()
+    return sources.isEmpty()
+            && resolver.failures().isEmpty()
+            && !resolver.given().fetched().isAnyUnread()
         ? List.of("the directories share no partition")
         : Stream.concat(resolver.failures().stream(), named.failures().stream()).toList();
   }
@@ -129,6 +135,7 @@ public final class ClusterComparison {
   public List<Uncompared> uncompared() {
     List<Uncompared> uncompared = new ArrayList<>();
     resolver.lone().forEach((partition, source) -> uncompared.add(lone(partition, source)));
+    resolver.unread().forEach(partition -> uncompared.add(uncompared(partition, List.of())));
     resolver
         .leftOut()
         .forEach(
@@ -154,13 +161,17 @@ public final class ClusterComparison {
   }
 
   private Uncompared lone(TopicPartition partition, ReplicaSource source) {
-    Placement placement = placement(partition);
     Optional<Integer> node =
         source.logDir().meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
-    MissingReplicas missing = new MissingReplicas(placement, List.of(node), resolver.given());
+    return uncompared(partition, List.of(node));
+  }
+
+  private Uncompared uncompared(TopicPartition partition, List<Optional<Integer>> held) {
+    MissingReplicas missing =
+        new MissingReplicas(partition, placement(partition), held, resolver.given());
     return new Uncompared(
         partition,
-        missing.count() == 0 ? 0 : missing.count() + 1,
+        missing.count() == 0 ? 0 : missing.count() + held.size(),
         missing
             .note()
             .filter(NotExamined::leavesVerdictOpen)

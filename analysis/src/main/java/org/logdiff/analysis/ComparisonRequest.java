@@ -137,6 +137,24 @@ public record ComparisonRequest(
         stated);
   }
 
+  /** The same, of other directories. */
+  public ComparisonRequest withDirectories(List<List<Path>> others) {
+    return new ComparisonRequest(
+        others,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement);
+  }
+
   /** Places of exhibits alone, without their bytes, without a manifest or an outline. */
   public ComparisonRequest(
       List<List<Path>> directories,

@@ -1,12 +1,15 @@
 package org.logdiff.analysis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.GivenBrokers;
+import org.logdiff.format.TopicPartition;
 
 /**
  * The assigned replicas of a partition that are not there. One that the user left out does not
@@ -18,10 +21,18 @@ final class MissingReplicas {
   private final List<Integer> nodes;
   private final int count;
 
+  /** By node id, why a fetch has not got its replica. */
+  private final Map<Integer, String> unread;
+
   /**
    * @param held the node of each replica that is there; empty where its files do not say
    */
-  MissingReplicas(Placement placement, List<Optional<Integer>> held, GivenBrokers given) {
+  MissingReplicas(
+      TopicPartition partition,
+      Placement placement,
+      List<Optional<Integer>> held,
+      GivenBrokers given) {
+    unread = given.fetched().unread(partition, placement.replicas());
     this.placement = placement;
     this.given = given;
     boolean areNodesKnown = held.stream().allMatch(Optional::isPresent);
@@ -29,9 +40,14 @@ final class MissingReplicas {
         placement.replicas().stream()
             .filter(node -> areNodesKnown && !held.contains(Optional.of(node)))
             // The partition was made or assigned while that broker was away, so it has nothing yet.
-            .filter(node -> !given.nodeIds().contains(node) || placement.everInIsr().contains(node))
+            .filter(
+                node ->
+                    !given.nodeIds().contains(node)
+                        || unread.containsKey(node)
+                        || placement.everInIsr().contains(node))
             .sorted()
             .toList();
+    unread.keySet().retainAll(areNodesKnown ? nodes : placement.replicas());
     count = areNodesKnown ? nodes.size() : Math.max(0, placement.replicas().size() - held.size());
   }
 
@@ -55,6 +71,14 @@ final class MissingReplicas {
       return Optional.empty();
     }
     int assigned = placement.replicas().size();
+    if (!unread.isEmpty()) {
+      return Optional.of(
+          new NotExamined(
+              null,
+              (assigned - count) + " of " + assigned + " replicas read",
+              FetchManifest.Partition.inWords(unread),
+              true));
+    }
     boolean isLeftOut = nodes.stream().anyMatch(given.nodeIds()::contains);
     String which =
         nodes.isEmpty()

@@ -41,7 +41,8 @@ final class PartitionCoverage {
       List<NotExamined> notes) {
     Placement placement = cluster.placement(partition);
     MissingReplicas missing =
-        new MissingReplicas(placement, replicas.stream().map(Replica::nodeId).toList(), given);
+        new MissingReplicas(
+            partition, placement, replicas.stream().map(Replica::nodeId).toList(), given);
     missing.note().ifPresent(notes::add);
     List<Coverage.UnknownEvidence> unknown = new ArrayList<>();
     for (EvidenceKind kind : EvidenceKind.values()) {

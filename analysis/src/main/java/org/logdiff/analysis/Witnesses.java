@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.evidence.TransactionUse;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -40,6 +43,8 @@ final class Witnesses {
   private final Set<String> cleanedTopics;
   private final Map<Integer, String> names;
   private final GivenConfig given;
+  private final FetchedCluster fetched;
+  private final Map<GivenConfig, GivenConfig> withFetched = new IdentityHashMap<>();
   private final Siblings siblings;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
@@ -56,6 +61,17 @@ final class Witnesses {
       List<String> topics,
       Set<String> cleanedTopics,
       GivenConfig given) {
+    this(logDirs, names, topics, cleanedTopics, given, new FetchedCluster(List.of()));
+  }
+
+  Witnesses(
+      Map<Path, String> logDirs,
+      Map<Integer, String> names,
+      List<String> topics,
+      Set<String> cleanedTopics,
+      GivenConfig given,
+      FetchedCluster fetched) {
+    this.fetched = fetched;
     this.cleanedTopics = cleanedTopics;
     this.given = given;
     this.names = names;
@@ -97,7 +113,11 @@ final class Witnesses {
       TopicPartition partition, String topicId, GivenConfig given) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
     return TopicConfiguration.of(
-        partition.topic(), given, metadata(), topic, cleanedTopics.contains(partition.topic()));
+        partition.topic(),
+        withFetched.computeIfAbsent(given, own -> own.with(fetched)),
+        metadata(),
+        topic,
+        cleanedTopics.contains(partition.topic()));
   }
 
   /** The latest topic of the partition's name; empty if the cluster metadata is silent. */
@@ -113,7 +133,13 @@ final class Witnesses {
 
   synchronized ClusterMetadataLog metadata() {
     if (metadata == null) {
-      metadata = ClusterMetadataLog.read(logDirs, Set.copyOf(topics), given.isMigrating());
+      // Beside a running cluster, a stopped broker's copy is stale: it is in the ISR there for
+      // ever.
+      List<Path> current =
+          fetched.manifests().isEmpty()
+              ? logDirs
+              : logDirs.stream().filter(FetchManifest::isIn).toList();
+      metadata = ClusterMetadataLog.read(current, Set.copyOf(topics), given.isMigrating());
     }
     return metadata;
   }

@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import org.logdiff.analysis.collect.CollectReport;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.cli.cluster.ClusterCollection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.console.Utf8Writer;
@@ -16,6 +18,7 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TarZst;
 import org.logdiff.cli.key.Salt;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -55,17 +58,26 @@ final class CollectCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
+      arity = "0..1",
       description =
           "A broker's log dir, all of its log dirs joined by commas, or a partition directory.")
   private String directory;
 
   @Mixin private PartitionOptions partitions;
 
+  @Mixin private ClusterOptions cluster;
+
   @Option(
       names = "--to",
       paramLabel = "FILE",
-      description = "Write the archive to FILE. Default: to standard output.")
+      description =
+          "Write the archive to FILE. Default: to standard output. With --bootstrap-server: a new directory.")
   private String to = "-";
+
+  @Option(
+      names = "--whole",
+      description = "With --bootstrap-server: keep the values too, as a backup.")
+  private boolean isWhole;
 
   @Option(
       names = "--redact",
@@ -99,9 +111,16 @@ final class CollectCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    boolean isLive = cluster.isGiven(spec.commandLine());
+    if (isLive == (directory != null)) {
+      throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
+    }
+    if (isWhole && !isLive) {
+      throw problem("--whole goes with --bootstrap-server; on a broker, copy the directory itself");
+    }
     CollectRequest request =
         new CollectRequest(
-            paths(directory),
+            isLive ? List.of() : paths(directory),
             partitions.given(spec.commandLine()),
             secret(),
             !noSiblings,
@@ -109,6 +128,9 @@ final class CollectCommand extends ConsoleCommand {
             config.given(spec.commandLine()),
             capacity.threads(spec.commandLine()),
             Math.min(LARGEST_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 4));
+    if (isLive) {
+      return fetch(request);
+    }
     boolean isToFile = !to.equals("-");
     if (!isToFile && console.outIsTerminal()) {
       return refuse(
@@ -132,6 +154,25 @@ final class CollectCommand extends ConsoleCommand {
     }
     tell();
     return (report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private int fetch(CollectRequest request) {
+    if (to.equals("-")) {
+      throw problem("--bootstrap-server needs --to DIR, a new directory for the evidence");
+    }
+    if (isWhole && secret != null) {
+      throw problem("--redact hides what --whole keeps");
+    }
+    try {
+      boolean isAll =
+          new ClusterCollection(console, request, Path.of(to))
+              .run(spec.commandLine(), cluster, isWhole);
+      return (isAll ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+    } catch (InvalidPathException e) {
+      throw problem("--to: '" + to + "' is no path");
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
   }
 
   private void collect(CollectRequest request, Utf8Writer out) throws IOException {

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,8 +11,10 @@ import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
@@ -21,6 +24,7 @@ import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
@@ -81,6 +85,8 @@ final class CompareCommand extends ConsoleCommand {
   private List<String> directories = new ArrayList<>();
 
   @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
 
   @Option(
       names = "--ignore-ids",
@@ -152,12 +158,47 @@ final class CompareCommand extends ConsoleCommand {
     KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Instant start = Instant.now();
-    ComparisonReport report;
-    try (ProgressLine progress = console.progress()) {
-      report = comparison.apply(request, progress);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return tell(request, compare(request), fingerprints, privacy, keys, start, detail);
     }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.plan(
+                cluster, partitions.given(spec.commandLine()), request.directories()))) {
+      ComparisonReport report = compare(fetched.fetch().addedTo(request));
+      if (fetched.confirm(request, report)) {
+        report = compare(fetched.fetch().addedTo(request));
+      }
+      return tell(
+          fetched.fetch().addedTo(request), report, fingerprints, privacy, keys, start, detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private ComparisonReport compare(ComparisonRequest request) {
+    try (ProgressLine progress = console.progress()) {
+      return comparison.apply(request, progress);
+    }
+  }
+
+  private int tell(
+      ComparisonRequest request,
+      ComparisonReport compared,
+      Set<String> fingerprints,
+      RedactOptions.Privacy privacy,
+      KeyDisclosure keys,
+      Instant start,
+      Detail detail) {
+    ComparisonReport report = compared;
     report.failures().forEach(console::complain);
-    if (report.partitions().isEmpty() && isOneBroker(request)) {
+    if (report.partitions().isEmpty()
+        && !report.failures().isEmpty()
+        && !cluster.isGiven(spec.commandLine())
+        && isOneBroker(request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
         console.advise("  logdiff %-12s %s".formatted(name + " DIR", CommandTree.question(name)));
@@ -214,8 +255,9 @@ final class CompareCommand extends ConsoleCommand {
     if (!directories.isEmpty()) {
       refuseUnknownCommand(directories.get(0));
     }
-    if (directories.isEmpty()) {
-      throw problem("no directories given: name at least two brokers' log dirs");
+    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+      throw problem(
+          "no directories given: name at least two brokers' log dirs, or --bootstrap-server HOST:PORT");
     }
     if (maxKeys < 1) {
       throw problem("--max-keys must be at least 1, not " + maxKeys);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.logdiff.analysis.browse.TransactionOutcomes;
 import org.logdiff.analysis.inspect.Detail;
@@ -18,6 +19,9 @@ import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Utf8Writer;
@@ -29,6 +33,8 @@ import org.logdiff.cli.inspect.SelectionOptions;
 import org.logdiff.cli.json.DecodedForm;
 import org.logdiff.cli.json.InspectionJson;
 import org.logdiff.cli.json.ShownParts;
+import org.logdiff.cli.option.BrokerOption;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.InternalTopicName;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
@@ -37,6 +43,7 @@ import org.logdiff.cli.record.RecordFormat;
 import org.logdiff.cli.text.InspectionStyle;
 import org.logdiff.cli.text.InspectionSummary;
 import org.logdiff.cli.text.InspectionText;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +88,7 @@ final class InspectCommand extends ConsoleCommand {
       arity = "1..*",
       description =
           "A partition directory, a log dir, or any file in them; * and ? are wildcards. For a"
-              + " log dir, partitions are only listed, unless you filter.")
+              + " log dir, partitions are only listed, unless you filter. With --bootstrap-server: a partition, as in foo-0.")
   private List<String> paths = new ArrayList<>();
 
   @Mixin private SelectionOptions selection;
@@ -89,6 +96,10 @@ final class InspectCommand extends ConsoleCommand {
   @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Mixin private BrokerOption broker;
 
   @Option(
       names = "--show-values",
@@ -174,6 +185,28 @@ final class InspectCommand extends ConsoleCommand {
       throw new ParameterException(spec.commandLine(), "--cut must be at least 0, not " + cut);
     }
     requireOneForm();
+    OptionalInt nodeId = broker.given(spec.commandLine(), cluster);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return show();
+    }
+    if (paths.stream().anyMatch(name -> TopicPartition.parse(name).isEmpty())) {
+      throw problem("with --bootstrap-server, name partitions in place of paths, as in foo-0");
+    }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.planOne(new PartitionSelection(paths, List.of()), nodeId, false))) {
+      paths = fetched.oneReplicaOfEach().stream().map(Path::toString).toList();
+      hasFailed = !fetched.hasAllPartitions();
+      return show();
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int show() {
     String objection = output.objection(List.of(examined()));
     if (objection != null) {
       return refuse(objection);

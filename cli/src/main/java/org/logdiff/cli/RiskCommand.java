@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,10 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
@@ -20,6 +23,7 @@ import org.logdiff.cli.json.RiskJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.KnownOption;
@@ -71,6 +75,8 @@ final class RiskCommand extends ConsoleCommand {
   private List<String> directories = new ArrayList<>();
 
   @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
 
   @Option(
       names = "--at",
@@ -125,6 +131,32 @@ final class RiskCommand extends ConsoleCommand {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return assess(request, privacy, detail);
+    }
+    ComparisonRequest given = request.comparison();
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.plan(
+                cluster, partitions.given(spec.commandLine()), given.directories()))) {
+      fetched.confirm(given);
+      return assess(
+          new RiskRequest(
+              fetched.fetch().addedTo(given),
+              at == null ? System.currentTimeMillis() : request.atMs(),
+              request.config(),
+              request.known()),
+          privacy,
+          detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int assess(RiskRequest request, RedactOptions.Privacy privacy, Detail detail) {
     RiskReport report;
     try (ProgressLine progress = console.progress()) {
       report = assessment.apply(request, progress);
@@ -151,8 +183,9 @@ final class RiskCommand extends ConsoleCommand {
   }
 
   private RiskRequest request() {
-    if (directories.isEmpty()) {
-      throw problem("name at least two brokers' log dirs, one for each broker");
+    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+      throw problem(
+          "name at least two brokers' log dirs, one for each broker, or --bootstrap-server HOST:PORT");
     }
     int threads = capacity.threads(spec.commandLine());
     PartitionSelection selection = partitions.given(spec.commandLine());

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,12 +10,14 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.start.MetadataVersions;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.start.StartRequest;
 import org.logdiff.analysis.start.Starts;
+import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
@@ -22,6 +25,7 @@ import org.logdiff.cli.export.RunSummary;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.StartJson;
 import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
@@ -90,6 +94,8 @@ final class StartCommand extends ConsoleCommand {
               + " cluster's metadata.version.")
   private String release;
 
+  @Mixin private ClusterOptions cluster;
+
   @Mixin private ConfigOption config;
   @Mixin private DetailOptions details;
 
@@ -127,9 +133,38 @@ final class StartCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    Redaction redaction =
-        redact.given(spec.commandLine(), console::complain).redaction(all, PartitionSelection.ALL);
-    StartReport found = new Starts(request).replay(() -> compare(all, request.config()));
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return replay(request, comparison(all, request.config()), privacy, detail);
+    }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console, spec.commandLine(), cluster, FetchedEvidence.planBeside(cluster, all))) {
+      ComparisonRequest given = comparison(all, request.config());
+      fetched.confirm(given);
+      ComparisonRequest whole = fetched.fetch().addedTo(given);
+      return replay(
+          new StartRequest(
+              request.brokers(),
+              whole.directories().subList(request.brokers().size(), whole.directories().size()),
+              request.config(),
+              request.atMs(),
+              readable.get()),
+          whole,
+          privacy,
+          detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int replay(
+      StartRequest request,
+      ComparisonRequest comparison,
+      RedactOptions.Privacy privacy,
+      Detail detail) {
+    Redaction redaction = privacy.redaction(comparison.directories(), PartitionSelection.ALL);
+    StartReport found = new Starts(request).replay(() -> compare(comparison));
     found.failures().forEach(console::complain);
     StartReport report = redaction.of(found, StartReport.class);
     ToolJson tool = tool(redaction);
@@ -145,23 +180,25 @@ final class StartCommand extends ConsoleCommand {
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
-  private ComparisonReport compare(List<List<Path>> brokers, GivenConfig given) {
+  private ComparisonRequest comparison(List<List<Path>> brokers, GivenConfig given) {
+    return new ComparisonRequest(
+        brokers,
+        List.of(),
+        List.of(),
+        Runtime.getRuntime().availableProcessors(),
+        new MemoryBudget().convert(MemoryBudget.AUTO),
+        LISTED_FINDINGS,
+        false,
+        false,
+        false,
+        redact.redacts(),
+        given,
+        false);
+  }
+
+  private ComparisonReport compare(ComparisonRequest request) {
     try (ProgressLine progress = console.progress()) {
-      return Comparison.run(
-          new ComparisonRequest(
-              brokers,
-              List.of(),
-              List.of(),
-              Runtime.getRuntime().availableProcessors(),
-              new MemoryBudget().convert(MemoryBudget.AUTO),
-              LISTED_FINDINGS,
-              false,
-              false,
-              false,
-              redact.redacts(),
-              given,
-              false),
-          progress);
+      return Comparison.run(request, progress);
     }
   }
 }

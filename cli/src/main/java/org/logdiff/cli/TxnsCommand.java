@@ -1,20 +1,28 @@
 package org.logdiff.cli;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
+import org.logdiff.cli.option.BrokerOption;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OnePartitionOptions;
@@ -65,13 +73,17 @@ final class TxnsCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      arity = "1..*",
+      arity = "0..*",
       description = {
         "A broker's log dir, several of one broker joined by commas, or a partition directory."
       })
-  private List<String> directories;
+  private List<String> directories = new ArrayList<>();
 
   @Mixin private OnePartitionOptions partition;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Mixin private BrokerOption broker;
 
   @Option(names = "--open", description = "Only transactions that are open.")
   private boolean open;
@@ -114,10 +126,40 @@ final class TxnsCommand extends ConsoleCommand {
   @Override
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
-    TransactionsRequest request = request();
+    OptionalInt nodeId = broker.given(spec.commandLine(), cluster);
+    if (cluster.isGiven(spec.commandLine()) != directories.isEmpty()) {
+      throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
+    }
+    if (directories.isEmpty()) {
+      return ofRunningBroker(nodeId, detail);
+    }
+    TransactionsRequest request = request(paths(directories.get(0)));
     if (directories.size() > 1 || transactionalId != null) {
       return acrossPartitions(request.filter(), detail).code();
     }
+    return list(request, detail);
+  }
+
+  private int ofRunningBroker(OptionalInt nodeId, Detail detail) {
+    Optional<String> name = request(List.of()).partition();
+    if (name.isEmpty() || transactionalId != null) {
+      throw problem(
+          "--bootstrap-server needs --partition T-P here; for one producer in all partitions, run logdiff collect and give its directories");
+    }
+    PartitionSelection selection = new PartitionSelection(List.of(name.get()), List.of());
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.planOne(selection, nodeId, cluster.wantsCoordinators()))) {
+      return list(request(List.of(fetched.oneReplicaOfEach().get(0).getParent())), detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int list(TransactionsRequest request, Detail detail) {
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
       return refuse(objection);
@@ -186,7 +228,7 @@ final class TxnsCommand extends ConsoleCommand {
         : onScreen;
   }
 
-  private TransactionsRequest request() {
+  private TransactionsRequest request(List<Path> logDirs) {
 
     if (producerId != null && producerId < 0) {
       throw problem("--producer: " + producerId + " is not a producer id; ids begin at 0");
@@ -195,7 +237,7 @@ final class TxnsCommand extends ConsoleCommand {
       throw problem("--limit: " + limit + " is not between 0 and " + MOST_LISTED);
     }
     return new TransactionsRequest(
-        paths(directories.get(0)),
+        logDirs,
         partition.given(spec.commandLine()),
         new TransactionFilter(
             open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId)),

@@ -52,10 +52,10 @@ public record Placement(
                   new Placement(
                       now.replicas(),
                       now.isr(),
-                      List.of(),
+                      now.elr(),
                       now.leader(),
                       null,
-                      null,
+                      now.atMs(),
                       Set.copyOf(now.isr()),
                       Map.of()))
           .orElse(UNKNOWN);

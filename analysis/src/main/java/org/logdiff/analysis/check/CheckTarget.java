@@ -48,7 +48,8 @@ record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> fi
             List.of(),
             replica.abortedTransactions(),
             List.of(),
-            replica.lastStop());
+            replica.lastStop(),
+            replica.fetched());
   }
 
   private OptionalLong segmentAskedFor() {

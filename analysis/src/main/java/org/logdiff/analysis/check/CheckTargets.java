@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -196,6 +197,7 @@ final class CheckTargets {
     }
 
     private void directory(Path path) throws IOException {
+      FetchManifest.requireBrokersOwn(path, "check");
       LogDirectory listing =
           LogDirectory.list(path).orElseThrow(() -> new IOException(path + ": has vanished"));
       boolean hasLogs =

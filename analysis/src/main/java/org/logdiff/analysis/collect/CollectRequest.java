@@ -26,4 +26,10 @@ public record CollectRequest(
     boolean withSha256,
     GivenConfig config,
     int threads,
-    long bufferBytes) {}
+    long bufferBytes) {
+  /** The same, of one log dir. */
+  public CollectRequest of(Path logDir) {
+    return new CollectRequest(
+        List.of(logDir), selection, secret, withSiblings, withSha256, config, threads, bufferBytes);
+  }
+}

@@ -21,6 +21,8 @@ import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.QuotedCheck;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.GivenFiles;
 import org.logdiff.analysis.report.NotExamined;
@@ -111,7 +113,10 @@ public final class SlimCollector {
     // The metadata names the topics for all other witnesses.
     sources.sort(
         Comparator.comparing(source -> source.listing.partitions(Treatments.METADATA).isEmpty()));
-    sources.get(0).notes.addAll(intake.notes());
+    // A fetched directory keeps its notes in its own manifest.
+    if (!FetchManifest.isIn(sources.get(0).listing.path())) {
+      sources.get(0).notes.addAll(intake.notes());
+    }
     if (!request.withSiblings() && !selection.takesAll()) {
       sources
           .get(0)
@@ -238,22 +243,37 @@ public final class SlimCollector {
                 bytes ->
                     progress.advanced(directory.name().name() + ": collecting", bytes, totalBytes));
         directory.close();
+        Optional<FetchedReplica> fetched = FetchedReplica.in(directory.listing());
+        if (fetched.isPresent()) {
+          copies
+              .get(i)
+              .own(
+                  directory.name().name() + "/" + FetchedReplica.FILE_NAME, fetched.get().toJson());
+        }
       }
       ownFiles(sources.get(i).listing, copies.get(i));
     }
-    CheckReport check = finish(copies);
+    // Fetched files are not the broker's, so there is nothing to check.
+    Optional<CheckReport> check =
+        FetchManifest.isIn(sources.get(0).listing.path())
+            ? Optional.empty()
+            : Optional.of(quote(copies));
+    finish(copies);
     return new CollectReport(
         (int) asked().count(),
         logBytes,
         copies.stream().mapToLong(CopyWriter::verbatimBytes).sum(),
         Overview.errors(
-            Stream.concat(
-                    check.logDirs().stream().map(CheckedLogDir::findings),
-                    check.partitions().stream().map(CheckedPartition::findings))
+            check.stream()
+                .flatMap(
+                    report ->
+                        Stream.concat(
+                            report.logDirs().stream().map(CheckedLogDir::findings),
+                            report.partitions().stream().map(CheckedPartition::findings)))
                 .flatMap(List::stream)
                 .toList()),
         sources.stream().flatMap(source -> source.notes.stream()).toList(),
-        check.failures());
+        check.map(CheckReport::failures).orElse(List.of()));
   }
 
   /**
@@ -274,8 +294,8 @@ public final class SlimCollector {
     }
   }
 
-  /** Adds what only the originals can tell, and the manifests. */
-  private CheckReport finish(List<CopyWriter> copies) throws IOException {
+  /** Adds what only the originals can tell. */
+  private CheckReport quote(List<CopyWriter> copies) throws IOException {
     List<Path> logDirs = sources.stream().map(source -> source.listing.path()).toList();
     CheckReport check =
         Checkup.run(
@@ -306,10 +326,23 @@ public final class SlimCollector {
           SlimJson.write(
               QuotedStart.of(source.listing, selection, metadata, request.config(), atMs),
               UnaryOperator.identity()));
+    }
+    return check;
+  }
+
+  private void finish(List<CopyWriter> copies) throws IOException {
+    for (int i = 0; i < sources.size(); i++) {
+      Source source = sources.get(i);
+      CopyWriter copy = copies.get(i);
+      Path path = source.listing.path();
+      Optional<FetchManifest> fetched = FetchManifest.in(path);
+      if (fetched.isPresent()) {
+        copy.own(FetchManifest.FILE_NAME, fetched.get().toJson());
+      }
       copy.finish(
           new SlimManifest(
               SlimManifest.VERSION,
-              source.listing.path().toString(),
+              (fetched.isPresent() ? path.getFileName() : path).toString(),
               atMs,
               hashes.secretCheck(),
               source.listing.isInUse(atMs),
@@ -322,7 +355,6 @@ public final class SlimCollector {
                   .toList(),
               copy.files()));
     }
-    return check;
   }
 
   private Stream<OpenedDirectory> directories() {

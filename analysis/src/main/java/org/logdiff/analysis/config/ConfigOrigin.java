@@ -21,5 +21,7 @@ public enum ConfigOrigin {
    * Of {@code cleanup.policy}: {@code cleaner-offset-checkpoint} shows that the topic was
    * compacted.
    */
-  CLEANER_CHECKPOINT
+  CLEANER_CHECKPOINT,
+  /** Not set for the topic: what a running broker reported as its own value. */
+  REPORTED
 }

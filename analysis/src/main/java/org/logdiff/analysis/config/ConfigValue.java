@@ -116,6 +116,7 @@ public record ConfigValue(
       case CLUSTER -> "set for all brokers" + as + unless;
       case DEFAULT -> "Kafka's default" + unless;
       case INTERNAL_TOPIC -> "as Kafka creates this topic";
+      case REPORTED -> "as the broker reported it" + unless;
       case CLEANER_CHECKPOINT -> "inferred from cleaner-offset-checkpoint";
     };
   }

@@ -5,15 +5,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.config.ConfigScope.Level;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.TopicPartition;
@@ -37,6 +41,9 @@ public final class GivenConfig implements Serializable {
 
   /** By the partition's name. */
   private final TreeMap<String, DescribedPartition> partitions = new TreeMap<>();
+
+  /** Those that running brokers have reported. */
+  private final HashSet<ConfigScope> reported = new HashSet<>();
 
   private final ArrayList<String> notes = new ArrayList<>();
 
@@ -86,6 +93,67 @@ public final class GivenConfig implements Serializable {
       given.add(ConfigText.read(text));
     }
     return given;
+  }
+
+  /** With what running brokers have reported, which replaces descriptions that were given. */
+  public GivenConfig with(FetchedCluster cluster) {
+    if (cluster.manifests().isEmpty()) {
+      return this;
+    }
+    GivenConfig all = new GivenConfig();
+    settings.forEach((scope, values) -> all.of(scope).putAll(values));
+    all.partitions.putAll(partitions);
+    all.notes.addAll(notes);
+    all.firstFile = firstFile;
+    cluster.manifests().forEach(all::add);
+    cluster
+        .partitions()
+        .forEach(
+            (name, now) ->
+                all.partitions.put(
+                    name.toString(),
+                    new DescribedPartition(
+                        now.leader(),
+                        now.replicas(),
+                        now.isr(),
+                        Objects.requireNonNullElse(now.elr(), List.of()),
+                        now.describedAtMs())));
+    return all;
+  }
+
+  private void add(FetchManifest manifest) {
+    ConfigScope broker = new ConfigScope(Level.DYNAMIC_BROKER, Integer.toString(manifest.nodeId()));
+    reported.add(broker);
+    manifest
+        .topics()
+        .forEach(
+            (topic, values) -> {
+              ConfigScope own = ConfigScope.topic(topic);
+              reported.add(own);
+              of(own).clear();
+              for (ConfigKey key : ConfigKey.values()) {
+                for (String name : key.topicNames()) {
+                  report(own, key, name, values.own().get(name));
+                }
+                if (key.isOfTopic() && !key.brokerNames().isEmpty()) {
+                  report(
+                      broker,
+                      key,
+                      key.brokerNames().get(0),
+                      values.inherited().get(key.kafkaName()));
+                }
+              }
+            });
+  }
+
+  private void report(ConfigScope scope, ConfigKey key, String name, String value) {
+    try {
+      if (value != null) {
+        of(scope).put(name, key.read(name, value));
+      }
+    } catch (InvalidConfigException e) {
+      notes.add("a broker reported an impossible value: " + e.getMessage());
+    }
   }
 
   private Map<String, String> of(ConfigScope scope) {
@@ -178,7 +246,11 @@ public final class GivenConfig implements Serializable {
     Map<String, String> values = settings.getOrDefault(scope, Map.of());
     for (String name : names) {
       if (values.containsKey(name)) {
-        return Optional.of(ConfigValue.given(key, values.get(name), name));
+        ConfigOrigin origin =
+            !reported.contains(scope)
+                ? ConfigOrigin.GIVEN
+                : scope.level() == Level.TOPIC ? ConfigOrigin.TOPIC : ConfigOrigin.REPORTED;
+        return Optional.of(new ConfigValue(key, values.get(name), origin, name, Optional.empty()));
       }
     }
     return Optional.empty();

@@ -120,6 +120,7 @@ public final class OldCleanerBugs {
           replica.segments().stream()
               .mapToLong(Segment::baseOffset)
               .filter(base -> base > part.lastOffset() && base <= lastCandidate)
+              .filter(replica::isSegmentBase)
               .findFirst();
       if (boundary.isPresent()) {
         return Optional.of(

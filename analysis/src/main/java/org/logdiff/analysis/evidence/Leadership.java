@@ -119,6 +119,9 @@ public final class Leadership {
     if (longer.isEmpty()) {
       return false;
     }
+    if (replica.fetched().isPresent()) {
+      return replica.fetched().get().wasInIsr();
+    }
     if (events.isEmpty()) {
       return replica.lastStop().wasClean().equals(Optional.of(false))
           && longer.stream()

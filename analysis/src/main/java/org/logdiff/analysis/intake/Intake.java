@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -38,7 +39,7 @@ public final class Intake {
   private final List<List<Path>> brokers = new ArrayList<>();
   private final Map<Path, GivenEntry> entries = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
-  private final Set<NotExamined> ofSlimCopies = new LinkedHashSet<>();
+  private final Set<NotExamined> ofManifests = new LinkedHashSet<>();
   private final PlaceFinder finder = new PlaceFinder();
 
   private Intake() {}
@@ -81,7 +82,7 @@ public final class Intake {
   public List<NotExamined> notes() {
     return Stream.concat(
             entries.values().stream().filter(entry -> !entry.why().isEmpty()).map(GivenEntry::note),
-            ofSlimCopies.stream())
+            ofManifests.stream())
         .toList();
   }
 
@@ -104,16 +105,17 @@ public final class Intake {
   /** A slim copy is taken only as it was collected. */
   private boolean admits(Place place) {
     try {
+      FetchManifest.in(place.path()).ifPresent(this::note);
       SlimCopies.admit(place.path())
           .ifPresent(
               copy -> {
-                ofSlimCopies.add(
+                ofManifests.add(
                     new NotExamined(null, place.path().toString(), copy.remark(), false, true));
                 copy.manifest()
                     .notes()
                     .forEach(
                         note ->
-                            ofSlimCopies.add(
+                            ofManifests.add(
                                 new NotExamined(
                                     null,
                                     note.what(),
@@ -126,6 +128,16 @@ public final class Intake {
       failures.add(place.path() + ": " + e.getMessage());
       return false;
     }
+  }
+
+  /** The brokers of one fetch have the same notes, which are told once. */
+  private void note(FetchManifest manifest) {
+    manifest
+        .notes()
+        .forEach(
+            note ->
+                ofManifests.add(
+                    new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
   }
 
   private List<Place> placesIn(Path path) {
@@ -272,7 +284,8 @@ public final class Intake {
                 ? renamed(each, identity.get(), taken)
                 : each.proper().isPresent() ? GivenEntry.used(entry.path()) : nameless(each));
       } else if (listing.unrecognised().contains(entry)
-          && !entry.name().equals(SlimCopy.DIRECTORY)) {
+          && !entry.name().equals(SlimCopy.DIRECTORY)
+          && !entry.name().equals(FetchManifest.FILE_NAME)) {
         put(LogDirLeftover.of(entry, taken));
       } else {
         put(GivenEntry.used(entry.path()));

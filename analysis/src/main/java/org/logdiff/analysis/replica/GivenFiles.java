@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -48,6 +49,7 @@ public final class GivenFiles {
     }
     directory.unrecognised().stream()
         .filter(entry -> !entry.name().equals(SlimCopy.GUARD))
+        .filter(entry -> !entry.name().equals(FetchedReplica.FILE_NAME))
         .forEach(entry -> notes.add(unrecognised(replica, entry)));
   }
 

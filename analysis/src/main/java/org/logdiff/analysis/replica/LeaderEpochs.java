@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.logdiff.analysis.fetched.FetchedReplica;
 
 /**
  * The lineage of a replica by its leader-epoch-checkpoint: from which offset on which epoch led.
@@ -16,6 +17,12 @@ public record LeaderEpochs(List<Entry> entries) {
 
   public LeaderEpochs {
     entries = List.copyOf(entries);
+  }
+
+  /** As a running broker reported them. */
+  public static LeaderEpochs of(FetchedReplica replica) {
+    return new LeaderEpochs(
+        replica.leaderEpochs().stream().map(e -> new Entry(e.epoch(), e.startOffset())).toList());
   }
 
   /** An epoch and the offset of its first record, or where that would have been. */

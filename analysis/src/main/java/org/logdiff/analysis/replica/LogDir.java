@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -17,6 +18,7 @@ import org.logdiff.format.layout.LogDirectory;
  * @param stoppedCleanly whether the clean shutdown marker is there; empty if the log dir's own
  *     files are not
  * @param isInUse whether a broker seems to run with it
+ * @param fetched present if this was fetched from a running broker
  */
 public record LogDir(
     Path path,
@@ -26,7 +28,8 @@ public record LogDir(
     Optional<OffsetCheckpoint> logStartOffsets,
     Optional<OffsetCheckpoint> recoveryPoints,
     Optional<Boolean> stoppedCleanly,
-    boolean isInUse) {
+    boolean isInUse,
+    Optional<FetchManifest> fetched) {
 
   /**
    * Reads the small files. A damaged checkpoint says nothing, as to the broker, which refuses it as
@@ -35,6 +38,7 @@ public record LogDir(
    */
   public static LogDir read(LogDirectory directory, SmallFiles files) {
     Path path = directory.path();
+    Optional<FetchManifest> fetched = files.manifest(path);
     return new LogDir(
         path,
         files.decoded(path.resolve(MetaProperties.FILE_NAME), directory::metaProperties),
@@ -43,9 +47,11 @@ public record LogDir(
         checkpoint(directory, OffsetCheckpoint.Kind.LOG_START, files),
         checkpoint(directory, OffsetCheckpoint.Kind.RECOVERY_POINT, files),
         directory.stoppedCleanly(),
-        SlimCopies.holding(path)
-            .map(copy -> copy.manifest().wasInUse())
-            .orElse(directory.isInUse(System.currentTimeMillis())));
+        fetched.isPresent()
+            || SlimCopies.holding(path)
+                .map(copy -> copy.manifest().wasInUse())
+                .orElse(directory.isInUse(System.currentTimeMillis())),
+        fetched);
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */
@@ -58,13 +64,19 @@ public record LogDir(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 
   private static Optional<OffsetCheckpoint> checkpoint(
       LogDirectory directory, OffsetCheckpoint.Kind kind, SmallFiles files) {
     return files.whole(
         directory.path().resolve(kind.fileName()), () -> directory.offsetCheckpoint(kind));
+  }
+
+  /** Whether a partition was fetched only as evidence about others. */
+  public boolean isOnlyWitness(TopicPartition partition) {
+    return fetched.isPresent() && !fetched.get().partitions().containsKey(partition.toString());
   }
 
   /** Whether the cleaner's checkpoint has an entry for a partition of a topic. */

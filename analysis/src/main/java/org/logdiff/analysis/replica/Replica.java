@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -28,6 +29,8 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * @param deletedLogs {@code .log.deleted} files that are still there, and logs that make way for a
  *     {@code .log.swap} at the next start
  * @param lastStop how its broker stopped
+ * @param fetched present if this was fetched from a running broker; its files are then not the
+ *     broker's
  */
 public record Replica(
     String name,
@@ -43,7 +46,8 @@ public record Replica(
     List<SnapshotAt> snapshots,
     List<AbortedIn> abortedTransactions,
     List<Path> deletedLogs,
-    LastStop lastStop)
+    LastStop lastStop,
+    Optional<FetchedReplica> fetched)
     implements Closeable {
   public Replica {
     segments = List.copyOf(segments);
@@ -78,7 +82,8 @@ public record Replica(
         snapshots,
         abortedTransactions,
         deletedLogs,
-        lastStop);
+        lastStop,
+        fetched);
   }
 
   /** Where the log starts if remote storage has offsets below the local start. */
@@ -117,9 +122,10 @@ public record Replica(
     return low;
   }
 
-  /** Whether a segment begins at an offset. */
+  /** Whether one of its broker's segments is known to begin at an offset. */
   public boolean isSegmentBase(long offset) {
-    return segments.get(segmentOf(offset)).baseOffset() == offset;
+    return inventory.has(EvidenceKind.SEGMENT_BORDERS)
+        && segments.get(segmentOf(offset)).baseOffset() == offset;
   }
 
   @Override

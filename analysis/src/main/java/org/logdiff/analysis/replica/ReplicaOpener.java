@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
@@ -136,6 +137,16 @@ public final class ReplicaOpener {
     LogDir logDir = source.logDir();
     long firstOffset = segments.get(0).baseOffset();
     long logEnd = LogEnd.find(segments);
+    Optional<FetchedReplica> fetched = FetchedReplica.in(directory);
+    if (fetched.isPresent() || logDir.fetched().isPresent()) {
+      return describeFetched(
+          source,
+          requireWhole(source, fetched, segments),
+          segments,
+          logEnd,
+          abortedTransactions(atStart, files),
+          notes);
+    }
     long logStart = logStart(source, firstOffset, logEnd, notes);
     LeaderEpochs epochs = leaderEpochs(directory, files);
     Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, isTiered);
@@ -153,11 +164,7 @@ public final class ReplicaOpener {
     return new Replica(
         source.name(),
         source.directory(),
-        logDir
-            .meta()
-            .flatMap(
-                m ->
-                    m.nodeId().isPresent() ? Optional.of(m.nodeId().getAsInt()) : Optional.empty()),
+        nodeId(logDir),
         segments,
         logStart,
         logEnd,
@@ -169,7 +176,57 @@ public final class ReplicaOpener {
         abortedTransactions(atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
-            logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())));
+            logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
+        Optional.empty());
+  }
+
+  private static Optional<Integer> nodeId(LogDir logDir) {
+    return logDir.meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
+  }
+
+  /** A file that is missing in a fetched copy would look like a loss on the broker. */
+  private static FetchedReplica requireWhole(
+      ReplicaSource source, Optional<FetchedReplica> fetched, List<Segment> segments)
+      throws IOException {
+    long bytes = segments.stream().mapToLong(Segment::originalBytes).sum();
+    return fetched
+        .filter(replica -> replica.logBytes() == bytes)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    source.directory()
+                        + " is not as it was fetched; copy the evidence again, or run logdiff collect again"));
+  }
+
+  private static Replica describeFetched(
+      ReplicaSource source,
+      FetchedReplica fetched,
+      List<Segment> segments,
+      long logEnd,
+      List<Replica.AbortedIn> aborted,
+      List<NotExamined> notes) {
+    if (fetched.logStartOffset() < fetched.localStartOffset()) {
+      notes.add(
+          new EarlierOffsets(
+                  fetched.logStartOffset(), fetched.localStartOffset(), Availability.PRESENT, true)
+              .note(source.name(), false));
+    }
+    return new Replica(
+        source.name(),
+        source.directory(),
+        nodeId(source.logDir()),
+        segments,
+        Math.max(fetched.logStartOffset(), fetched.localStartOffset()),
+        logEnd,
+        OptionalLong.of(fetched.highWatermark()),
+        OptionalLong.empty(),
+        FetchedInventory.of(fetched, !aborted.isEmpty()),
+        LeaderEpochs.of(fetched),
+        List.of(),
+        aborted,
+        List.of(),
+        new LastStop(Optional.empty(), OptionalLong.empty()),
+        Optional.of(fetched));
   }
 
   /** A log start beyond the log's end would hide all of the log. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
 import org.logdiff.format.layout.SmallFile;
@@ -46,6 +47,16 @@ public final class SmallFiles {
     return read(file, reading)
         .filter(content -> content.damages().isEmpty())
         .flatMap(SmallFile::value);
+  }
+
+  /** Empty for a broker's own log dir. */
+  Optional<FetchManifest> manifest(Path logDir) {
+    try {
+      return FetchManifest.in(logDir);
+    } catch (IOException e) {
+      failures.add(name + ": " + Unreadable.why(e));
+      return Optional.empty();
+    }
   }
 
   private <T> Optional<SmallFile<T>> read(Path file, Reading<T> reading) {

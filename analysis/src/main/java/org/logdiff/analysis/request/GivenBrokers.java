@@ -1,10 +1,13 @@
 package org.logdiff.analysis.request;
 
 import java.util.Set;
+import org.logdiff.analysis.fetched.FetchedCluster;
 
 /**
  * @param nodeIds of the brokers of which a whole log dir was given
  * @param areNamedOneByOne false if they were found in a folder or an archive, which stands for the
  *     whole cluster
+ * @param fetched what those of them say that were fetched from running brokers
  */
-public record GivenBrokers(Set<Integer> nodeIds, boolean areNamedOneByOne) {}
+public record GivenBrokers(
+    Set<Integer> nodeIds, boolean areNamedOneByOne, FetchedCluster fetched) {}

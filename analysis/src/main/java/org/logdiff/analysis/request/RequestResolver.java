@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.PartitionCopy;
@@ -53,6 +55,8 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, ReplicaSource> lone = new TreeMap<>();
   private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
   private final Map<Integer, String> namesByNodeId = new HashMap<>();
+  private final Set<TopicPartition> unread = new TreeSet<>();
+  private FetchedCluster fetched = new FetchedCluster(List.of());
 
   /** Of all partitions. */
   public RequestResolver(List<List<Path>> given) {
@@ -98,7 +102,7 @@ public final class RequestResolver {
   }
 
   public GivenBrokers given() {
-    return new GivenBrokers(Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne);
+    return new GivenBrokers(Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne, fetched);
   }
 
   /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
@@ -114,13 +118,18 @@ public final class RequestResolver {
     return Collections.unmodifiableSortedMap(leftOut);
   }
 
+  /** After {@link #resolve}: the wanted partitions of which a fetch could read no replica. */
+  public Set<TopicPartition> unread() {
+    return Collections.unmodifiableSet(unread);
+  }
+
   /** The partitions to compare, each with at least two replicas; empty if nothing can be done. */
   public SortedMap<TopicPartition, List<ReplicaSource>> resolve() {
     if (isSameTwice() || areOfSeveralForms()) {
       return new TreeMap<>();
     }
     List<Broker> brokers = joinNodes(readBrokers());
-    if (brokers.size() < 2) {
+    if (brokers.size() < 2 && !fetched.isAnyUnread()) {
       if (failures.isEmpty() && !brokers.isEmpty()) {
         failures.add(
             brokers
@@ -136,6 +145,7 @@ public final class RequestResolver {
       return new TreeMap<>();
     }
     brokers.stream().sorted(BY_NODE_ID).forEach(this::collect);
+    fetched.partitions().keySet().forEach(partition -> sources.putIfAbsent(partition, List.of()));
     return select();
   }
 
@@ -203,6 +213,12 @@ public final class RequestResolver {
     for (int i = 0; i < directories.size(); i++) {
       reader.read(names.get(i), directories.get(i)).ifPresent(brokers::add);
     }
+    fetched =
+        new FetchedCluster(
+            brokers.stream()
+                .flatMap(Broker::files)
+                .flatMap(own -> own.fetched().stream())
+                .toList());
     return brokers;
   }
 
@@ -336,7 +352,8 @@ public final class RequestResolver {
       LogDir logDir,
       Path directory,
       PartitionDirectoryName name) {
-    if (SlimCopies.isOnlyWitness(directory, name.partition())) {
+    if (SlimCopies.isOnlyWitness(directory, name.partition())
+        || logDir.isOnlyWitness(name.partition())) {
       return;
     }
     if (name.state() != PartitionDirectoryName.State.CURRENT) {
@@ -461,6 +478,10 @@ public final class RequestResolver {
                     true));
           } else if (found.size() >= 2) {
             selected.put(partition, found);
+          } else if (found.isEmpty()) {
+            unread.add(partition);
+          } else if (!fetched.unread(partition).isEmpty()) {
+            lone.put(partition, found.get(0));
           } else if (isNamed) {
             failures.add(
                 partition + ": only " + found.get(0).name() + " has it; nothing to compare");

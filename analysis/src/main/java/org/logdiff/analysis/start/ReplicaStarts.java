@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
@@ -105,6 +106,9 @@ public record ReplicaStarts(
   }
 
   private Optional<LoadedLog> load(ReplicaSummary replica) {
+    if (FetchedReplica.isIn(replica.directory())) {
+      return Optional.empty(); // its broker is running, on other files than these
+    }
     try {
       return PartitionStart.of(sourceOf(replica), metadata, given, replica.damagedBytes() == 0);
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -31,6 +32,9 @@ public final class InheritedTransactions {
   }
 
   public static InheritedTransactions of(Replica replica) {
+    if (replica.fetched().isPresent()) {
+      return reported(replica.fetched().get());
+    }
     Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
     if (snapshot.isEmpty()) {
       return none();
@@ -42,6 +46,29 @@ public final class InheritedTransactions {
       }
     }
     return new InheritedTransactions(snapshot.get().offset(), open);
+  }
+
+  /** A running broker has said itself what is open, after the last batch was fetched. */
+  private static InheritedTransactions reported(FetchedReplica replica) {
+    Map<Long, ProducerEntry> open = new HashMap<>();
+    for (FetchedReplica.Producer each :
+        replica.producers() == null ? List.<FetchedReplica.Producer>of() : replica.producers()) {
+      long first = each.currentTxnStartOffset();
+      if (0 <= first && first < replica.highWatermark()) {
+        open.put(
+            each.producerId(),
+            new ProducerEntry(
+                each.producerId(),
+                (short) each.producerEpoch(),
+                each.lastSequence(),
+                -1,
+                0,
+                each.lastTimestampMs(),
+                each.coordinatorEpoch(),
+                first));
+      }
+    }
+    return new InheritedTransactions(replica.highWatermark(), open);
   }
 
   /**

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
@@ -73,6 +75,8 @@ final class StateLogCopy implements RecordVisitor {
               .value()
               .map(checkpoint -> checkpoint.offset(partition))
               .orElse(OptionalLong.empty());
+      FetchedReplica.in(directory)
+          .ifPresent(fetched -> copy.highWatermark = OptionalLong.of(fetched.highWatermark()));
       new RecordWalk(copy).walk(directory.segments());
       copy.lineage = new LogLineage(epochs(directory), copy.logEndOffset);
     } catch (IOException e) {
@@ -82,6 +86,10 @@ final class StateLogCopy implements RecordVisitor {
   }
 
   static LeaderEpochs epochs(PartitionDirectory directory) throws IOException {
+    Optional<FetchedReplica> fetched = FetchedReplica.in(directory);
+    if (fetched.isPresent()) {
+      return LeaderEpochs.of(fetched.get());
+    }
     return directory
         .leaderEpochs()
         .value()

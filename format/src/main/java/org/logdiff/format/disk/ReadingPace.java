@@ -75,7 +75,7 @@ public final class ReadingPace implements AutoCloseable {
   }
 
   /** Waits until so many bytes more may have been read, by all threads together. */
-  void spent(int bytes) throws IOException {
+  public void spent(int bytes) throws IOException {
     long now = clock.nanoTime();
     long due;
     synchronized (this) {

@@ -6,17 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Runs logdiff again and again on the directories of a healthy cluster that is under load, cleans,
@@ -28,7 +21,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * <p>Keeps what a run has printed if it did not end with 0 or has a finding.
  */
 public final class BesideLoad {
-  private static final List<String> TOPICS = List.of("plain", "transactional", "deleted");
   private static final int ROUNDS_BETWEEN_KILLS = 4;
   private static final long PAUSE_MS = 25_000;
   private static final Pattern FINDING = Pattern.compile("(?m)^(error|warning|info): ");
@@ -64,16 +56,12 @@ public final class BesideLoad {
 
   private void until(Instant end) throws Exception {
     try (Admin admin = Admin.create(client)) {
-      while (admin.describeCluster().nodes().get().size() < 3) {
-        Thread.sleep(500);
-      }
-      admin.createTopics(TOPICS.stream().map(BesideLoad::topic).toList()).all().get();
-      TOPICS.forEach(topic -> new Thread(() -> write(topic, end)).start());
+      Load.start(admin, client, end);
       for (int round = 1; Instant.now().isBefore(end); round++) {
         Thread.sleep(PAUSE_MS);
         Node broker = cluster.brokers().get(round % 3);
         // While a broker is away, something is truly at risk.
-        if (isInSync(admin)) {
+        if (Load.isInSync(admin)) {
           run("risk", "kafka1", "kafka2", "kafka3");
         }
         if (round % ROUNDS_BETWEEN_KILLS == 0) {
@@ -98,68 +86,6 @@ public final class BesideLoad {
         }
         run("kafka1.tar.zst", "kafka2.tar.zst", "kafka3.tar.zst");
         run("check", broker.name() + ".tar.zst");
-      }
-    }
-  }
-
-  private static NewTopic topic(String name) {
-    return new NewTopic(name, 2, (short) 3)
-        .configs(
-            Map.of(
-                "cleanup.policy",
-                name.equals("deleted") ? "delete" : "compact",
-                "segment.ms",
-                "3000",
-                "retention.ms",
-                "60000",
-                "delete.retention.ms",
-                "180000",
-                "min.cleanable.dirty.ratio",
-                "0.01",
-                "file.delete.delay.ms",
-                "2000"));
-  }
-
-  private static boolean isInSync(Admin admin) throws Exception {
-    return admin.describeTopics(TOPICS).allTopicNames().get().values().stream()
-        .flatMap(topic -> topic.partitions().stream())
-        .allMatch(partition -> partition.isr().size() == 3);
-  }
-
-  private void write(String topic, Instant end) {
-    boolean isTransactional = topic.equals("transactional");
-    Map<String, Object> settings = new HashMap<>(client);
-    if (isTransactional) {
-      settings.put("transactional.id", topic);
-    }
-    Random random = new Random(topic.hashCode());
-    while (Instant.now().isBefore(end)) {
-      try (KafkaProducer<String, String> producer =
-          new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-        if (isTransactional) {
-          producer.initTransactions();
-        }
-        while (Instant.now().isBefore(end)) {
-          if (isTransactional) {
-            producer.beginTransaction();
-          }
-          for (int i = 0; i < 20; i++) {
-            producer.send(
-                new ProducerRecord<>(
-                    topic, "key-" + random.nextInt(2000), random.nextInt(4) == 0 ? null : "value"));
-          }
-          producer.flush();
-          Thread.sleep(200);
-          if (isTransactional && random.nextInt(3) == 0) {
-            producer.abortTransaction();
-          } else if (isTransactional) {
-            producer.commitTransaction();
-          }
-        }
-      } catch (KafkaException e) {
-        System.out.println("a new producer for " + topic + " after: " + e);
-      } catch (InterruptedException e) {
-        return;
       }
     }
   }

@@ -89,6 +89,10 @@ final class Cluster implements AutoCloseable {
     return address(CONTROLLER);
   }
 
+  String controllerAddress() {
+    return address(CONTROLLER);
+  }
+
   String bootstrapServers() {
     return BROKERS.stream().map(this::address).collect(Collectors.joining(","));
   }

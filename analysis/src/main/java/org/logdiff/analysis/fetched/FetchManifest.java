@@ -1,0 +1,145 @@
+package org.logdiff.analysis.fetched;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/**
+ * What the cluster reported about one broker's fetched replicas. It lies in that broker's
+ * directory, so any selection of the directories is complete in itself.
+ *
+ * @param features finalized levels, such as {@code transaction.version}
+ * @param topics the settings of those whose settings could be read
+ * @param partitions those that were asked for and have a replica on this broker, or of which no
+ *     replica could be read; other directories are internal topics that are there as evidence only
+ * @param notes what was refused or left out
+ */
+public record FetchManifest(
+    int version,
+    String clusterId,
+    int nodeId,
+    long collectedAtMs,
+    Map<String, Integer> features,
+    Map<String, Settings> topics,
+    Map<String, Partition> partitions,
+    List<Note> notes) {
+  public static final String FILE_NAME = "logdiff-broker.json";
+  public static final int VERSION = 1;
+
+  public FetchManifest {
+    features = sorted(features);
+    topics = sorted(topics);
+    partitions = sorted(partitions);
+    notes = List.copyOf(notes);
+  }
+
+  /**
+   * A topic's settings on this broker, by the names that they have at a topic.
+   *
+   * @param own set for the topic
+   * @param inherited from the broker, or Kafka's default
+   */
+  public record Settings(Map<String, String> own, Map<String, String> inherited) {
+    public Settings {
+      own = sorted(own);
+      inherited = sorted(inherited);
+    }
+  }
+
+  /**
+   * A partition as the cluster described it after its replicas were read.
+   *
+   * @param leader -1 if there is none
+   * @param elr the eligible leader replicas; null if the cluster does not report them
+   * @param unread by node id, why that replica is not in the evidence, as a clause that follows
+   *     "broker 2"
+   */
+  public record Partition(
+      long describedAtMs,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      List<Integer> elr,
+      Map<Integer, String> unread) {
+    public Partition {
+      replicas = List.copyOf(replicas);
+      isr = List.copyOf(isr);
+      elr = elr == null ? null : List.copyOf(elr);
+      unread = sorted(unread);
+    }
+
+    /** Sentences about unread replicas; brokers with the same reason share one. */
+    public static String inWords(Map<Integer, String> unread) {
+      Map<String, List<String>> byReason = new LinkedHashMap<>();
+      unread.forEach(
+          (node, why) ->
+              byReason.computeIfAbsent(why, w -> new ArrayList<>()).add(node.toString()));
+      return byReason.entrySet().stream()
+          .map(
+              same ->
+                  (same.getValue().size() > 1 ? "each of brokers " : "broker ")
+                      + String.join(", ", same.getValue())
+                      + " "
+                      + same.getKey())
+          .collect(Collectors.joining("; "));
+    }
+  }
+
+  /** As {@code NotExamined} in a report. */
+  public record Note(String what, String why, boolean leavesVerdictOpen) {
+    public Note {
+      Objects.requireNonNull(what, "what");
+      Objects.requireNonNull(why, "why");
+    }
+  }
+
+  private static <K, V> Map<K, V> sorted(Map<K, V> map) {
+    return Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(map)));
+  }
+
+  /** Whether a directory was fetched from a broker, and is not the broker's own. */
+  public static boolean isIn(Path logDir) {
+    return exists(logDir.resolve(FILE_NAME));
+  }
+
+  static boolean exists(Path file) {
+    try {
+      return ReadOnlyFile.describe(file) != null;
+    } catch (IOException e) {
+      return false; // it is a file, or its reader reports the problem
+    }
+  }
+
+  /** Empty if the directory is a broker's own. */
+  public static Optional<FetchManifest> in(Path logDir) throws IOException {
+    return isIn(logDir)
+        ? Optional.of(ManifestJson.read(logDir.resolve(FILE_NAME), FetchManifest.class))
+        : Optional.empty();
+  }
+
+  /**
+   * @throws IOException if a log dir or a partition directory was fetched
+   */
+  public static void requireBrokersOwn(Path directory, String command) throws IOException {
+    if (isIn(directory) || FetchedReplica.isIn(directory)) {
+      throw new IOException(
+          "was fetched from a running broker, and has none of its segment files, snapshots and checkpoints; run logdiff "
+              + command
+              + " on the broker's own log dir");
+    }
+  }
+
+  public byte[] toJson() throws IOException {
+    return ManifestJson.write(this);
+  }
+}

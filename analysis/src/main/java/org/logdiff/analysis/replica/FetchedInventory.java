@@ -1,0 +1,25 @@
+package org.logdiff.analysis.replica;
+
+import org.logdiff.analysis.fetched.FetchedReplica;
+
+/** What Kafka's protocol tells of a replica. All else is unknown, whatever its files look like. */
+final class FetchedInventory {
+  private FetchedInventory() {}
+
+  static Inventory of(FetchedReplica replica, boolean hasAborted) {
+    return Inventory.NOTHING_KNOWN
+        .with(
+            EvidenceKind.TRANSACTION_INDEXES,
+            replica.hasAllAborted() ? Availability.of(hasAborted, true) : Availability.UNKNOWN)
+        .with(
+            EvidenceKind.LEADER_EPOCHS, !replica.leaderEpochs().isEmpty(), replica.logBytes() == 0)
+        .with(EvidenceKind.HIGH_WATERMARK, Availability.PRESENT)
+        .with(EvidenceKind.LOG_START_CHECKPOINT, Availability.PRESENT)
+        // A running broker has none.
+        .with(EvidenceKind.CLEAN_SHUTDOWN_MARKER, Availability.ABSENT)
+        .with(
+            EvidenceKind.REMOTE_SEGMENTS,
+            replica.logStartOffset() < replica.localStartOffset(),
+            true);
+  }
+}

@@ -1,0 +1,70 @@
+package org.logdiff.live;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.index.TransactionIndex;
+
+/**
+ * Rebuilds a replica's transaction index. A read_committed fetch reports producer and first offset
+ * of each entry, and the ABORT marker gives the last. Beyond the last stable offset no fetch
+ * reports any, but no cleaner has been there either, so the entries follow from the log ({@code
+ * ProducerAppendInfo.appendEndTxnMarker}, Kafka 4.2.1).
+ */
+final class AbortedTransactions {
+  /** By producer id: first offsets that were reported, and whose marker has not come yet. */
+  private final Map<Long, NavigableSet<Long>> reported = new HashMap<>();
+
+  private final Map<Long, Long> firstOffsetByProducer = new HashMap<>();
+
+  /** By the first offset of each open transaction: whether the broker would have reported it. */
+  private final TreeMap<Long, Boolean> open = new TreeMap<>();
+
+  void reported(List<Brokers.Aborted> entries) {
+    for (Brokers.Aborted entry : entries) {
+      reported.computeIfAbsent(entry.producerId(), id -> new TreeSet<>()).add(entry.firstOffset());
+    }
+  }
+
+  void data(long producerId, long baseOffset, boolean isReadCommitted) {
+    if (firstOffsetByProducer.putIfAbsent(producerId, baseOffset) == null) {
+      open.put(baseOffset, isReadCommitted);
+    }
+  }
+
+  /** Returns the entries that end with this marker. */
+  List<AbortedTxn> marker(long producerId, long offset, boolean isAbort) {
+    Long first = firstOffsetByProducer.remove(producerId);
+    boolean isUnreported = first != null && !open.remove(first);
+    List<AbortedTxn> entries = new ArrayList<>();
+    if (!isAbort) {
+      return entries;
+    }
+    long lastStableOffset = open.isEmpty() ? offset + 1 : open.firstKey();
+    SortedSet<Long> ended =
+        reported.getOrDefault(producerId, new TreeSet<>()).headSet(offset, true);
+    if (ended.isEmpty() && isUnreported) {
+      entries.add(
+          new AbortedTxn(TransactionIndex.VERSION, producerId, first, offset, lastStableOffset));
+    }
+    ended.forEach(
+        start ->
+            entries.add(
+                new AbortedTxn(
+                    TransactionIndex.VERSION, producerId, start, offset, lastStableOffset)));
+    ended.clear();
+    reported.computeIfPresent(producerId, (id, left) -> left.isEmpty() ? null : left);
+    return entries;
+  }
+
+  /** Whether every entry that was reported below an offset has met its marker. */
+  boolean isComplete(long endOffset) {
+    return reported.values().stream().allMatch(firsts -> firsts.first() >= endOffset);
+  }
+}

@@ -1,0 +1,93 @@
+package org.logdiff.live;
+
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.format.TopicPartition;
+
+/** All that is ever asked of a cluster. Serves several threads, and no call waits for ever. */
+interface Brokers extends AutoCloseable {
+  /**
+   * @param addresses by node id, of the brokers that are running
+   * @param partitions of the topics that exist and may be described
+   */
+  record Cluster(String id, Map<Integer, String> addresses, List<Partition> partitions) {}
+
+  /**
+   * @param topicId null before Kafka 2.8
+   * @param leader -1 if there is none
+   */
+  record Partition(
+      TopicPartition name,
+      String topicId,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr) {}
+
+  /**
+   * One response to a fetch.
+   *
+   * @param batches backed by an array; may end within a batch
+   * @param aborted those that overlap the batches, if the fetch was read_committed
+   */
+  record Records(
+      ByteBuffer batches,
+      long logStartOffset,
+      long lastStableOffset,
+      long highWatermark,
+      List<Aborted> aborted) {}
+
+  record Aborted(long producerId, long firstOffset) {}
+
+  /** A leader epoch, or the end of a snapshot of the metadata log. */
+  record EpochEnd(int epoch, long endOffset) {}
+
+  /**
+   * @param snapshot present if the log no longer has the offset that was asked for
+   */
+  record MetadataRecords(
+      int controllerId, ByteBuffer batches, long highWatermark, Optional<EpochEnd> snapshot) {}
+
+  record SnapshotPart(ByteBuffer bytes, long totalBytes) {}
+
+  Cluster describeAll() throws Refusal;
+
+  Cluster describe(String topic) throws Refusal;
+
+  Map<String, Integer> features() throws Refusal;
+
+  /** Empty if the cluster does not report them. */
+  Optional<List<Integer>> eligibleLeaders(Partition partition) throws Refusal;
+
+  /** Without the topics whose settings may not be read. */
+  Map<String, FetchManifest.Settings> settings(int node, Collection<String> topics) throws Refusal;
+
+  /** Whether a broker answers a request that only the leader of that leader epoch may answer. */
+  boolean answersAsLeader(int node, Partition partition) throws Refusal;
+
+  /** The first offset on the broker's own disk. */
+  long localStartOffset(int node, Partition partition) throws Refusal;
+
+  long logEndOffset(int node, Partition partition) throws Refusal;
+
+  Records fetch(int node, Partition partition, long offset, boolean isReadCommitted) throws Refusal;
+
+  /** As OffsetForLeaderEpoch would answer; empty if the broker cannot tell. */
+  Optional<EpochEnd> endOfEpoch(int node, Partition partition, int epoch) throws Refusal;
+
+  /** Empty if the broker does not report them. */
+  Optional<List<FetchedReplica.Producer>> producers(int node, Partition partition) throws Refusal;
+
+  /** From the active controller; only if this is a connection to the controllers. */
+  MetadataRecords fetchMetadata(long offset, int lastEpoch) throws Refusal;
+
+  SnapshotPart fetchSnapshot(EpochEnd snapshot, long position) throws Refusal;
+
+  @Override
+  void close();
+}

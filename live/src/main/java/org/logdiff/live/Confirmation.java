@@ -1,0 +1,103 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Reads a partition again before its findings count. A fetch takes time: the reader may get a
+ * value, and the cleaner may remove that value and then its tombstone before the reader is there.
+ * Such a finding cannot come twice, because the next fetch no longer gets the value.
+ *
+ * <p>The whole partition is read again, as a new stretch beside an old one would have the same
+ * race.
+ */
+public final class Confirmation {
+  private static final int MOST_READS = 3;
+
+  private final ClusterFetch fetch;
+  private final Map<TopicPartition, Set<String>> seen = new HashMap<>();
+
+  private Confirmation(ClusterFetch fetch) {
+    this.fetch = fetch;
+  }
+
+  /**
+   * Leaves only partitions in the evidence whose errors were found in two reads.
+   *
+   * @param request without the fetched directories
+   * @param report what it has given with them, for the first read
+   * @return whether the evidence has changed, and the report is outdated
+   */
+  public static boolean run(
+      ClusterFetch fetch, ComparisonRequest request, ComparisonReport report, Progress progress)
+      throws IOException {
+    Confirmation confirmation = new Confirmation(fetch);
+    Map<TopicPartition, List<Finding>> news = confirmation.newsIn(report);
+    boolean isChanged = !news.isEmpty();
+    for (int read = 2; read <= MOST_READS && !news.isEmpty(); read++) {
+      fetch.readAgain(news.keySet(), progress);
+      news =
+          confirmation.newsIn(
+              Comparison.run(fetch.addedTo(narrowed(request, news.keySet())), progress));
+    }
+    Map<TopicPartition, String> unconfirmed = new TreeMap<>();
+    news.forEach(
+        (partition, findings) -> {
+          if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+            unconfirmed.put(
+                partition,
+                "served copies that differed from the other replicas in another way in each of "
+                    + MOST_READS
+                    + " reads; pause compaction of the topic, wait until no replica is catching up, and try again");
+          }
+        });
+    if (!unconfirmed.isEmpty()) {
+      fetch.discard(unconfirmed);
+    }
+    return isChanged;
+  }
+
+  /** By fetched partition, the errors and warnings that no earlier read has shown. */
+  private Map<TopicPartition, List<Finding>> newsIn(ComparisonReport report) {
+    Map<TopicPartition, List<Finding>> news = new TreeMap<>();
+    for (PartitionReport each : report.partitions()) {
+      TopicPartition partition = new TopicPartition(each.topic(), each.number());
+      Set<String> earlier = seen.computeIfAbsent(partition, p -> new HashSet<>());
+      List<Finding> findings =
+          each.findings().stream()
+              .filter(f -> f.severity() != Severity.INFO && !earlier.contains(f.fingerprint()))
+              .toList();
+      findings.forEach(finding -> earlier.add(finding.fingerprint()));
+      if (!findings.isEmpty() && !fetch.replicasOf(partition).isEmpty()) {
+        news.put(partition, findings);
+      }
+    }
+    return news;
+  }
+
+  private static ComparisonRequest narrowed(
+      ComparisonRequest request, Set<TopicPartition> partitions) {
+    return new ComparisonRequest(
+            request.directories(),
+            partitions.stream().map(Object::toString).toList(),
+            List.of(),
+            request.threads(),
+            request.memoryBytes(),
+            request.listedFindings())
+        .with(request.config(), request.ignoresIds())
+        .withStatement(request.statement());
+  }
+}

@@ -1,0 +1,39 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.util.function.Predicate;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What to fetch.
+ *
+ * @param selection if it takes all partitions, those of the compacted topics are fetched
+ * @param isWanted narrows the selection
+ * @param replicas which replicas of each selected partition
+ * @param withCoordinators whether their internal topics are fetched too
+ */
+public record FetchPlan(
+    PartitionSelection selection,
+    Predicate<TopicPartition> isWanted,
+    Replicas replicas,
+    boolean withCoordinators,
+    Pace pace) {
+  /** Chooses by node id. */
+  public interface Replicas {
+    Replicas ALL = (partition, node, leader) -> true;
+
+    /** Without a leader, all. */
+    Replicas LEADER = (partition, node, leader) -> node == leader || leader < 0;
+
+    /**
+     * @param leader -1 if there is none
+     */
+    boolean takes(TopicPartition partition, int node, int leader);
+  }
+
+  /** Is told of each response, and waits if the reader is to go slower. */
+  public interface Pace {
+    void spent(int bytes) throws IOException;
+  }
+}

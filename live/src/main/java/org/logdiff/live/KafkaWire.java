@@ -1,0 +1,825 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.BootstrapConfiguration;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.ManualMetadataUpdater;
+import org.apache.kafka.clients.MetadataRecoveryStrategy;
+import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.NetworkClientUtils;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchSnapshotRequestData;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.common.requests.DescribeProducersRequest;
+import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchSnapshotRequest;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * The only class that uses kafka-clients, whose network layer is internal and changes between
+ * releases. It sends the requests of {@link AllowedRequest}, and no replica id but the two of
+ * clients: a broker counts 0 and above as a follower's progress ({@code Partition.fetchRecords}).
+ */
+final class KafkaWire implements Brokers {
+  private static final int FETCH_BYTES = 2 << 20;
+
+  /** A TLS alert, read as the length of a response, is more than this. */
+  private static final int LARGEST_RESPONSE_BYTES = 256 << 20;
+
+  /** From this version on followers serve consumers (KIP-392); before it leaders never redirect. */
+  private static final int FETCH_FROM_FOLLOWER = 11;
+
+  private static final int FETCH_WITH_DIVERGING_EPOCH = 12;
+  private static final int FETCH_BY_TOPIC_ID = 13;
+  private static final int FETCH_LATEST = 17;
+  private static final int LIST_OFFSETS_WITH_LOCAL_START = 8;
+  private static final long LONGEST_THROTTLE_MS = 600_000;
+  private static final long LEAST_RECONNECT_PAUSE_MS = 2_000;
+  private static final TopicPartition METADATA_LOG = new TopicPartition("__cluster_metadata", 0);
+  private static final Set<Errors> NOT_SERVED =
+      EnumSet.of(
+          Errors.NOT_LEADER_OR_FOLLOWER,
+          Errors.REPLICA_NOT_AVAILABLE,
+          Errors.UNKNOWN_TOPIC_OR_PARTITION,
+          Errors.UNKNOWN_TOPIC_ID,
+          Errors.INCONSISTENT_TOPIC_ID,
+          Errors.OFFSET_NOT_AVAILABLE,
+          Errors.FENCED_LEADER_EPOCH,
+          Errors.UNKNOWN_LEADER_EPOCH);
+
+  private final URLClassLoader plugins;
+  private final AdminClientConfig config;
+  private final Secrets secrets;
+  private final int timeoutMs;
+  private final List<Peer> bootstrap = new ArrayList<>();
+  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+  private volatile Map<Integer, Peer> brokers = Map.of();
+  private volatile Peer answeredLast;
+  private int controllerEpoch;
+
+  /** Keeps the login alive while connections come and go. */
+  private final ChannelBuilder login;
+
+  /** One address, with its idle connections. */
+  private static final class Peer {
+    final Node node;
+    final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    volatile long throttledUntilMs;
+    volatile long downUntilMs;
+    volatile Refusal whyDown;
+
+    Peer(String host, int port) {
+      node = new Node(0, host, port);
+    }
+
+    String address() {
+      return Utils.formatAddress(node.host(), node.port());
+    }
+  }
+
+  private record Connection(NetworkClient client, Metrics metrics) {
+    void close() {
+      client.close();
+      metrics.close();
+    }
+  }
+
+  /**
+   * Logs in, but does not connect yet.
+   *
+   * @throws IOException if the settings are unusable
+   */
+  KafkaWire(ClientSettings settings) throws IOException {
+    for (String address : settings.addresses()) {
+      String host = Utils.getHost(address);
+      if (host == null || host.isEmpty() || !address.matches(".*:[0-9]{1,5}")) {
+        throw new IOException("'" + address + "' is not of the form HOST:PORT");
+      }
+      bootstrap.add(peer(host, Utils.getPort(address)));
+    }
+    plugins = settings.plugins();
+    Map<String, Object> properties = new HashMap<>(settings.properties());
+    properties.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, "logdiff");
+    properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, settings.toString());
+    Secrets known = new Secrets(properties);
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(plugins);
+    try {
+      config = new AdminClientConfig(properties);
+      known = new Secrets(config.originals());
+      login = ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext());
+    } catch (RuntimeException | LinkageError e) {
+      plugins.close();
+      throw new IOException("the client's settings are unusable: " + explain(e, known));
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+    secrets = known;
+    timeoutMs = config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG);
+  }
+
+  private Peer peer(String host, int port) {
+    return peers.computeIfAbsent(host + ":" + port, address -> new Peer(host, port));
+  }
+
+  private static String explain(Throwable problem, Secrets secrets) {
+    List<String> messages = new ArrayList<>();
+    for (Throwable each = problem; each != null && messages.size() < 5; each = each.getCause()) {
+      // Its parser quotes the word at which it stops, which may be part of a password.
+      if (Stream.of(each.getStackTrace())
+          .anyMatch(at -> at.getClassName().endsWith("JaasConfig"))) {
+        return "sasl.jaas.config cannot be parsed, and is not shown because it holds secrets; its form is: CLASS required NAME=\"VALUE\" ...;";
+      }
+      String message =
+          each.getMessage() == null || each instanceof LinkageError
+              ? each.toString()
+              : each.getMessage();
+      if (messages.stream().noneMatch(earlier -> earlier.contains(message))) {
+        messages.add(message);
+      }
+    }
+    String text = secrets.removedFrom(String.join(": ", messages));
+    if (text.matches("(?s).*(could not be found|No LoginModule found|NoClassDefFoundError).*")) {
+      return text + "; give the jars of a login plug-in with --class-path";
+    }
+    return text.contains("system property") ? text + "; set it with -D in LOGDIFF_OPTS" : text;
+  }
+
+  private Connection connect() {
+    Metrics metrics = new Metrics();
+    LogContext log = new LogContext();
+    Selector selector =
+        new Selector(
+            LARGEST_RESPONSE_BYTES,
+            Selector.NO_IDLE_TIMEOUT_MS,
+            metrics,
+            Time.SYSTEM,
+            "logdiff",
+            Map.of(),
+            false,
+            ClientUtils.createChannelBuilder(config, Time.SYSTEM, log),
+            log);
+    return new Connection(
+        new NetworkClient(
+            selector,
+            new ManualMetadataUpdater(),
+            config.getString(AdminClientConfig.CLIENT_ID_CONFIG),
+            1,
+            config.getLong(AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG),
+            config.getLong(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG),
+            Selectable.USE_DEFAULT_BUFFER_SIZE,
+            Selectable.USE_DEFAULT_BUFFER_SIZE,
+            timeoutMs,
+            timeoutMs,
+            timeoutMs,
+            Time.SYSTEM,
+            true,
+            new ApiVersions(),
+            log,
+            MetadataRecoveryStrategy.NONE,
+            BootstrapConfiguration.DISABLED,
+            false),
+        metrics);
+  }
+
+  /** Sends one request, in the highest version of a range that the broker knows. */
+  private ApiMessage send(
+      Peer peer, ApiKeys api, int oldest, int latest, Function<Short, AbstractRequest> request)
+      throws Refusal {
+    AllowedRequest.valueOf(api.name());
+    AbstractRequest.Builder<AbstractRequest> builder =
+        new AbstractRequest.Builder<>(api, (short) oldest, (short) latest) {
+          @Override
+          public AbstractRequest build(short version) {
+            return request.apply(version);
+          }
+        };
+    if (System.currentTimeMillis() < peer.downUntilMs) {
+      throw peer.whyDown;
+    }
+    Utils.sleep(Math.max(0, peer.throttledUntilMs - System.currentTimeMillis()));
+    long startMs = System.currentTimeMillis();
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(plugins);
+    try {
+      AbstractResponse response = exchange(peer, builder);
+      if (response.throttleTimeMs() > 0) {
+        peer.throttledUntilMs =
+            System.currentTimeMillis() + Math.min(response.throttleTimeMs(), LONGEST_THROTTLE_MS);
+      }
+      return response.data();
+    } catch (UnsupportedVersionException e) {
+      throw new Refusal(
+          Refusal.Kind.UNSUPPORTED,
+          "does not support version "
+              + oldest
+              + " of the "
+              + api.name
+              + " request, so it is not Apache Kafka 2.4 or later");
+    } catch (AuthenticationException e) {
+      throw down(peer, startMs, "could not be authenticated with: " + explain(e, secrets));
+    } catch (IOException e) {
+      throw down(
+          peer,
+          startMs,
+          System.currentTimeMillis() - startMs >= timeoutMs
+              ? "did not answer within " + timeoutMs + " ms (request.timeout.ms)"
+              : "cannot be reached, or closed the connection");
+    } catch (RuntimeException | LinkageError e) {
+      throw down(peer, startMs, "could not be talked to: " + explain(e, secrets));
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+  }
+
+  /** Each further partition would wait as long, so a broker is left alone for a while. */
+  private static Refusal down(Peer peer, long startMs, String clause) {
+    long nowMs = System.currentTimeMillis();
+    Refusal refusal = new Refusal(Refusal.Kind.UNREACHABLE, "at " + peer.address() + " " + clause);
+    peer.whyDown = refusal;
+    peer.downUntilMs = nowMs + Math.max(LEAST_RECONNECT_PAUSE_MS, 10 * (nowMs - startMs));
+    return refusal;
+  }
+
+  private AbstractResponse exchange(Peer peer, AbstractRequest.Builder<?> builder)
+      throws IOException {
+    Connection used = peer.idle.poll();
+    if (used != null) {
+      long startMs = System.currentTimeMillis();
+      try {
+        return exchange(peer, used, builder);
+      } catch (IOException e) {
+        // Unless it has timed out, the broker has closed it while it was idle.
+        if (System.currentTimeMillis() - startMs >= timeoutMs) {
+          throw e;
+        }
+      }
+    }
+    return exchange(peer, connect(), builder);
+  }
+
+  private AbstractResponse exchange(
+      Peer peer, Connection connection, AbstractRequest.Builder<?> builder) throws IOException {
+    NetworkClient client = connection.client();
+    boolean isUsable = false;
+    try {
+      if (!NetworkClientUtils.awaitReady(client, peer.node, Time.SYSTEM, timeoutMs)) {
+        throw new IOException("not ready");
+      }
+      AbstractResponse response =
+          NetworkClientUtils.sendAndReceive(
+                  client,
+                  client.newClientRequest(
+                      peer.node.idString(), builder, System.currentTimeMillis(), true),
+                  Time.SYSTEM)
+              .responseBody();
+      isUsable = true;
+      return response;
+    } catch (UnsupportedVersionException e) {
+      isUsable = client.isReady(peer.node, System.currentTimeMillis());
+      throw e;
+    } finally {
+      if (isUsable) {
+        peer.idle.add(connection);
+      } else {
+        connection.close();
+      }
+    }
+  }
+
+  private interface Question<T> {
+    T put(Peer peer) throws Refusal;
+  }
+
+  /** Asks one address after the other until one answers. */
+  private <T> T askAny(Question<T> question) throws Refusal {
+    List<String> reasons = new ArrayList<>();
+    Refusal.Kind kind = Refusal.Kind.UNREACHABLE;
+    for (Peer peer :
+        Stream.of(Stream.ofNullable(answeredLast), bootstrap.stream(), brokers.values().stream())
+            .flatMap(Function.identity())
+            .distinct()
+            .toList()) {
+      try {
+        T answer = question.put(peer);
+        answeredLast = peer;
+        return answer;
+      } catch (Refusal e) {
+        if (e.kind() == Refusal.Kind.NOT_AUTHORIZED || e.kind() == Refusal.Kind.UNSUPPORTED) {
+          throw new Refusal(e.kind(), "at " + peer.address() + " " + e.getMessage());
+        }
+        kind = e.kind();
+        reasons.add(
+            (kind == Refusal.Kind.UNREACHABLE ? "" : "at " + peer.address() + " ")
+                + e.getMessage());
+      }
+    }
+    throw new Refusal(kind, String.join("; the one ", reasons));
+  }
+
+  private Peer broker(int node) throws Refusal {
+    Peer peer = brokers.get(node);
+    if (peer == null) {
+      throw new Refusal(Refusal.Kind.UNREACHABLE, "is down or fenced");
+    }
+    return peer;
+  }
+
+  private static void check(short errorCode) throws Refusal {
+    Errors error = Errors.forCode(errorCode);
+    if (error == Errors.NONE) {
+      return;
+    }
+    Refusal.Kind kind =
+        switch (error) {
+          case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
+              Refusal.Kind.NOT_AUTHORIZED;
+          case OFFSET_OUT_OF_RANGE -> Refusal.Kind.LOG_CHANGED;
+          case UNSUPPORTED_VERSION -> Refusal.Kind.UNSUPPORTED;
+          default -> NOT_SERVED.contains(error) ? Refusal.Kind.NOT_SERVED : Refusal.Kind.OTHER;
+        };
+    throw new Refusal(kind, "answered " + error.name());
+  }
+
+  private static <T> T only(Collection<T> answers) throws Refusal {
+    if (answers.size() != 1) {
+      throw new Refusal(Refusal.Kind.OTHER, "does not answer as Apache Kafka does");
+    }
+    return answers.iterator().next();
+  }
+
+  private static <T> Optional<T> unlessUnsupported(Peer peer, Question<Optional<T>> question)
+      throws Refusal {
+    try {
+      return question.put(peer);
+    } catch (Refusal e) {
+      if (e.kind() == Refusal.Kind.UNSUPPORTED) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public Cluster describeAll() throws Refusal {
+    return metadata(null);
+  }
+
+  @Override
+  public Cluster describe(String topic) throws Refusal {
+    return metadata(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));
+  }
+
+  private Cluster metadata(List<MetadataRequestData.MetadataRequestTopic> topics) throws Refusal {
+    MetadataRequestData request =
+        new MetadataRequestData().setTopics(topics).setAllowAutoTopicCreation(false);
+    MetadataResponseData response =
+        (MetadataResponseData)
+            askAny(
+                peer -> send(peer, ApiKeys.METADATA, 7, 12, v -> new MetadataRequest(request, v)));
+    Map<Integer, Peer> running = new TreeMap<>();
+    Map<Integer, String> addresses = new TreeMap<>();
+    for (MetadataResponseData.MetadataResponseBroker broker : response.brokers()) {
+      running.put(broker.nodeId(), peer(broker.host(), broker.port()));
+      addresses.put(broker.nodeId(), running.get(broker.nodeId()).address());
+    }
+    brokers = running;
+    List<Partition> partitions = new ArrayList<>();
+    for (MetadataResponseData.MetadataResponseTopic topic : response.topics()) {
+      // The name becomes that of a directory.
+      if (topic.name() != null && TopicPartition.isLegalTopic(topic.name())) {
+        for (MetadataResponseData.MetadataResponsePartition each : topic.partitions()) {
+          partitions.add(
+              new Partition(
+                  new TopicPartition(topic.name(), each.partitionIndex()),
+                  topic.topicId().equals(Uuid.ZERO_UUID) ? null : topic.topicId().toString(),
+                  each.leaderId(),
+                  each.leaderEpoch(),
+                  each.replicaNodes(),
+                  each.isrNodes()));
+        }
+      }
+    }
+    return new Cluster(response.clusterId(), addresses, partitions);
+  }
+
+  @Override
+  public Map<String, Integer> features() throws Refusal {
+    ApiVersionsResponseData response =
+        (ApiVersionsResponseData)
+            askAny(
+                peer ->
+                    send(
+                        peer,
+                        ApiKeys.API_VERSIONS,
+                        0,
+                        4,
+                        v -> new ApiVersionsRequest.Builder().build(v)));
+    Map<String, Integer> levels = new TreeMap<>();
+    response
+        .finalizedFeatures()
+        .forEach(each -> levels.put(each.name(), (int) each.maxVersionLevel()));
+    return levels;
+  }
+
+  @Override
+  public Optional<List<Integer>> eligibleLeaders(Partition partition) throws Refusal {
+    String topic = partition.name().topic();
+    DescribeTopicPartitionsRequestData request =
+        new DescribeTopicPartitionsRequestData()
+            .setTopics(
+                List.of(new DescribeTopicPartitionsRequestData.TopicRequest().setName(topic)))
+            .setResponsePartitionLimit(1)
+            .setCursor(
+                new DescribeTopicPartitionsRequestData.Cursor()
+                    .setTopicName(topic)
+                    .setPartitionIndex(partition.name().partition()));
+    return unlessUnsupported(
+        answeredLast,
+        peer ->
+            ((DescribeTopicPartitionsResponseData)
+                    send(
+                        peer,
+                        ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
+                        0,
+                        0,
+                        v -> new DescribeTopicPartitionsRequest(request, v)))
+                .topics().stream()
+                    .flatMap(each -> each.partitions().stream())
+                    .filter(each -> each.partitionIndex() == partition.name().partition())
+                    .findFirst()
+                    .map(each -> each.eligibleLeaderReplicas()));
+  }
+
+  @Override
+  public Map<String, FetchManifest.Settings> settings(int node, Collection<String> topics)
+      throws Refusal {
+    DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+    for (String topic : topics) {
+      request
+          .resources()
+          .add(
+              new DescribeConfigsRequestData.DescribeConfigsResource()
+                  .setResourceType(ConfigResource.Type.TOPIC.id())
+                  .setResourceName(topic)
+                  .setConfigurationKeys(null));
+    }
+    DescribeConfigsResponseData response =
+        (DescribeConfigsResponseData)
+            send(
+                broker(node),
+                ApiKeys.DESCRIBE_CONFIGS,
+                1,
+                4,
+                v -> new DescribeConfigsRequest(request, v));
+    Map<String, FetchManifest.Settings> settings = new TreeMap<>();
+    for (DescribeConfigsResponseData.DescribeConfigsResult result : response.results()) {
+      Map<String, String> own = new TreeMap<>();
+      Map<String, String> inherited = new TreeMap<>();
+      for (DescribeConfigsResponseData.DescribeConfigsResourceResult each : result.configs()) {
+        if (!each.isSensitive() && each.value() != null) {
+          boolean isOwn =
+              each.configSource() == DescribeConfigsResponse.ConfigSource.TOPIC_CONFIG.id();
+          (isOwn ? own : inherited).put(each.name(), each.value());
+        }
+      }
+      if (result.errorCode() == Errors.NONE.code()) {
+        settings.put(result.resourceName(), new FetchManifest.Settings(own, inherited));
+      }
+    }
+    return settings;
+  }
+
+  @Override
+  public boolean answersAsLeader(int node, Partition partition) throws Refusal {
+    return listOffsets(
+                node,
+                partition,
+                ListOffsetsRequest.CONSUMER_REPLICA_ID,
+                v -> ListOffsetsRequest.LATEST_TIMESTAMP)
+            .errorCode()
+        == Errors.NONE.code();
+  }
+
+  @Override
+  public long localStartOffset(int node, Partition partition) throws Refusal {
+    return offsetOfReplica(
+        node,
+        partition,
+        v ->
+            v >= LIST_OFFSETS_WITH_LOCAL_START
+                ? ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP
+                : ListOffsetsRequest.EARLIEST_TIMESTAMP);
+  }
+
+  @Override
+  public long logEndOffset(int node, Partition partition) throws Refusal {
+    return offsetOfReplica(node, partition, v -> ListOffsetsRequest.LATEST_TIMESTAMP);
+  }
+
+  private long offsetOfReplica(int node, Partition partition, Function<Short, Long> timestamp)
+      throws Refusal {
+    ListOffsetsResponseData.ListOffsetsPartitionResponse answer =
+        listOffsets(node, partition, ListOffsetsRequest.DEBUGGING_REPLICA_ID, timestamp);
+    check(answer.errorCode());
+    if (answer.offset() < 0) {
+      throw new Refusal(Refusal.Kind.NOT_SERVED, "reported no offset");
+    }
+    return answer.offset();
+  }
+
+  private ListOffsetsResponseData.ListOffsetsPartitionResponse listOffsets(
+      int node, Partition partition, int replicaId, Function<Short, Long> timestamp)
+      throws Refusal {
+    int epoch = replicaId == ListOffsetsRequest.CONSUMER_REPLICA_ID ? partition.leaderEpoch() : -1;
+    Function<Short, AbstractRequest> request =
+        v ->
+            ListOffsetsRequest.Builder.forReplica(v, replicaId)
+                .setTargetTimes(
+                    List.of(
+                        new ListOffsetsRequestData.ListOffsetsTopic()
+                            .setName(partition.name().topic())
+                            .setPartitions(
+                                List.of(
+                                    new ListOffsetsRequestData.ListOffsetsPartition()
+                                        .setPartitionIndex(partition.name().partition())
+                                        .setCurrentLeaderEpoch(epoch)
+                                        .setTimestamp(timestamp.apply(v))))))
+                .build(v);
+    ListOffsetsResponseData response =
+        (ListOffsetsResponseData) send(broker(node), ApiKeys.LIST_OFFSETS, 4, 9, request);
+    return only(only(response.topics()).partitions());
+  }
+
+  @Override
+  public Records fetch(int node, Partition partition, long offset, boolean isReadCommitted)
+      throws Refusal {
+    FetchRequestData request =
+        fetchRequest(partition.name(), topicId(partition), offset)
+            .setIsolationLevel((byte) (isReadCommitted ? 1 : 0));
+    FetchResponseData.PartitionData answer =
+        fetch(broker(node), request, FETCH_FROM_FOLLOWER, latestFetch(partition));
+    if (answer.preferredReadReplica() >= 0) {
+      answer = fetch(broker(node), request, FETCH_FROM_FOLLOWER - 1, FETCH_FROM_FOLLOWER - 1);
+    }
+    check(answer.errorCode());
+    return new Records(
+        bytesOf(answer.records()),
+        answer.logStartOffset(),
+        answer.lastStableOffset(),
+        answer.highWatermark(),
+        Stream.ofNullable(answer.abortedTransactions())
+            .flatMap(List::stream)
+            .map(each -> new Aborted(each.producerId(), each.firstOffset()))
+            .toList());
+  }
+
+  /**
+   * Followers refuse OffsetForLeaderEpoch, but answer a fetch beyond their end with the same
+   * ({@code Partition.readRecords}, Kafka 4.2.1).
+   */
+  @Override
+  public Optional<EpochEnd> endOfEpoch(int node, Partition partition, int epoch) throws Refusal {
+    FetchRequestData request = fetchRequest(partition.name(), topicId(partition), Long.MAX_VALUE);
+    request.topics().get(0).partitions().get(0).setLastFetchedEpoch(epoch);
+    return unlessUnsupported(
+        broker(node),
+        peer -> {
+          FetchResponseData.PartitionData answer =
+              fetch(peer, request, FETCH_WITH_DIVERGING_EPOCH, latestFetch(partition));
+          if (answer.errorCode() != Errors.OFFSET_OUT_OF_RANGE.code()) {
+            check(answer.errorCode());
+          }
+          return Optional.of(answer.divergingEpoch())
+              .filter(end -> end.epoch() >= 0)
+              .map(end -> new EpochEnd(end.epoch(), end.endOffset()));
+        });
+  }
+
+  private static Uuid topicId(Partition partition) {
+    return partition.topicId() == null ? Uuid.ZERO_UUID : Uuid.fromString(partition.topicId());
+  }
+
+  private static int latestFetch(Partition partition) {
+    return partition.topicId() == null ? FETCH_BY_TOPIC_ID - 1 : FETCH_LATEST;
+  }
+
+  /** By its defaults it has a consumer's replica id, no rack and no fetch session. */
+  private static FetchRequestData fetchRequest(TopicPartition name, Uuid topicId, long offset) {
+    return new FetchRequestData()
+        .setMaxBytes(FETCH_BYTES)
+        .setTopics(
+            List.of(
+                new FetchRequestData.FetchTopic()
+                    .setTopic(name.topic())
+                    .setTopicId(topicId)
+                    .setPartitions(
+                        List.of(
+                            new FetchRequestData.FetchPartition()
+                                .setPartition(name.partition())
+                                .setFetchOffset(offset)
+                                .setPartitionMaxBytes(FETCH_BYTES)))));
+  }
+
+  /** A throttled response has no partition in it. */
+  private FetchResponseData.PartitionData fetch(
+      Peer peer, FetchRequestData request, int oldest, int latest) throws Refusal {
+    long giveUpMs = System.currentTimeMillis() + LONGEST_THROTTLE_MS;
+    while (System.currentTimeMillis() < giveUpMs) {
+      FetchResponseData response =
+          (FetchResponseData)
+              send(peer, ApiKeys.FETCH, oldest, latest, v -> new FetchRequest(request, v));
+      check(response.errorCode());
+      if (!response.responses().isEmpty() || response.throttleTimeMs() == 0) {
+        return only(only(response.responses()).partitions());
+      }
+    }
+    throw new Refusal(
+        Refusal.Kind.OTHER,
+        "throttled one fetch for ten minutes; raise this client's consumer_byte_rate");
+  }
+
+  private static ByteBuffer bytesOf(BaseRecords records) {
+    if (records instanceof UnalignedMemoryRecords unaligned) {
+      return unaligned.buffer().slice();
+    }
+    return records == null ? ByteBuffer.allocate(0) : ((MemoryRecords) records).buffer().slice();
+  }
+
+  @Override
+  public Optional<List<FetchedReplica.Producer>> producers(int node, Partition partition)
+      throws Refusal {
+    DescribeProducersRequestData request = new DescribeProducersRequestData();
+    request
+        .topics()
+        .add(
+            new DescribeProducersRequestData.TopicRequest()
+                .setName(partition.name().topic())
+                .setPartitionIndexes(List.of(partition.name().partition())));
+    return unlessUnsupported(
+        broker(node),
+        peer -> {
+          DescribeProducersResponseData response =
+              (DescribeProducersResponseData)
+                  send(
+                      peer,
+                      ApiKeys.DESCRIBE_PRODUCERS,
+                      0,
+                      0,
+                      v -> new DescribeProducersRequest.Builder(request).build(v));
+          DescribeProducersResponseData.PartitionResponse answer =
+              only(only(response.topics()).partitions());
+          check(answer.errorCode());
+          return Optional.of(
+              answer.activeProducers().stream()
+                  .map(
+                      each ->
+                          new FetchedReplica.Producer(
+                              each.producerId(),
+                              each.producerEpoch(),
+                              each.lastSequence(),
+                              each.lastTimestamp(),
+                              each.coordinatorEpoch(),
+                              each.currentTxnStartOffset()))
+                  .toList());
+        });
+  }
+
+  @Override
+  public synchronized MetadataRecords fetchMetadata(long offset, int lastEpoch) throws Refusal {
+    return askAny(
+        peer -> {
+          FetchResponseData.PartitionData answer = fetchMetadata(peer, offset, lastEpoch);
+          if (answer.currentLeader().leaderEpoch() > controllerEpoch) {
+            controllerEpoch = answer.currentLeader().leaderEpoch();
+            answer = fetchMetadata(peer, offset, lastEpoch);
+          }
+          check(answer.errorCode());
+          if (answer.divergingEpoch().epoch() >= 0) {
+            throw new Refusal(Refusal.Kind.LOG_CHANGED, "has truncated the log meanwhile");
+          }
+          return new MetadataRecords(
+              answer.currentLeader().leaderId(),
+              bytesOf(answer.records()),
+              answer.highWatermark(),
+              Optional.of(answer.snapshotId())
+                  .filter(id -> id.endOffset() >= 0)
+                  .map(id -> new EpochEnd(id.epoch(), id.endOffset())));
+        });
+  }
+
+  private FetchResponseData.PartitionData fetchMetadata(Peer peer, long offset, int lastEpoch)
+      throws Refusal {
+    FetchRequestData request = fetchRequest(METADATA_LOG, Uuid.METADATA_TOPIC_ID, offset);
+    request
+        .topics()
+        .get(0)
+        .partitions()
+        .get(0)
+        .setLastFetchedEpoch(lastEpoch)
+        .setCurrentLeaderEpoch(controllerEpoch);
+    return fetch(peer, request, FETCH_BY_TOPIC_ID, FETCH_LATEST);
+  }
+
+  @Override
+  public synchronized SnapshotPart fetchSnapshot(EpochEnd snapshot, long position) throws Refusal {
+    FetchSnapshotRequestData request = new FetchSnapshotRequestData().setMaxBytes(FETCH_BYTES);
+    request
+        .topics()
+        .add(
+            new FetchSnapshotRequestData.TopicSnapshot()
+                .setName(METADATA_LOG.topic())
+                .setPartitions(
+                    List.of(
+                        new FetchSnapshotRequestData.PartitionSnapshot()
+                            .setCurrentLeaderEpoch(controllerEpoch)
+                            .setPosition(position)
+                            .setSnapshotId(
+                                new FetchSnapshotRequestData.SnapshotId()
+                                    .setEpoch(snapshot.epoch())
+                                    .setEndOffset(snapshot.endOffset())))));
+    FetchSnapshotResponseData response =
+        (FetchSnapshotResponseData)
+            send(
+                Objects.requireNonNull(answeredLast),
+                ApiKeys.FETCH_SNAPSHOT,
+                0,
+                1,
+                v -> new FetchSnapshotRequest(request, v));
+    check(response.errorCode());
+    FetchSnapshotResponseData.PartitionSnapshot answer = only(only(response.topics()).partitions());
+    check(answer.errorCode());
+    return new SnapshotPart(bytesOf(answer.unalignedRecords()), answer.size());
+  }
+
+  @Override
+  public void close() {
+    peers.values().forEach(peer -> peer.idle.forEach(Connection::close));
+    login.close();
+    try {
+      plugins.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

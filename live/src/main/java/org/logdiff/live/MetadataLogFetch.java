@@ -1,0 +1,125 @@
+package org.logdiff.live;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.logdiff.analysis.collect.MetadataWithoutSecrets;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.layout.LogFileName;
+
+/**
+ * Copies {@code __cluster_metadata} from the active controller: all of the log, or its latest
+ * snapshot and what follows. Source: {@code KafkaRaftClient.tryCompleteFetchRequest}, Kafka 4.2.1.
+ */
+final class MetadataLogFetch {
+  static final String DIRECTORY = "__cluster_metadata-0";
+
+  private static final int FILE_BYTES = 256 << 20;
+
+  private final Brokers controllers;
+  private final Path directory;
+  private final List<Path> files = new ArrayList<>();
+
+  private MetadataLogFetch(Brokers controllers, Path directory) {
+    this.controllers = controllers;
+    this.directory = directory;
+  }
+
+  /** Returns the controller's directory. Credentials in the log are left out, as in a slim copy. */
+  static Path run(Brokers controllers, EvidenceDirectory evidence, PartitionSelection selection)
+      throws IOException {
+    Brokers.MetadataRecords first = controllers.fetchMetadata(0, 0);
+    Path node = evidence.controller(first.controllerId());
+    MetadataLogFetch fetch =
+        new MetadataLogFetch(controllers, Files.createDirectories(node.resolve(DIRECTORY)));
+    try {
+      fetch.copy(first);
+      fetch.removeSecrets(selection);
+    } catch (IOException e) {
+      EvidenceDirectory.delete(node);
+      throw e;
+    }
+    return node;
+  }
+
+  private void copy(Brokers.MetadataRecords first) throws IOException {
+    Brokers.MetadataRecords response = first;
+    Brokers.EpochEnd end = first.snapshot().orElse(new Brokers.EpochEnd(0, 0));
+    if (first.snapshot().isPresent()) {
+      copySnapshot(end);
+      response = controllers.fetchMetadata(end.endOffset(), end.epoch());
+    }
+    // This log is never compacted, so its end may be fixed beforehand.
+    long highWatermark = response.highWatermark();
+    Path file = newFile(LogFileName.of(LogFileName.Kind.LOG, end.endOffset()).toString());
+    while (end.endOffset() < highWatermark) {
+      WholeBatches batches =
+          new WholeBatches(response.batches(), end.endOffset(), false, highWatermark);
+      while (batches.next()) {
+        int epoch = batches.header().map(RecordBatchHeader::partitionLeaderEpoch).orElse(0);
+        end = new Brokers.EpochEnd(epoch, batches.lastOffset() + 1);
+      }
+      if (batches.endAt() == 0) {
+        throw new Refusal(Refusal.Kind.OTHER, "serves nothing at offset " + end.endOffset());
+      }
+      append(file, batches.bytes(0, batches.endAt()));
+      if (end.endOffset() < highWatermark) {
+        if (Files.size(file) >= FILE_BYTES) {
+          file = newFile(LogFileName.of(LogFileName.Kind.LOG, end.endOffset()).toString());
+        }
+        response = controllers.fetchMetadata(end.endOffset(), end.epoch());
+      }
+    }
+    if (highWatermark < 0) {
+      throw new Refusal(Refusal.Kind.OTHER, "has only just been elected");
+    }
+  }
+
+  private void copySnapshot(Brokers.EpochEnd id) throws IOException {
+    Path file =
+        newFile(String.format(Locale.ROOT, "%020d-%010d.checkpoint", id.endOffset(), id.epoch()));
+    for (long totalBytes = 1; Files.size(file) < totalBytes; ) {
+      Brokers.SnapshotPart part = controllers.fetchSnapshot(id, Files.size(file));
+      if (!part.bytes().hasRemaining()) {
+        throw new Refusal(Refusal.Kind.OTHER, "serves only a part of its snapshot");
+      }
+      totalBytes = part.totalBytes();
+      append(file, part.bytes());
+    }
+  }
+
+  private Path newFile(String name) throws IOException {
+    Path file = Files.createFile(directory.resolve(name));
+    files.add(file);
+    return file;
+  }
+
+  private static void append(Path file, ByteBuffer bytes) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+    }
+  }
+
+  private void removeSecrets(PartitionSelection selection) throws IOException {
+    MetadataWithoutSecrets cut = new MetadataWithoutSecrets(selection);
+    Path next = directory.resolve("next");
+    for (Path file : files) {
+      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(next))) {
+        cut.write(file, out);
+      }
+      Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package org.logdiff.live;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.fetched.FetchManifest.Note;
+
+/** What was refused or left out. Each is told once, with the ACL that would help. */
+final class Omissions {
+  private static final int MOST_NAMES = 5;
+
+  private final List<Note> notes = new ArrayList<>();
+  private final SortedSet<String> unreadable = new TreeSet<>();
+  private final SortedSet<String> withoutSettings = new TreeSet<>();
+  private final SortedSet<String> coordinators = new TreeSet<>();
+  private final boolean areTopicsNamed;
+
+  Omissions(boolean areTopicsNamed) {
+    this.areTopicsNamed = areTopicsNamed;
+  }
+
+  synchronized void add(String what, String why, boolean leavesVerdictOpen) {
+    Note note = new Note(what, why, leavesVerdictOpen);
+    if (!notes.contains(note)) {
+      notes.add(note);
+    }
+  }
+
+  synchronized void mayNotRead(String topic) {
+    unreadable.add(topic);
+  }
+
+  synchronized void withoutSettings(Collection<String> topics) {
+    withoutSettings.addAll(topics);
+  }
+
+  synchronized void withoutCoordinator(String topic) {
+    coordinators.add(topic);
+  }
+
+  synchronized List<Note> notes() {
+    List<Note> all = new ArrayList<>();
+    if (!unreadable.isEmpty()) {
+      all.add(
+          new Note(
+              names(unreadable),
+              "this client may not read " + acl(unreadable, "Read"),
+              areTopicsNamed));
+    }
+    SortedSet<String> read = new TreeSet<>(withoutSettings);
+    read.removeAll(unreadable);
+    if (!read.isEmpty()) {
+      all.add(
+          new Note(
+              "the settings of " + names(read),
+              (areTopicsNamed ? "" : "fetched although it is not known to be compacted, because ")
+                  + "this client may not describe the settings of "
+                  + acl(read, "DescribeConfigs"),
+              false));
+    }
+    if (!coordinators.isEmpty()) {
+      all.add(
+          new Note(
+              names(coordinators),
+              "not created yet, or this client may not read " + acl(coordinators, "Read"),
+              false));
+    }
+    all.addAll(notes);
+    return all;
+  }
+
+  private static String names(Set<String> topics) {
+    return topics.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+        + (topics.size() > MOST_NAMES ? " and " + (topics.size() - MOST_NAMES) + " more" : "");
+  }
+
+  private static String acl(Set<String> topics, String operation) {
+    return (topics.size() == 1 ? "this topic" : "these topics")
+        + "; the ACL is: --operation "
+        + operation
+        + (topics.size() > MOST_NAMES
+            ? " --topic '*'"
+            : topics.stream().map(topic -> " --topic " + topic).collect(Collectors.joining()));
+  }
+}

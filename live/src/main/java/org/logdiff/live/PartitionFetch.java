@@ -1,0 +1,233 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.format.TopicPartition;
+
+/** Copies the replicas of one partition side by side, while leaders and assignments may change. */
+final class PartitionFetch {
+  private static final int MOST_ATTEMPTS = 4;
+
+  /** A broker learns of a new assignment a moment after the one that described it. */
+  private static final long PAUSE_MS = 200;
+
+  private final Brokers brokers;
+  private final EvidenceDirectory evidence;
+  private final TopicPartition name;
+  private final FetchPlan.Replicas wanted;
+  private final IntFunction<ReplicaFetch.Meter> meters;
+  private final Set<Integer> notServing;
+  private final Map<Integer, ReplicaFetch> copies = new ConcurrentHashMap<>();
+  private final Map<Integer, Refusal> refusals = new ConcurrentHashMap<>();
+  private Brokers.Cluster cluster;
+  private Brokers.Partition partition;
+  private long describedAtMs;
+
+  /**
+   * @param read the nodes whose replicas are in the evidence
+   * @param isForbidden whether an ACL is why none is
+   */
+  record Result(FetchManifest.Partition described, Set<Integer> read, boolean isForbidden) {}
+
+  /**
+   * @param wanted which of its replicas to read
+   * @param meters by node id
+   * @param notServing brokers that have kept refusing some replica, and are not waited for again
+   */
+  PartitionFetch(
+      Brokers brokers,
+      EvidenceDirectory evidence,
+      TopicPartition name,
+      FetchPlan.Replicas wanted,
+      IntFunction<ReplicaFetch.Meter> meters,
+      Set<Integer> notServing) {
+    this.notServing = notServing;
+    this.brokers = brokers;
+    this.evidence = evidence;
+    this.name = name;
+    this.wanted = wanted;
+    this.meters = meters;
+  }
+
+  /**
+   * Returns nothing if the partition no longer exists.
+   *
+   * @throws Refusal if no broker describes the cluster any more
+   */
+  Optional<Result> run() throws IOException {
+    boolean exists = describe();
+    for (int attempt = 1; exists; attempt++) {
+      Brokers.Partition before = partition;
+      List<Integer> nodes = wantedNodes();
+      refusals.clear();
+      onEach(nodes, this::read);
+      // The quick ones catch up with what was written while the slowest was read.
+      if (copies.size() > 1 || attempt > 1) {
+        onEach(List.copyOf(copies.keySet()), node -> copies.get(node).readToEnd());
+      }
+      exists = describe();
+      for (int node : List.copyOf(copies.keySet())) {
+        if (!exists
+            || !Objects.equals(before.topicId(), partition.topicId())
+            || !partition.replicas().contains(node)) {
+          copies.remove(node).discard();
+        }
+      }
+      if (!exists || attempt == MOST_ATTEMPTS || !isWorthAnother(before)) {
+        break;
+      }
+      pause(PAUSE_MS << attempt);
+    }
+    if (!exists) {
+      return Optional.empty();
+    }
+    onEach(List.copyOf(copies.keySet()), node -> copies.get(node).finish(partition));
+    refusals.forEach(
+        (node, refusal) -> {
+          if (refusal.kind() == Refusal.Kind.NOT_SERVED && partition.replicas().contains(node)) {
+            notServing.add(node);
+          }
+        });
+    return Optional.of(result());
+  }
+
+  private List<Integer> wantedNodes() {
+    return partition.replicas().stream()
+        .filter(node -> wanted.takes(name, node, partition.leader()))
+        .toList();
+  }
+
+  private boolean describe() throws Refusal {
+    cluster = brokers.describe(name.topic());
+    describedAtMs = System.currentTimeMillis();
+    partition =
+        cluster.partitions().stream()
+            .filter(each -> each.name().equals(name))
+            .findFirst()
+            .orElse(null);
+    return partition != null;
+  }
+
+  private boolean isWorthAnother(Brokers.Partition before) {
+    return wantedNodes().stream()
+        .filter(node -> !copies.containsKey(node))
+        .anyMatch(
+            node ->
+                !refusals.containsKey(node)
+                    || refusals.get(node).kind() == Refusal.Kind.LOG_CHANGED
+                    || (refusals.get(node).kind() == Refusal.Kind.NOT_SERVED
+                        && !(notServing.contains(node) && before.equals(partition))));
+  }
+
+  /** One broker's refusal costs only its own replica. */
+  private void onEach(List<Integer> nodes, Parallel.Job<Integer> job) throws IOException {
+    Parallel.forEach(
+        nodes,
+        nodes.size(),
+        node -> {
+          try {
+            job.run(node);
+          } catch (Refusal e) {
+            refusals.put(node, e);
+            if (copies.containsKey(node)) {
+              copies.remove(node).discard();
+            }
+          }
+        });
+  }
+
+  private void read(int node) throws IOException {
+    if (!copies.containsKey(node)) {
+      requireOwnReplica(node);
+      copies.put(
+          node,
+          new ReplicaFetch(
+              brokers, node, partition, evidence.replica(node, name), meters.apply(node)));
+      copies.get(node).readAll();
+    }
+  }
+
+  /** A service that answers for every broker from one log would show equal replicas. */
+  private void requireOwnReplica(int node) throws Refusal {
+    String address = cluster.addresses().get(node);
+    if (address != null && Collections.frequency(cluster.addresses().values(), address) > 1) {
+      throw new Refusal(
+          Refusal.Kind.OTHER,
+          "has the same address as another broker, "
+              + address
+              + ", so its own replica cannot be read");
+    }
+    if (node != partition.leader() && brokers.answersAsLeader(node, partition)) {
+      throw new Refusal(
+          Refusal.Kind.OTHER,
+          "is a follower but answers as the leader, so this is a proxy or not Apache Kafka, and its own replica cannot be read");
+    }
+  }
+
+  private Result result() {
+    Map<Integer, String> unread = new TreeMap<>();
+    for (int node : wantedNodes()) {
+      if (!copies.containsKey(node)) {
+        unread.put(node, why(node));
+      }
+    }
+    return new Result(
+        new FetchManifest.Partition(
+            describedAtMs,
+            partition.leader(),
+            partition.leaderEpoch(),
+            partition.replicas(),
+            partition.isr(),
+            eligibleLeaders(),
+            unread),
+        Set.copyOf(copies.keySet()),
+        copies.isEmpty()
+            && refusals.values().stream().anyMatch(e -> e.kind() == Refusal.Kind.NOT_AUTHORIZED));
+  }
+
+  private List<Integer> eligibleLeaders() {
+    try {
+      return brokers.eligibleLeaders(partition).orElse(null);
+    } catch (Refusal e) {
+      return null; // the manifest then says that they are not known
+    }
+  }
+
+  private String why(int node) {
+    Refusal refusal = refusals.get(node);
+    if (refusal == null) {
+      return "was assigned the partition while it was read; try again after the reassignment";
+    }
+    return switch (refusal.kind()) {
+      case NOT_SERVED ->
+          refusal.getMessage()
+              + (node != partition.leader() && partition.isr().contains(node)
+                  ? " although it is in the ISR; either it is restarting, or this service does not serve followers as Apache Kafka does"
+                  : "; it may be starting, or its log dir may be offline");
+      case LOG_CHANGED ->
+          "truncated or deleted what was being read, "
+              + MOST_ATTEMPTS
+              + " times in a row; try again, or read faster";
+      default -> refusal.getMessage();
+    };
+  }
+
+  static void pause(long ms) throws InterruptedIOException {
+    try {
+      Thread.sleep(ms);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+}

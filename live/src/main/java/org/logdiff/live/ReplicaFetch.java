@@ -1,0 +1,223 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.index.AbortedTxn;
+
+/** Copies one replica from its own broker into a directory. */
+final class ReplicaFetch {
+  /** So many responses in a row may bring nothing: an offset may have moved during each. */
+  private static final int MOST_EMPTY_RESPONSES = 4;
+
+  private static final long PAUSE_MS = 50;
+  private static final int MOST_WAITS_FOR_COMMIT = 40;
+
+  /** So many responses in a row may leave the reader no nearer to the end than it has been. */
+  private static final int MOST_RESPONSES_WITHOUT_GAIN = 500;
+
+  private final Brokers brokers;
+  private final int node;
+  private final Brokers.Partition partition;
+  private final Path directory;
+  private final Meter meter;
+  private final long startMs = System.currentTimeMillis();
+  private final long startOffset;
+  private final long endOffsetAtStart;
+  private final LogWriter log;
+  private final AbortedTransactions aborted = new AbortedTransactions();
+  private final RecordCursor records = new RecordCursor();
+  private long nextOffset;
+  private long firstBatchOffset = Long.MAX_VALUE;
+  private int lastEpoch = -1;
+  private long logStartOffset;
+  private long lastStableOffset = Long.MAX_VALUE;
+  private long highWatermark;
+
+  /** Takes what was fetched. It may wait, to keep a pace. */
+  interface Meter {
+    void fetched(int bytes, long doneBytes, long estimatedTotalBytes) throws IOException;
+  }
+
+  ReplicaFetch(Brokers brokers, int node, Brokers.Partition partition, Path directory, Meter meter)
+      throws IOException {
+    this.brokers = brokers;
+    this.node = node;
+    this.partition = partition;
+    this.directory = directory;
+    this.meter = meter;
+    startOffset = brokers.localStartOffset(node, partition);
+    endOffsetAtStart = brokers.logEndOffset(node, partition);
+    nextOffset = startOffset;
+    log = new LogWriter(directory, startOffset);
+  }
+
+  /**
+   * Reads on until the high watermark has passed all that the replica had at first. After a crash
+   * it starts from a checkpoint, and the cleaner may have gone by records above that. One that
+   * stays low in the ISR is the partition's own, as below min.insync.replicas.
+   */
+  void readAll() throws IOException {
+    readToEnd();
+    for (int wait = 0; nextOffset < endOffsetAtStart && wait < MOST_WAITS_FOR_COMMIT; wait++) {
+      PartitionFetch.pause(PAUSE_MS);
+      readToEnd();
+    }
+    if (nextOffset < endOffsetAtStart && !partition.isr().contains(node)) {
+      throw new Refusal(
+          Refusal.Kind.OTHER,
+          "is out of the ISR, and serves only the part of its log that it knows to be committed; give its log dir, or try again when it follows the leader");
+    }
+  }
+
+  /**
+   * Reads on to the high watermark of the latest response. An end that was fixed beforehand would
+   * not do: the cleaner removes records ahead of the reader for the sake of newer ones, and without
+   * those the keys would look deleted.
+   */
+  void readToEnd() throws IOException {
+    long leastLag = Long.MAX_VALUE;
+    int withoutGain = 0;
+    int empty = 0;
+    do {
+      // A read_committed fetch in a gap just below the last stable offset stays empty for ever.
+      empty = fetchOnce(nextOffset < lastStableOffset && empty == 0) ? 0 : empty + 1;
+      long lag = highWatermark - nextOffset;
+      withoutGain = lag < leastLag ? 0 : withoutGain + 1;
+      leastLag = Math.min(leastLag, lag);
+      if (lag < 0 && nextOffset > startOffset) {
+        throw new Refusal(Refusal.Kind.LOG_CHANGED, "has lowered its high watermark");
+      }
+      if (empty > MOST_EMPTY_RESPONSES) {
+        throw new Refusal(
+            Refusal.Kind.OTHER,
+            "serves no valid batch at offset "
+                + nextOffset
+                + ", below its high watermark; run logdiff check on its log dir");
+      }
+      if (withoutGain > MOST_RESPONSES_WITHOUT_GAIN) {
+        throw new Refusal(
+            Refusal.Kind.OTHER,
+            "is written to faster than it can be read; raise --io-nice or this client's quota");
+      }
+      if (empty > 1) {
+        PartitionFetch.pause(PAUSE_MS);
+      }
+    } while (nextOffset < highWatermark);
+  }
+
+  /** Returns whether the response had a batch. */
+  private boolean fetchOnce(boolean isReadCommitted) throws IOException {
+    Brokers.Records response = brokers.fetch(node, partition, nextOffset, isReadCommitted);
+    logStartOffset = response.logStartOffset();
+    lastStableOffset = response.lastStableOffset();
+    highWatermark = response.highWatermark();
+    aborted.reported(response.aborted());
+    WholeBatches batches =
+        new WholeBatches(response.batches(), nextOffset, nextOffset == startOffset, highWatermark);
+    log.append(batches, batch -> note(batch, isReadCommitted));
+    nextOffset = batches.lastOffset() + 1;
+    double share = (double) (nextOffset - startOffset) / Math.max(1, highWatermark - startOffset);
+    meter.fetched(
+        response.batches().limit(),
+        log.totalBytes(),
+        share > 0 ? (long) (log.totalBytes() / share) : 0);
+    return batches.endAt() > 0;
+  }
+
+  private void note(WholeBatches batch, boolean isReadCommitted) throws IOException {
+    firstBatchOffset = Math.min(firstBatchOffset, batch.baseOffset());
+    RecordBatchHeader header = batch.header().orElse(null);
+    if (header == null) {
+      return;
+    }
+    lastEpoch = header.partitionLeaderEpoch();
+    if (!header.isControl()) {
+      if (header.isTransactional()) {
+        aborted.data(header.producerId(), header.baseOffset(), isReadCommitted);
+      }
+      return;
+    }
+    int type = batch.controlType(records);
+    boolean isAbort = type == ControlRecord.Type.ABORT.id();
+    if (isAbort || type == ControlRecord.Type.COMMIT.id()) {
+      for (AbortedTxn entry : aborted.marker(header.producerId(), header.baseOffset(), isAbort)) {
+        log.add(entry);
+      }
+    }
+  }
+
+  /**
+   * Asks for what the broker knows beside the batches, and writes the replica's manifest.
+   *
+   * @param now the partition after the fetch
+   */
+  void finish(Brokers.Partition now) throws IOException {
+    log.finish();
+    FetchedReplica manifest =
+        new FetchedReplica(
+            FetchManifest.VERSION,
+            startMs,
+            System.currentTimeMillis(),
+            Math.min(logStartOffset, nextOffset),
+            startOffset,
+            nextOffset,
+            Math.min(lastStableOffset, nextOffset),
+            brokers.logEndOffset(node, partition),
+            log.totalBytes(),
+            partition.isr().contains(node) && now.isr().contains(node),
+            aborted.isComplete(nextOffset),
+            leaderEpochs(),
+            brokers.producers(node, partition).orElse(null));
+    if (partition.topicId() != null) {
+      Files.writeString(
+          directory.resolve(PartitionMetadata.FILE_NAME),
+          "version: 0\ntopic_id: " + partition.topicId());
+    }
+    Files.write(directory.resolve(FetchedReplica.FILE_NAME), manifest.toJson());
+  }
+
+  /**
+   * Walks the broker's leader epoch cache backwards: an epoch starts where the one before it ends.
+   * For an epoch older than all that it has, a broker names that very epoch and the start of its
+   * oldest ({@code LeaderEpochFileCache.endOffsetFor}, Kafka 4.2.1).
+   */
+  private List<FetchedReplica.Epoch> leaderEpochs() throws Refusal {
+    List<FetchedReplica.Epoch> epochs = new ArrayList<>();
+    Optional<Brokers.EpochEnd> current =
+        lastEpoch < 0 ? Optional.empty() : brokers.endOfEpoch(node, partition, lastEpoch);
+    while (current.isPresent()) {
+      Brokers.EpochEnd end = current.get();
+      if (end.epoch() == 0) {
+        if (Math.max(firstBatchOffset, logStartOffset) < end.endOffset()) {
+          epochs.add(new FetchedReplica.Epoch(0, logStartOffset));
+        }
+        break;
+      }
+      current =
+          brokers
+              .endOfEpoch(node, partition, end.epoch() - 1)
+              .filter(older -> older.epoch() < end.epoch() && older.endOffset() < end.endOffset());
+      current.ifPresent(
+          older -> epochs.add(new FetchedReplica.Epoch(end.epoch(), older.endOffset())));
+    }
+    Collections.reverse(epochs);
+    return epochs;
+  }
+
+  /** A replica is in the evidence completely or not at all: see {@link #readToEnd}. */
+  void discard() throws IOException {
+    log.close();
+    EvidenceDirectory.delete(directory);
+  }
+}
