@@ -54,7 +54,7 @@ class OutagesTest {
             .get(0)
             .assumptions()
             .toString()
-            .contains("kafka1 and kafka3 were not all away"));
+            .contains("kafka1 and kafka3 did not all have an outage"));
   }
 
   @Test
@@ -99,7 +99,7 @@ class OutagesTest {
   void theAnswerDecidesAndIsNamed() {
     PartitionReport report = stating("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, true, "2");
     assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
-    assertTrue(premises(report).inWords().contains("only broker 2 was away"));
+    assertTrue(premises(report).inWords().contains("only broker 2 had an outage"));
     assertNull(premises(report).question());
   }
 

@@ -119,7 +119,7 @@ class UnprivilegedUserTest {
             "UNDETERMINED",
             "foo-0 on kafka2: "
                 + log
-                + ": may not be read; run as a user who can read the broker's files"),
+                + ": permission denied; run as a user who can read the broker's files"),
         compareAsNobody());
   }
 
@@ -130,7 +130,7 @@ class UnprivilegedUserTest {
     assertEquals(
         List.of(
             "INCONSISTENT",
-            broker + ": may not be read; run as a user who can read the broker's files"),
+            broker + ": permission denied; run as a user who can read the broker's files"),
         compareAsNobody());
   }
 

@@ -174,7 +174,7 @@ class CollectCommandTest {
     List<Path> slim = collect(brokers, folder, "-p", "foo-0");
     for (String command : List.of("check", "start", "txns", "inspect")) {
       assertTrue(
-          run(command, slim.get(0)).out().replaceAll("\\s+", " ").contains("It is no backup"),
+          run(command, slim.get(0)).out().replaceAll("\\s+", " ").contains("It is not a backup"),
           command);
     }
     for (String option :
@@ -183,7 +183,7 @@ class CollectCommandTest {
       assertTrue(
           Files.readString(folder.resolve("out"))
               .replaceAll("[\\s#]+", " ")
-              .contains("It is no backup"),
+              .contains("It is not a backup"),
           option);
     }
     assertEquals(0, run("verify-evidence", folder.resolve("out"), slim).status());

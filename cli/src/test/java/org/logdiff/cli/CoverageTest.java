@@ -109,7 +109,7 @@ class CoverageTest {
         0,
         "compared. Compared without: producer snapshots (kafka3), __cluster_metadata. There may be more replicas",
         run(one, three));
-    assertRun(3, "nothing tells how many", run(one, three, "--require-all-replicas"));
+    assertRun(3, "their number is unknown", run(one, three, "--require-all-replicas"));
     Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
     assertRun(0, "missing broker 2 (out of the ISR)", run(one, three, "--config", description));
     Files.delete(one.resolve(".kafka_cleanshutdown"));

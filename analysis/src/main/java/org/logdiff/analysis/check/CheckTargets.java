@@ -116,13 +116,13 @@ final class CheckTargets {
             .toList();
     for (String wanted : request.partitions()) {
       if (found.stream().noneMatch(partition -> partition.toString().equals(wanted))) {
-        failures.add(wanted + ": nothing given holds such a partition");
+        failures.add(wanted + ": no such partition in any of the directories");
       }
     }
     for (String glob : request.topicGlobs()) {
       Pattern pattern = Glob.pattern(glob);
       if (found.stream().noneMatch(partition -> pattern.matcher(partition.topic()).matches())) {
-        failures.add(glob + ": nothing given holds such a topic");
+        failures.add(glob + ": no such topic in any of the directories");
       }
     }
   }
@@ -241,8 +241,8 @@ final class CheckTargets {
       if (partition.isEmpty()) {
         failures.add(
             path
-                + ": holds segments, but its name is not that of a partition directory, as foo-0;"
-                + " give a copy that name");
+                + ": has segments, but is not named like a partition directory, such as foo-0; rename"
+                + " a copy of it");
         return;
       }
       Optional<LogDirectory> parent =
@@ -263,7 +263,7 @@ final class CheckTargets {
         fileNames.add(fileName);
         whole.add(LogDirectory.list(directory).orElseThrow());
       } else if (kind.kind() == LogFileName.Kind.UNRECOGNISED || !kind.isInUse()) {
-        failures.add(path + ": no file that a broker uses; look at it with logdiff inspect");
+        failures.add(path + ": not a file that a broker uses; look at it with logdiff inspect");
       } else {
         partition(directory, Optional.of(path));
       }

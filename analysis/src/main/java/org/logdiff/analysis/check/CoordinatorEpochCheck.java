@@ -28,9 +28,9 @@ final class CoordinatorEpochCheck implements BatchCheck {
         findings
             .draft(
                 FindingKind.COORDINATOR_EPOCH_BACKWARDS,
-                "an end marker of producer "
+                "a transaction marker of producer "
                     + producer.producerId
-                    + " is of an older transaction coordinator than the one before")
+                    + " has a lower coordinator epoch than the one before it")
             .at(batch.baseOffset())
             .of(producer.producerId)
             .observed(

@@ -86,7 +86,7 @@ abstract class DamageCheck implements ReplicaCheck {
                     + damage.stored()
                     + ", expected "
                     + damage.expected()
-                    + (spans > 1 ? "; so on for " + spans + " batches" : ""))
+                    + (spans > 1 ? "; likewise for " + spans + " batches" : ""))
             .exhibit(
                 first.file(),
                 damage.position(),

@@ -29,7 +29,7 @@ final class DamagedBatchCheck extends DamageCheck {
                     context().replica().lastStop(), first.expectedOffset(), first.damage().kind())
                 .isTorn();
     if (isTorn) {
-      return draft(FindingKind.TORN_TAIL, "the last batch of " + name + " is not there whole")
+      return draft(FindingKind.TORN_TAIL, "the last batch of " + name + " is incomplete")
           .effect("none: " + AtStart.CUTS_TORN_BATCH.words());
     }
     FindingDraft draft =
@@ -37,7 +37,7 @@ final class DamagedBatchCheck extends DamageCheck {
                 FindingKind.DAMAGED_BATCH,
                 lengthBytes > 0
                     ? lengthBytes + " bytes of " + name + " are damaged"
-                    : "a log of " + name + " is cut off between two batches")
+                    : "a segment of " + name + " is truncated between two batches")
             .effect("reads that reach the damage fail, and followers cannot copy it");
     return draft;
   }

@@ -119,9 +119,9 @@ final class DamagedFiles {
           draft.effectOnCommitted("aborted data may be served, or committed data be dropped");
       case DAMAGED_SNAPSHOT -> draft.effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words());
       case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
-          draft.effect("the broker cannot rely on it; logdiff start tells what it does then");
+          draft.effect("the broker cannot rely on it; logdiff start shows what it does then");
       default ->
-          draft.effect("the broker cannot rely on it; logdiff start tells what it does then");
+          draft.effect("the broker cannot rely on it; logdiff start shows what it does then");
     };
   }
 }

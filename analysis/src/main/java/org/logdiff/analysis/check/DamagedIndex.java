@@ -22,7 +22,7 @@ final class DamagedIndex {
     long position = (long) entries * entrySizeBytes;
     return common(findings, file, position)
         .observed(zeros + " slots at its end are zero, though its segment is closed")
-        .derived("a broker cuts an index to its entries when it closes the segment", "1")
+        .derived("a broker trims an index when it closes the segment", "1")
         .exhibit(file, position, (long) zeros * entrySizeBytes, null, "zeros");
   }
 

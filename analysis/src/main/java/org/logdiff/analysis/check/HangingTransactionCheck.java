@@ -65,7 +65,7 @@ final class HangingTransactionCheck implements BatchCheck {
                 FindingKind.HANGING_TRANSACTION,
                 "a transaction of producer "
                     + producer.producerId
-                    + " is open from "
+                    + " is open from offset "
                     + producer.openFirstOffset
                     + " on, though its coordinator has ended it")
             .at(producer.openFirstOffset)
@@ -81,7 +81,7 @@ final class HangingTransactionCheck implements BatchCheck {
                     + producer.openLastOffset
                     + " at epoch "
                     + producer.openEpoch
-                    + ", and no end marker after it")
+                    + ", and no transaction marker after it")
             .observed(ended.statement())
             .inferred(
                 "all its markers were written by "

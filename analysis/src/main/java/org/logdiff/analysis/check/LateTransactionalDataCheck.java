@@ -40,7 +40,7 @@ final class LateTransactionalDataCheck implements BatchCheck {
                 FindingKind.LATE_TRANSACTIONAL_DATA,
                 "producer "
                     + producer.producerId
-                    + " has transactional data that no end marker of its own follows")
+                    + " has transactional data without a COMMIT or ABORT marker of its own")
             .at(producer.openEpochOffset)
             .of(producer.producerId)
             .sure(Confidence.DERIVED)
@@ -61,8 +61,8 @@ final class LateTransactionalDataCheck implements BatchCheck {
                     + " KAFKA-14402 allows",
                 "5.2")
             .effectOnCommitted(
-                "the data takes the outcome of the producer's next end marker, though it belongs to"
+                "the data takes the outcome of the producer's next transaction marker, though it belongs to"
                     + " a transaction that ended before")
-            .exhibit(batch, "where the producer goes on"));
+            .exhibit(batch, "the producer's next batch"));
   }
 }

@@ -132,10 +132,10 @@ final class LeaderEpochCheck implements BatchCheck {
                     + (count > 1 ? ", as " + (count - 1) + " more after it" : "")
                     + text(checkpoint.epochAt(subject.baseOffset())))
             .derived(
-                "epochs only rise; the checksum does not cover this field, so either it is damaged,"
-                    + " or a log of another lineage was continued",
+                "leader epochs only increase; the checksum does not cover this field, so either it"
+                    + " is damaged, or a log with another leader epoch history was continued",
                 "5.3 n")
-            .effect("followers may cut off or keep the wrong records when leaders change")
+            .effect("followers may truncate or keep the wrong records when leaders change")
             .exhibit(higher, "the higher epoch")
             .exhibit(lower, "the lower epoch after it"));
   }
@@ -153,11 +153,11 @@ final class LeaderEpochCheck implements BatchCheck {
         findings
             .draft(
                 FindingKind.LEADER_EPOCH_CHECKPOINT_MISMATCH,
-                "leader-epoch-checkpoint does not know leader epoch "
+                "leader-epoch-checkpoint lacks leader epoch "
                     + epoch(first)
-                    + " of the batches from "
+                    + ", which the batches from offset "
                     + first.baseOffset()
-                    + " on")
+                    + " on have")
             .at(first.baseOffset())
             .observed(
                 "the batch at "
@@ -172,7 +172,7 @@ final class LeaderEpochCheck implements BatchCheck {
                 "1")
             .effect(
                 "none at once; when leaders change, followers that ask this replica where an epoch"
-                    + " ended may cut off too much or too little")
+                    + " ended may truncate too much or too little")
             .exhibit(first, "the epoch in the log"));
   }
 }

@@ -74,7 +74,7 @@ final class LogDirCheckup {
           logDir.path().resolve(kind.fileName()),
           logDir.offsetCheckpoint(kind).damages(),
           FindingKind.DAMAGED_CHECKPOINT,
-          "the broker goes by wrong offsets, or by none");
+          "the broker uses wrong offsets, or none");
     }
     leftovers(logDir);
     topicIds(logDir);
@@ -109,9 +109,9 @@ final class LogDirCheckup {
           switch (name.state()) {
             case CURRENT -> null;
             case FUTURE ->
-                isInUse ? null : "a copy in the making, to move the replica to another log dir";
+                isInUse ? null : "a future replica, still being copied from another log dir";
             case DELETE -> isInUse ? null : "a replica that is about to be deleted";
-            case STRAY -> "a replica that the cluster does not place on this broker";
+            case STRAY -> "a stray replica: the cluster does not assign it to this broker";
           };
       if (what != null) {
         drafts.add(

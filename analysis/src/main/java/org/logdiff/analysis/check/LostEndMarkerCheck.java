@@ -82,10 +82,10 @@ final class LostEndMarkerCheck implements BatchCheck {
     findings.add(
         draft(producer, candidates)
             .derived(
-                "the empty control batch of this producer at "
+                "the empty control batch of this producer at offset "
                     + batch.baseOffset()
-                    + " is what a cleaner leaves of an end marker once all data of its transaction"
-                    + " is gone; with this data it was never together",
+                    + " is what compaction leaves of a marker once its transaction has no data left, so"
+                    + " this replica never had the marker together with this data",
                 "law E, 5.2 j")
             .exhibit(batch, "the empty control batch"));
     told.put(producer.producerId, producer.openEpochOffset);
@@ -103,7 +103,7 @@ final class LostEndMarkerCheck implements BatchCheck {
                 "its epoch rises only after its transaction was ended; the marker was in a gap"
                     + " between",
                 "5.2 k")
-            .exhibit(batch, "where the producer goes on");
+            .exhibit(batch, "the producer's next batch");
     boolean canBeLate =
         producer.endOffset != ProducerReplay.NONE && producer.endEpoch == producer.openEpoch;
     if (canBeLate) {
@@ -132,9 +132,9 @@ final class LostEndMarkerCheck implements BatchCheck {
         .draft(
             FindingKind.LOST_END_MARKER,
             findings.context().name()
-                + " never received the end marker of the transaction of producer "
+                + " missed the transaction marker of producer "
                 + producer.producerId
-                + " at "
+                + " for offsets "
                 + data)
         .about(producer.openEpochOffset)
         .among(candidates)
@@ -147,10 +147,10 @@ final class LostEndMarkerCheck implements BatchCheck {
                 + data
                 + " at epoch "
                 + producer.openEpoch
-                + ", and no end marker after it")
+                + ", and no transaction marker after it")
         .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers")
         .effectOnCommitted(
-            "the data takes the outcome of the producer's next end marker, be it right or wrong;"
+            "the data takes the outcome of the producer's next transaction marker, be it right or wrong;"
                 + " until there is one, the last stable offset stays at or below "
                 + producer.openFirstOffset);
   }

@@ -82,7 +82,9 @@ final class RepeatedCheckup {
           new NotExamined(
               checked.replica().name(),
               "what a broker was writing",
-              "at each of " + LOOKS + " looks something else seemed wrong; read a copy",
+              "something different seemed wrong in each of "
+                  + LOOKS
+                  + " attempts; check a copy instead",
               true));
     }
     return new CheckedPartition(

@@ -103,7 +103,7 @@ final class SnapshotCheck implements BatchCheck {
     tell(
         snapshot,
         FindingKind.SNAPSHOT_AHEAD_OF_OFFSET,
-        "the producer snapshot at " + snapshot.offset() + " speaks of offsets that lie above it",
+        "the producer snapshot at " + snapshot.offset() + " refers to offsets above its own",
         ahead);
     tell(
         snapshot,

@@ -25,7 +25,7 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
             findings
                 .draft(
                     FindingKind.SNAPSHOT_BEYOND_LOG_END,
-                    "a producer snapshot is of an offset beyond the log's end")
+                    "a producer snapshot is beyond the log end offset")
                 .at(snapshot.offset())
                 .observed(
                     snapshot.file().getFileName()

@@ -46,30 +46,31 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         OffsetCheckpoint.Kind.HIGH_WATERMARK,
         replica.highWatermark(),
         FindingKind.HIGH_WATERMARK_BEYOND_LOG_END,
-        "the stored high watermark lies beyond the log's end",
+        "the checkpointed high watermark is beyond the log end offset",
         "records that were replicated are missing here: the log has lost its end, or was copied"
             + " before the checkpoint was",
-        "if this replica leads before it has caught up, committed records are gone");
+        "if this replica becomes the leader before it has caught up, committed records are lost");
     judge(
         OffsetCheckpoint.Kind.RECOVERY_POINT,
         replica.lastStop().recoveryPoint(),
         FindingKind.RECOVERY_POINT_BEYOND_LOG_END,
-        "the recovery point lies beyond the log's end",
+        "the recovery point is beyond the log end offset",
         "records that were flushed are missing here: the log has lost its end, or was copied before"
             + " the checkpoint was",
-        "if this replica leads before it has caught up, committed records may be gone");
+        "if this replica becomes the leader before it has caught up, committed records may"
+            + " be lost");
     judge(
         OffsetCheckpoint.Kind.LOG_START,
         stored.logStart(),
         FindingKind.LOG_START_BEYOND_LOG_END,
-        "the stored log start lies beyond the log's end",
+        "the checkpointed log start offset is beyond the log end offset",
         AtStart.DROPS_LOG.words(),
         "everything in this replica is about to be lost");
     judge(
         OffsetCheckpoint.Kind.CLEANER,
         replica.cleanedTo(),
         FindingKind.CLEANER_CHECKPOINT_OUT_OF_RANGE,
-        "the cleaner's checkpoint lies beyond the log's end",
+        "the cleaner checkpoint is beyond the log end offset",
         "the cleaner sets it back to the log start at its next pass",
         null);
     judgeLastStable(state);
@@ -91,7 +92,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         findings
             .draft(
                 FindingKind.CLEANED_BEYOND_OPEN_TRANSACTION,
-                "the cleaner's checkpoint lies beyond a transaction that is open")
+                "the cleaner checkpoint is beyond an open transaction")
             .at(open.get())
             .observed(
                 OffsetCheckpoint.Kind.CLEANER.fileName()

@@ -75,7 +75,7 @@ final class TopicIdCheck implements ReplicaCheck {
             .derived(
                 "the directory is of another topic of that name, that was deleted or not yet there",
                 "1")
-            .assuming("the files are of one moment")
+            .assuming("the files were copied at the same time")
             .effect(
                 "a broker serves nothing of it: "
                     + AtStart.RENAMES_TO_STRAY.words()

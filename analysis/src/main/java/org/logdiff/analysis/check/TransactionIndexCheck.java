@@ -213,7 +213,7 @@ final class TransactionIndexCheck implements BatchCheck {
     return findings
         .draft(
             FindingKind.TRANSACTION_INDEX_WRONG_ENTRY,
-            "the transaction index misdescribes the transaction that was aborted at "
+            "the transaction index has a wrong entry for the transaction aborted at offset "
                 + abort.baseOffset())
         .at(abort.baseOffset())
         .of(abort.header().producerId())
@@ -259,7 +259,7 @@ final class TransactionIndexCheck implements BatchCheck {
         findings
             .draft(
                 FindingKind.TRANSACTION_INDEX_MISSING_ENTRY,
-                "the transaction index does not know the transaction that was aborted at "
+                "the transaction index has no entry for the transaction aborted at offset "
                     + abort.abort().baseOffset())
             .at(abort.abort().baseOffset())
             .of(abort.abort().header().producerId())
@@ -284,7 +284,7 @@ final class TransactionIndexCheck implements BatchCheck {
         findings
             .draft(
                 FindingKind.TRANSACTION_INDEX_UNFOUNDED_ENTRY,
-                "the transaction index calls a transaction aborted that the log does not")
+                "the transaction index lists an aborted transaction that the log does not have")
             .at(entry.entry().lastOffset())
             .of(entry.entry().producerId())
             .observed("an entry says: " + entry.text())

@@ -24,9 +24,9 @@ final class UnreadSpans implements ReplicaCheck {
   @Override
   public void span(WalkedSpan span) {
     if (span.kind() == SpanKind.OVERSIZED) {
-      note(span.file(), span.position(), span.length(), "larger than is taken into memory");
+      note(span.file(), span.position(), span.length(), "too large to load into memory");
     } else if (span.kind() == SpanKind.UNRECOGNISED) {
-      note(span.file(), span.position(), span.length(), "a magic that is not known yet");
+      note(span.file(), span.position(), span.length(), "an unknown magic byte");
     }
   }
 

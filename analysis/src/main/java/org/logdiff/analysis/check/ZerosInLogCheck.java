@@ -32,7 +32,7 @@ final class ZerosInLogCheck implements ReplicaCheck {
                     + span.position()
                     + " to its end: zeros")
             .derived(
-                "a broker cuts off preallocated space when it closes a segment: either batches are"
+                "a broker trims preallocated space when it closes a segment: either batches are"
                     + " lost, or the file was extended and never written to, as in a power cut",
                 "1")
             .effect("reads that reach the zeros fail")

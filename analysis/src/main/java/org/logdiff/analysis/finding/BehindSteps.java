@@ -31,10 +31,9 @@ final class BehindSteps {
       steps.add(
           new Step(
               Confidence.DERIVED,
-              "the log start of "
+              "the log start offset of "
                   + context.names(leavingOpen)
-                  + " takes the data away, but ends no transaction: the last stable offset would"
-                  + " are stuck there",
+                  + " removes the data but ends no transaction: the last stable offset would be stuck there",
               "section 4"));
     }
     return steps;
@@ -43,11 +42,11 @@ final class BehindSteps {
   private Step gone(MarkerLoss loss) {
     return new Step(
         Confidence.DERIVED,
-        "its end lay past "
+        "its marker was beyond "
             + context.name(loss.replica())
-            + "'s log end ("
+            + "'s log end offset ("
             + context.replicas().get(loss.replica()).logEndOffset()
-            + "), and no replica has it any more: it can never be received",
+            + "), and no replica has it any more, so it can never be fetched",
         "5.2 l");
   }
 
@@ -67,11 +66,12 @@ final class BehindSteps {
             "5.2 l")
         : new Step(
             Confidence.DERIVED,
-            "no replica has its end any more; "
+            "no replica has its marker any more; "
                 + replica
-                + " can be healed only by one whose log start takes the data away, and that empties "
+                + " is only repaired by a leader whose log start offset is beyond the data, and that"
+                + " empties "
                 + replica
-                + " or has a later end marker of the producer",
+                + " or has a later marker of the producer",
             "5.2 l");
   }
 }

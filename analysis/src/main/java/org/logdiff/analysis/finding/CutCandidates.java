@@ -18,8 +18,8 @@ final class CutCandidates {
       notes.add(
           new NotExamined(
               replica,
-              "all the single offsets at which " + what + " can have been",
-              "there are too many; the last range of candidates stands for many gaps and what lies"
+              "the exact offsets at which " + what + " may have been",
+              "there are too many; the last range of candidates covers many gaps and the records"
                   + " between them",
               false));
     }

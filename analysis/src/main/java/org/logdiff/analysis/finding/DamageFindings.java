@@ -55,7 +55,7 @@ final class DamageFindings {
                 + damage.stored()
                 + ", expected "
                 + damage.expected()
-                + (stretch.spans() > 1 ? "; so on for " + stretch.spans() + " batches" : ""),
+                + (stretch.spans() > 1 ? "; likewise for " + stretch.spans() + " batches" : ""),
             "5.3 q"));
     tail.flatMap(t -> step(t, replica.lastStop(), span.expectedOffset())).ifPresent(steps::add);
     return new FindingBuilder(
@@ -98,7 +98,7 @@ final class DamageFindings {
                 List.of(
                     new Reading(
                         FindingKind.MISSING_SEGMENT,
-                        List.of("copying broke off, and the broker's file is sound")),
+                        List.of("the copy is incomplete, and the broker's own file is intact")),
                     new Reading(
                         FindingKind.DAMAGED_BATCH,
                         List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))
@@ -107,11 +107,11 @@ final class DamageFindings {
 
   private static String summary(Replica replica, long damagedBytes, boolean isTorn) {
     if (isTorn) {
-      return "the last batch of " + replica.name() + " is not there whole";
+      return "the last batch of " + replica.name() + " is incomplete";
     }
     return damagedBytes > 0
         ? damagedBytes + " bytes of " + replica.name() + " are damaged"
-        : "a log of " + replica.name() + " is cut off between two batches";
+        : "a segment of " + replica.name() + " is truncated between two batches";
   }
 
   /** How the last stop tells what damage at the end of the log is. */
@@ -120,7 +120,7 @@ final class DamageFindings {
         "the recovery point is "
             + (stop.recoveryPoint().isPresent()
                 ? Long.toString(stop.recoveryPoint().getAsLong())
-                : "not noted")
+                : "not recorded")
             + ", and the damage begins at offset "
             + firstOffset;
     return switch (tail) {

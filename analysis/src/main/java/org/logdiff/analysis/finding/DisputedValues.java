@@ -43,7 +43,7 @@ final class DisputedValues {
             FindingKind.DISPUTED_VALUE,
             Fingerprint.of(FindingKind.DISPUTED_VALUE, context, null, key.history.hash, offset),
             null,
-            sides.summary + "; who is right cannot be told from these files")
+            sides.summary + "; these files do not show which replica is correct")
         .confidence(Confidence.INFERRED)
         .at(offset)
         .key(new KeyEvidence(key.history.key()))
@@ -80,14 +80,14 @@ final class DisputedValues {
     int losers = losers(holders, value.offset());
     return new Sides(
         subject(holders, "has", "have")
-            + " a value at "
+            + " a value at offset "
             + value.offset()
             + " that "
             + subject(losers, "lacks", "lack"),
         subject(losers, "covers that offset and has", "cover that offset and have")
             + " no later value of the key",
         exhibitOf(value)
-            .absence(first(losers), value.offset(), "goes on here without it")
+            .absence(first(losers), value.offset(), "has no such record; its next batch is here")
             .toList());
   }
 
@@ -96,7 +96,7 @@ final class DisputedValues {
     String has = subject(tombstone.mask(), "has", "have");
     return new Sides(
         context.name(value.holder())
-            + " has a value at "
+            + " has a value at offset "
             + value.offset()
             + ", and "
             + has

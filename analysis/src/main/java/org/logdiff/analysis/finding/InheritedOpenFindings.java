@@ -132,7 +132,7 @@ public final class InheritedOpenFindings {
                 ? List.of()
                 : new Timeline(context)
                     .ofRecord(
-                        offset == null ? "the producer's next marker" : "the end marker",
+                        offset == null ? "the producer's next marker" : "the transaction marker",
                         loss.end().firstOffset(),
                         loss.end().lastTimestamp(),
                         loss.end().mask()))
@@ -161,17 +161,16 @@ public final class InheritedOpenFindings {
       InheritedLoss loss, FindingKind kind, Replica replica, Long offset) {
     String of =
         MarkerKinds.marker(kind)
-            + " of producer "
+            + " for producer "
             + loss.open().producerId()
-            + "'s transaction from "
+            + "'s transaction from offset "
             + loss.open().firstOffset()
-            + " on"
-            + (offset == null ? "" : ", at " + offset);
+            + (offset == null ? "" : ", at offset " + offset);
     return switch (loss.fate()) {
       case LOST -> replica.name() + " lacks " + of;
       case AT_RISK -> replica.name() + " still needs " + of + ", and it is gone";
       case GONE_BEFORE_CATCH_UP ->
-          of + " is gone everywhere before " + replica.name() + " has received it";
+          of + " was removed everywhere before " + replica.name() + " fetched it";
     };
   }
 
@@ -189,7 +188,7 @@ public final class InheritedOpenFindings {
     if (loss.proof() == InheritedLoss.Proof.SNAPSHOT) {
       exhibits.snapshot(witness, loss.snapshot(), "was taken after the transaction had ended");
     } else if (loss.end() == null) {
-      exhibits.absence(witness, loss.open().firstOffset(), "goes on here");
+      exhibits.absence(witness, loss.open().firstOffset(), "its next batch");
     } else {
       exhibits.batch(
           witness,
@@ -205,7 +204,9 @@ public final class InheritedOpenFindings {
       pictures.record(
           loss.end().firstOffset(),
           loss.end().mask(),
-          loss.hasMarker() ? "the producer's next " + loss.end().kind() : "a marker of it, emptied",
+          loss.hasMarker()
+              ? "the producer's next " + loss.end().kind()
+              : "an empty control batch left of its marker",
           true);
     }
     loss.candidates().ranges().stream()
@@ -222,14 +223,14 @@ public final class InheritedOpenFindings {
       steps.add(
           new Step(
               Confidence.DERIVED,
-              "its end was at one of " + Offsets.text(loss.candidates()),
+              "its marker was at one of the offsets " + Offsets.text(loss.candidates()),
               "section 6"));
     }
     steps.add(
         new Step(
             Confidence.DERIVED,
             replica.name()
-                + " has no later end marker of the producer, so the transaction stays open there. Either it missed the marker"
+                + " has no later transaction marker of the producer, so the transaction stays open there. Either it missed the marker"
                 + (loss.open().hasData()
                     ? " or an old cleaner removed that"
                     : ", or after a crash it replayed a segment from which the marker was compacted away"),
@@ -239,7 +240,10 @@ public final class InheritedOpenFindings {
 
   private static String opening(OpenAtLogEnd open, Replica replica) {
     String transaction =
-        "a transaction of producer " + open.producerId() + " open since " + open.firstOffset();
+        "a transaction of producer "
+            + open.producerId()
+            + " open since offset "
+            + open.firstOffset();
     if (open.hasData()) {
       return replica.name() + " has " + transaction + ", with data up to " + open.lastOffset();
     }
@@ -260,7 +264,8 @@ public final class InheritedOpenFindings {
           new Step(
               Confidence.DERIVED,
               witness
-                  + " has neither the transaction's data nor the transaction open, so it had seen it end",
+                  + " has neither the transaction's data nor the transaction open, so it had received"
+                  + " the marker",
               "law D, 5.2 r");
       case SNAPSHOT ->
           new Step(
@@ -292,7 +297,7 @@ public final class InheritedOpenFindings {
             + (Integer.bitCount(loss.end().mask()) == 1 ? " has " : " have ")
             + (loss.hasMarker()
                 ? "the next " + loss.end().kind() + " of that producer"
-                : "an empty control batch of that producer, which closes nothing,")
+                : "an empty control batch of that producer, which ends no transaction,")
             + " at "
             + loss.end().firstOffset(),
         loss.hasMarker() ? "5.2 r" : "law E, 5.2 r");

@@ -65,14 +65,14 @@ public final class KeyFindings {
     steps.add(
         new Step(
             Confidence.OBSERVED,
-            replica.name() + " has a value of the key at " + judgement.offset(),
+            replica.name() + " has a value of the key at offset " + judgement.offset(),
             null));
     steps.add(
         new Step(
             Confidence.OBSERVED,
             where
                 + (Integer.bitCount(holders) > 1 ? " have" : " has")
-                + " the key's tombstone at "
+                + " the key's tombstone at offset "
                 + tombstone,
             null));
     steps.add(
@@ -88,7 +88,7 @@ public final class KeyFindings {
     steps.add(
         new Step(
             Confidence.DERIVED,
-            "a cleaner never removes a tombstone while an older value of its key is there, so "
+            "compaction never removes a tombstone while an older value of its key remains, so "
                 + replica.name()
                 + " never received it",
             "law T, 5.1 c"));
@@ -106,17 +106,17 @@ public final class KeyFindings {
     } else {
       exhibits.add(inDeleted.exhibit());
     }
-    exhibits.absence(replica, tombstone, "goes on here without the tombstone");
+    exhibits.absence(replica, tombstone, "lacks the tombstone; its next batch is here");
     return about(
             FindingKind.LOST_TOMBSTONE,
             key,
             judgement,
             replica.name()
-                + " never received the tombstone at "
+                + " missed the tombstone at offset "
                 + tombstone
-                + "; the value at "
+                + ": the deleted key reappears (offset "
                 + judgement.offset()
-                + " is alive again there")
+                + ")")
         .at(tombstone)
         .reasoning(steps)
         .effects(effects(key))
@@ -145,7 +145,7 @@ public final class KeyFindings {
         notes,
         new Candidates(place.candidates(), place.isCut()),
         replica.name(),
-        areMany ? "the tombstones" : "the tombstone of the value at " + judgement.offset());
+        areMany ? "the tombstones" : "the tombstone of the value at offset " + judgement.offset());
     FindingKind kind = gone.kind();
     boolean isLatent = kind != FindingKind.LOST_TOMBSTONE;
     long olderTombstone = gone.witnessHas();
@@ -153,7 +153,7 @@ public final class KeyFindings {
     steps.add(
         new Step(
             Confidence.OBSERVED,
-            replica.name() + " has a value of the key at " + judgement.offset(),
+            replica.name() + " has a value of the key at offset " + judgement.offset(),
             null));
     steps.add(
         new Step(
@@ -172,7 +172,7 @@ public final class KeyFindings {
     steps.add(
         new Step(
             Confidence.DERIVED,
-            "the last value of a key is removed only because of a later tombstone, which "
+            "compaction removes a key's last value only because of a later tombstone, which "
                 + witness.name()
                 + (isLatent
                     ? " has already removed; " + replica.name() + " has not received it yet"
@@ -186,10 +186,10 @@ public final class KeyFindings {
     exhibits.absence(
         witness,
         judgement.offset(),
-        "the witness has nothing at " + judgement.offset() + " and goes on here");
+        "has no record at offset " + judgement.offset() + "; its next batch is here");
     if (place.cutOff() != null) {
       exhibits.snapshot(
-          replica, place.cutOff(), "where the log ended when the replica was cut off");
+          replica, place.cutOff(), "the log end offset when the replica went offline");
     }
     Long offset = place.offset().isPresent() ? place.offset().getAsLong() : null;
     Pictures picture =
@@ -202,15 +202,15 @@ public final class KeyFindings {
             key,
             judgement,
             isLatent
-                ? "the tombstone of the value at "
+                ? "the tombstone of the value at offset "
                     + judgement.offset()
-                    + " is gone everywhere before "
+                    + " was removed everywhere before "
                     + replica.name()
-                    + " has received it; the replica will diverge the moment it returns"
+                    + " fetched it; the replica will diverge as soon as it returns"
                 : replica.name()
-                    + " never received a tombstone; the value at "
+                    + " missed a tombstone: the deleted key reappears (offset "
                     + judgement.offset()
-                    + " is alive again there")
+                    + ")")
         .confidence(Confidence.INFERRED)
         .among(offset, place.candidates())
         .reasoning(steps)
@@ -240,18 +240,18 @@ public final class KeyFindings {
             key,
             judgement,
             replica.name()
-                + " still needs the tombstone at "
+                + " still needs the tombstone at offset "
                 + tombstone
-                + ", and not every replica that could lead still has it")
+                + ", and some replicas that could become the leader have already removed it")
         .at(tombstone)
         .reasoning(
             List.of(
                 new Step(
                     Confidence.OBSERVED,
                     replica.name()
-                        + " ends at "
+                        + " ends at offset "
                         + replica.logEndOffset()
-                        + " and has a value of the key at "
+                        + " and has a value of the key at offset "
                         + judgement.offset(),
                     null),
                 new Step(

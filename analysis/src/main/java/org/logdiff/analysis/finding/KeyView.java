@@ -133,11 +133,11 @@ final class KeyView {
 
   static String text(KeyRecord record) {
     if (record == null) {
-      return "nothing of the key";
+      return "no record of the key";
     }
     return record.isTombstone()
-        ? "the tombstone at " + record.offset()
-        : "the value at " + record.offset();
+        ? "the tombstone at offset " + record.offset()
+        : "the value at offset " + record.offset();
   }
 
   static Effect.Seen seen(KeyRecord record, Effect elsewhere) {

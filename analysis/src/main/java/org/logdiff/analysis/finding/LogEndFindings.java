@@ -76,9 +76,9 @@ public final class LogEndFindings {
                 new Effect(
                     replica.name(),
                     null,
-                    "what followed is not there; "
+                    "the later records are missing; "
                         + AtStart.TAKES_SHORT_LOG.words()
-                        + ", and if it becomes leader itself, it is lost")))
+                        + ", and if it becomes the leader, they are lost")))
         .exhibits(exhibits.toList())
         .build();
   }

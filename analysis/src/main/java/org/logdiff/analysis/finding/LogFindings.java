@@ -189,7 +189,8 @@ public final class LogFindings {
   private Finding lossWithoutCleaner(int r, OffsetRange range) throws IOException {
     Replica replica = context.replicas().get(r);
     Exhibits exhibits =
-        new Exhibits().absence(replica, range.last(), "goes on here without these offsets");
+        new Exhibits()
+            .absence(replica, range.last(), "lacks these offsets; its next batch is here");
     for (int q = 0; q < context.replicas().size(); q++) {
       if (q != r && context.ranges().get(q).covers(range.first())) {
         exhibits.batch(context.replicas().get(q), range.first(), "has the first of them");
@@ -199,7 +200,10 @@ public final class LogFindings {
             FindingKind.UNEXPLAINED_LOSS,
             Fingerprint.of(FindingKind.UNEXPLAINED_LOSS, context, replica, null, range.first()),
             replica.name(),
-            replica.name() + " lacks " + Offsets.text(range) + " in a log that was never compacted")
+            replica.name()
+                + " lacks offsets "
+                + Offsets.text(range)
+                + " in a log that was never compacted")
         .confidence(Confidence.DERIVED)
         .among(range.count() == 1 ? range.first() : null, List.of(range))
         .reasoning(
@@ -228,8 +232,7 @@ public final class LogFindings {
             replica.isSegmentBase(range.last() + 1)
                 ? List.of(
                     new Reading(
-                        FindingKind.MISSING_SEGMENT,
-                        List.of("a segment was left out of the copy: was this copied whole?")),
+                        FindingKind.MISSING_SEGMENT, List.of("a segment was left out of the copy")),
                     new Reading(
                         FindingKind.UNEXPLAINED_LOSS, List.of("it is missing on the broker too")))
                 : List.of())

@@ -44,10 +44,10 @@ public final class LostValueFindings {
                 FindingKind.UNEXPLAINED_LOSS, context, replica, key.history.hash, offset),
             replica.name(),
             replica.name()
-                + " lacks the record at "
+                + " lacks the record at offset "
                 + offset
                 + (isCutOff
-                    ? ": what had superseded it there was cut off"
+                    ? ": the record that had superseded it there was truncated"
                     : ", and nothing explains why"))
         .event(
             isCutOff
@@ -66,7 +66,7 @@ public final class LostValueFindings {
         .exhibits(
             new Exhibits()
                 .batch(witness, offset, "the record that is lost")
-                .absence(replica, offset, "goes on here without it")
+                .absence(replica, offset, "has no such record; its next batch is here")
                 .toList())
         .picture(
             new Pictures(context)
@@ -88,9 +88,9 @@ public final class LostValueFindings {
           segment.lostBeside() >= 0
               ? new Step(
                   Confidence.DERIVED,
-                  "the record at "
+                  "compaction does not explain the missing record at offset "
                       + segment.lostBeside()
-                      + " is missing for no cleaner's reason, so what else is missing there proves no deletion",
+                      + ", so other records missing there prove no deletion",
                   "law V, 5.1 g")
               : new Step(
                   Confidence.INFERRED,
@@ -111,9 +111,9 @@ public final class LostValueFindings {
       return List.of(
           new Step(
               Confidence.DERIVED,
-              "there is no place for a tombstone that was missed, and another leader was elected since: "
+              "no offset is free for a missed tombstone, and another leader was elected since: "
                   + name
-                  + " had removed the value because of a later one, which was then cut off with its tail",
+                  + " compacted the value away because of a later one, which was then truncated",
               "law V, 5.1 d"));
     }
     return List.of(
@@ -124,7 +124,7 @@ public final class LostValueFindings {
             null),
         new Step(
             Confidence.DERIVED,
-            "a cleaner removes a value only because of a later record of its key",
+            "compaction removes a value only because of a later record of its key",
             "law V, 5.1 g"));
   }
 }

@@ -77,7 +77,7 @@ final class MarkerEffects {
     return new Effect(
         context.name(r),
         "read_committed",
-        "the last stable offset is stuck at "
+        "the last stable offset is stuck at offset "
             + stable
             + ": consumers stop there, "
             + behind
@@ -159,7 +159,8 @@ final class MarkerEffects {
           new Effect(
               context.name(r),
               null,
-              "its own cleaner took aborted data for committed and removed the true record at "
+              "its own cleaner treated aborted data as committed and removed the committed record"
+                  + " at offset "
                   + lastMissing(key, r)));
     }
     return effects;

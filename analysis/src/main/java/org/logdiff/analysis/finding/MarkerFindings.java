@@ -75,9 +75,9 @@ public final class MarkerFindings {
         notes.add(
             new NotExamined(
                 context.name(loss.replica()),
-                "the end of the transaction of producer "
+                "the marker of producer "
                     + loss.part().producerId()
-                    + " at "
+                    + "'s transaction at offset "
                     + loss.part().firstOffset(),
                 loss.candidates().isEmpty()
                     ? "its marker may lie in what is damaged or was not copied"
@@ -277,22 +277,27 @@ public final class MarkerFindings {
       FindingKind kind, String replica, TransactionPart part, Long offset) {
     String marker = MarkerKinds.marker(kind);
     String transaction =
-        " of producer "
-            + part.producerId()
-            + "'s transaction at "
-            + Offsets.text(new OffsetRange(part.firstOffset(), part.lastOffset()));
-    String at = offset == null ? "" : ", at " + offset;
+        " for offsets "
+            + Offsets.text(new OffsetRange(part.firstOffset(), part.lastOffset()))
+            + ", producer "
+            + part.producerId();
+    String at = offset == null ? "" : " (offset " + offset + ")";
     return switch (kind) {
       case MARKER_AT_RISK ->
-          replica + " still needs " + marker + transaction + at + ", and it may be gone by then";
-      case MARKER_GONE_BEFORE_CATCH_UP ->
-          marker
-              + transaction
+          replica
+              + " still needs "
+              + marker
               + at
-              + " is gone everywhere before "
-              + replica
-              + " has received it; the replica will diverge the moment it returns";
-      default -> replica + " never received " + marker + transaction + at;
+              + transaction
+              + ", and compaction may remove it before it catches up";
+      case MARKER_GONE_BEFORE_CATCH_UP ->
+          replica
+              + " can no longer fetch "
+              + marker
+              + at
+              + transaction
+              + ": it was removed everywhere, and the replica will diverge as soon as it returns";
+      default -> replica + " missed " + marker + at + transaction;
     };
   }
 
@@ -304,7 +309,9 @@ public final class MarkerFindings {
     Optional<ProducerEvent> deciding = transactions.ledger().decidingOn(r, part);
     if (deciding.isPresent()) {
       exhibits.batch(
-          replica, deciding.get().firstOffset(), "the marker that decides it there instead");
+          replica,
+          deciding.get().firstOffset(),
+          "the marker that ends the transaction there instead");
     }
     if (witness >= 0 && witness != r) {
       exhibits.absence(
@@ -350,7 +357,9 @@ public final class MarkerFindings {
       pictures.record(
           end.offset(),
           end.fullMask(),
-          end.kind().map(kind -> "its " + kind).orElse("its end, emptied"),
+          end.kind()
+              .map(kind -> "its " + kind)
+              .orElse("the empty control batch left of its marker"),
           true);
     }
     candidates.stream()

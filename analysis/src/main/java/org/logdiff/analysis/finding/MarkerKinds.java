@@ -135,9 +135,9 @@ final class MarkerKinds {
   /** What a finding of a kind calls the end that is missing. */
   static String marker(FindingKind kind) {
     return switch (kind) {
-      case LOST_ABORT_MARKER -> "the ABORT";
-      case LOST_COMMIT_MARKER -> "the COMMIT";
-      default -> "the end marker (COMMIT or ABORT)";
+      case LOST_ABORT_MARKER -> "the ABORT marker";
+      case LOST_COMMIT_MARKER -> "the COMMIT marker";
+      default -> "the transaction marker (COMMIT or ABORT)";
     };
   }
 
@@ -214,9 +214,9 @@ final class MarkerKinds {
     steps.add(
         new Step(
             Confidence.DERIVED,
-            "to learn which it was, bring __transaction_state-* and the other partitions that producer "
+            "to learn which it was, add __transaction_state-* and the other partitions that producer "
                 + part.producerId()
-                + " writes to, __consumer_offsets-* among them, if they were not given",
+                + " writes to, including __consumer_offsets-*",
             "section 6"));
     return steps;
   }

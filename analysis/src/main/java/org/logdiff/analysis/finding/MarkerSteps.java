@@ -37,7 +37,7 @@ final class MarkerSteps {
             + part.producerId()
             + ", epoch "
             + part.producerEpoch()
-            + ", at "
+            + ", at offsets "
             + Offsets.text(new OffsetRange(part.firstOffset(), part.lastOffset())),
         null);
   }
@@ -47,7 +47,7 @@ final class MarkerSteps {
     String witness = loss.witness() < 0 ? null : context.name(loss.witness());
     Optional<TransactionEnd> end = loss.transaction().end();
     String lawM =
-        "a cleaner never removes a marker while data of its transaction is left, so "
+        "compaction never removes a marker while data of its transaction remains, so "
             + replica
             + " never received it";
     return switch (loss.row()) {
@@ -71,9 +71,9 @@ final class MarkerSteps {
                   Confidence.OBSERVED,
                   context.names(end.orElseThrow().gravestoneMask())
                       + (Integer.bitCount(end.get().gravestoneMask()) == 1 ? " has" : " have")
-                      + " an empty control batch of that producer at "
+                      + " an empty control batch of that producer at offset "
                       + end.get().offset()
-                      + ": the remains of its end marker, which end no transaction",
+                      + ": its marker was there, but an empty batch ends no transaction",
                   "law E, 5.2 j"),
               new Step(Confidence.DERIVED, lawM, "law M"));
       case K_REMOVED ->
@@ -81,10 +81,10 @@ final class MarkerSteps {
               new Step(
                   Confidence.DERIVED,
                   witness
-                      + " has removed data of that transaction; a cleaner never passes an undecided"
-                      + " one, so it had ended",
+                      + " has compacted data of that transaction away; compaction never passes an open"
+                      + " transaction, so it had ended",
                   "law D, 5.2 k"),
-              new Step(Confidence.DERIVED, "no replica has its end any more; " + lawM, "law M"));
+              new Step(Confidence.DERIVED, "no replica has its marker any more; " + lawM, "law M"));
       case K_EPOCH_BUMP ->
           List.of(
               new Step(
@@ -98,15 +98,15 @@ final class MarkerSteps {
           List.of(
               new Step(
                   Confidence.OBSERVED,
-                  "the transaction indexes of "
+                  "according to the .txnindex of "
                       + replica
-                      + " and "
+                      + " and of "
                       + witness
-                      + " let the ABORT at "
+                      + ", the ABORT at offset "
                       + end.orElseThrow().offset()
-                      + " end transactions that begin at different offsets: to "
+                      + " ends transactions that begin at different offsets: on "
                       + witness
-                      + " this data had ended before",
+                      + " this data had an earlier marker",
                   "5.2 k"),
               new Step(
                   Confidence.DERIVED, "no replica has that marker any more; " + lawM, "law M"));
@@ -152,7 +152,7 @@ final class MarkerSteps {
                         + event.kind()
                         + " at "
                         + event.firstOffset()
-                        + ", decides it instead",
+                        + ", ends it instead",
                     "section 4"));
   }
 
@@ -171,7 +171,7 @@ final class MarkerSteps {
                         + event.kind()
                         + " at "
                         + event.firstOffset()
-                        + ", decides it there instead",
+                        + ", ends it there instead",
                     "section 4, 5.2 l"));
   }
 }

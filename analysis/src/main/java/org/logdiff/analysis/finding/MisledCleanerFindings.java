@@ -50,7 +50,7 @@ public final class MisledCleanerFindings {
     for (Difference value : lost.values().stream().limit(KEYS_LISTED).toList()) {
       exhibits.batch(
           context.replicas().get(value.holder()), value.offset(), "the record that is lost");
-      exhibits.absence(replica, value.offset(), "goes on here without it");
+      exhibits.absence(replica, value.offset(), "has no such record; its next batch is here");
       effects.addAll(new KeyView(value.key(), context, transactions).effects());
       picture.record(
           value.offset(), value.key().history.at(value.offset()).mask(), "value of a key", false);
@@ -63,9 +63,9 @@ public final class MisledCleanerFindings {
             Fingerprint.of(FindingKind.LOST_ABORT_MARKER, context, replica, null, first.offset()),
             replica.name(),
             replica.name()
-                + " never received an ABORT of producer "
+                + " missed an ABORT marker of producer "
                 + abort.producerId()
-                + ", and its cleaner has removed true records for aborted ones since")
+                + ", and its cleaner has since removed committed records in favour of aborted ones")
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .producerId(abort.producerId())
@@ -96,7 +96,7 @@ public final class MisledCleanerFindings {
         new Step(
             Confidence.INFERRED,
             loser
-                + " was away and never received an ABORT of producer "
+                + " was out of the ISR and missed an ABORT of producer "
                 + abort.producerId()
                 + "; a later COMMIT ended the transaction there instead, and its own cleaner let"
                 + " aborted records supersede "

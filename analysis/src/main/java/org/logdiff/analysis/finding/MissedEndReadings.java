@@ -99,8 +99,8 @@ final class MissedEndReadings {
                         + missed.before()
                         + ", which "
                         + (missed.wrongEndOffset() < 0
-                            ? "an end that is gone since"
-                            : "the end at " + missed.wrongEndOffset())
+                            ? "a marker that has been removed since"
+                            : "the marker at offset " + missed.wrongEndOffset())
                         + " "
                         + outcome
                         + " there instead")

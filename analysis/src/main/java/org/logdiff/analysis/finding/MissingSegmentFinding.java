@@ -51,7 +51,7 @@ public final class MissingSegmentFinding {
                 null,
                 offsets.first()),
             replica.name(),
-            "offsets %d to %d are missing on %s as a whole, from one segment's base to the next one's: was this copied whole?"
+            "offsets %d to %d are missing on %s, exactly a whole segment; check whether the copy is complete"
                 .formatted(offsets.first(), offsets.last(), replica.name()))
         .confidence(Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))
@@ -68,11 +68,11 @@ public final class MissingSegmentFinding {
             List.of(
                 new Reading(
                     kind,
-                    List.of("a file was left out of the copy, and the broker's replica is sound")),
+                    List.of("a file was left out of the copy, and the broker's replica is intact")),
                 new Reading(
                     FindingKind.UNEXPLAINED_LOSS,
                     List.of("the file is missing on the broker too"))))
-        .exhibits(new Exhibits().absence(replica, offsets.last(), "the log goes on here").toList())
+        .exhibits(new Exhibits().absence(replica, offsets.last(), "the next batch").toList())
         .build();
   }
 }

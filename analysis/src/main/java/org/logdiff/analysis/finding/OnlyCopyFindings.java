@@ -89,7 +89,7 @@ public final class OnlyCopyFindings {
                 new Step(
                     Confidence.OBSERVED,
                     replica.name()
-                        + " is not in sync, and the logs of those that went on start at "
+                        + " is out of sync, and the logs of the other replicas start at offset "
                         + start,
                     null),
                 new Step(

@@ -150,7 +150,7 @@ public record OpenOnAll(
             kind,
             Fingerprint.of(kind, context.partition(), context.topicId(), "", null, offset),
             null,
-            "a transaction of producer %d is open from %d on all replicas, since %s: for %s when the log ends"
+            "a transaction of producer %d is open from offset %d on all replicas, since %s: for %s at the end of the log"
                 .formatted(
                     producerId,
                     offset,
@@ -163,7 +163,7 @@ public record OpenOnAll(
             List.of(
                 new Step(
                     Confidence.OBSERVED,
-                    "no replica has an end marker after its data",
+                    "no replica has a transaction marker after its data",
                     "section 4"),
                 new Step(
                     Confidence.INFERRED,

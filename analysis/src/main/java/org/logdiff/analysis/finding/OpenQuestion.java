@@ -22,14 +22,21 @@ import org.logdiff.analysis.report.Reading;
 /** The one question that would decide who is right, where no replica is called right. */
 public final class OpenQuestion {
   private static final String HOW_ELECTIONS =
-      "The controllers count unclean elections in the metric UncleanLeaderElectionsPerSec. unclean.leader.election.enable=false does not tell: it may have been changed, and an election by hand ignores it.";
+      "The controllers count unclean elections in the metric UncleanLeaderElectionsPerSec."
+          + " unclean.leader.election.enable=false proves nothing: it may have been changed, and"
+          + " a manual election ignores it.";
   private static final String HOW_OUTAGES =
-      "Away means out of the ISR for delete.retention.ms or longer, or copied anew: after a reassignment, on a new disk, or because its directory was removed. The metric UnderReplicatedPartitions and the brokers' logs (\"Shrinking ISR\") tell.";
+      "This means out of the ISR for delete.retention.ms or longer, or fetched from"
+          + " scratch: after a reassignment, on a new disk, or because its directory was"
+          + " removed. See the metric UnderReplicatedPartitions and \"Shrinking ISR\" in the"
+          + " brokers' logs.";
   private static final Question FOR_OWNER =
       new Question(
           "What should the keys of the findings hold?",
           List.of(
-              "The brokers' past does not tell. Ask the owner of the application that wrote them: a replica that agrees with the answer is right about that key. --show-keys prints the keys."),
+              "The brokers' history cannot decide this. Ask the owner of the application that"
+                  + " wrote them: a replica that agrees with the answer is right about that key."
+                  + " --show-keys prints the keys."),
           List.of());
   private static final Question FOR_RECORDS =
       new Question(
@@ -120,8 +127,8 @@ public final class OpenQuestion {
         !asksOutages
             ? "was there an unclean leader election?"
             : asksElections
-                ? "which brokers were away, and was there an unclean leader election?"
-                : "which brokers were away?";
+                ? "which brokers had an outage, and was there an unclean leader election?"
+                : "which brokers had an outage?";
     return new Question("Since offset " + lowestOffset + " was written, " + text, how, options);
   }
 

@@ -55,22 +55,22 @@ public final class PartingFindings {
     return builder(
             FindingKind.CONFLICTING_RECORD,
             parting,
-            both + " hold different records from " + parting.offset() + " on")
+            "the logs of " + both + " diverge at offset " + parting.offset())
         .reasoning(
             List.of(
                 seen(parting),
                 new Step(
                     Confidence.DERIVED,
-                    "nothing is concluded from what lies beyond the parting",
+                    "records after the divergence point are not compared",
                     "5.3 n")))
         .effects(
             List.of(
                 new Effect(
                     both,
                     null,
-                    "consumers get different records from "
+                    "consumers get different records from offset "
                         + parting.offset()
-                        + " on, by who leads")))
+                        + " on, depending on the leader")))
         .build();
   }
 
@@ -94,7 +94,8 @@ public final class PartingFindings {
               Confidence.DERIVED,
               "the log of "
                   + context.name(parting.other())
-                  + " begins anew at 0: an empty replica has led, as after a disk was replaced",
+                  + " starts again at offset 0: an empty replica became the leader, as after a disk"
+                  + " replacement",
               "5.4"));
     }
     FindingKind kind = kind(parting.fate());
@@ -102,7 +103,7 @@ public final class PartingFindings {
         builder(
                 kind,
                 parting,
-                "%s has %s, at %s, which the later leader lacks; they are truncated when its broker starts"
+                "%s has %s at offsets %s that the later leader lacks; they are truncated when its broker starts"
                     .formatted(holder.name(), records, offsets))
             .reasoning(steps)
             .effects(
@@ -127,7 +128,8 @@ public final class PartingFindings {
     Reading harmless =
         new Reading(
             FindingKind.DIVERGED_TAIL,
-            List.of("they were never committed, and only producers with acks=1 were answered"));
+            List.of(
+                "they were never committed, and only producers with acks=1 got an acknowledgement"));
     return finding.with(
         kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
   }
@@ -184,13 +186,13 @@ public final class PartingFindings {
   private Step seen(Lineage.Parting parting) throws IOException {
     return new Step(
         Confidence.OBSERVED,
-        "from "
+        "from offset "
             + parting.offset()
-            + " on "
+            + " on, "
             + withEpoch(parting.one(), parting.offset())
             + " and "
             + withEpoch(parting.other(), parting.offset())
-            + " hold different logs",
+            + " have different logs",
         "5.3 n");
   }
 
@@ -248,7 +250,7 @@ public final class PartingFindings {
             null,
             elected
                 + "; committed records that it lacked"
-                + (start == Long.MAX_VALUE ? "" : ", from " + start + " on,")
+                + (start == Long.MAX_VALUE ? "" : ", from offset " + start + " on,")
                 + " are on none of these replicas")
         .reasoning(
             List.of(

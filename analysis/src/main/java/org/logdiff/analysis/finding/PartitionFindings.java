@@ -130,9 +130,9 @@ public final class PartitionFindings {
     }
     String assumption =
         Words.and(others.stream().map(context::name).toList())
-            + " were not all away as well: nothing shows that, and "
+            + " did not all have an outage as well: nothing shows that they had, and "
             + finding.replica()
-            + " was away";
+            + " had one";
     return finding.inferredFrom(
         Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
   }
@@ -181,9 +181,9 @@ public final class PartitionFindings {
                     new NotExamined(
                         context.name(r),
                         "whether it has missed a deletion from offset " + from + " on",
-                        "a replica was away for longer than delete.retention.ms, and "
+                        "a replica was out of the ISR for longer than delete.retention.ms, and "
                             + name
-                            + ", which could tell, is damaged there",
+                            + ", which could show it, is damaged there",
                         true)));
       }
     }
@@ -227,7 +227,8 @@ public final class PartitionFindings {
               suspects.notKept() + " more keys with suspicious differences",
               "only the "
                   + suspects.sorted().size()
-                  + " with the lowest offsets were worked out; more take a higher --max-keys, a larger heap or fewer partitions",
+                  + " with the lowest offsets were diagnosed; for more, use a higher --max-keys, a"
+                  + " larger heap or fewer partitions",
               true));
       for (int r = 0; r < replicas.size(); r++) {
         if (suspects.isBlamedByOneNotKept(r)) {

@@ -18,7 +18,7 @@ import org.logdiff.analysis.report.Reading;
 
 /** Puts the stories that are left beside a finding into words, each once. */
 record Readings(PartitionContext context) {
-  private static final String NOT_MISLED = "no missed end marker has misled a cleaner";
+  private static final String NOT_MISLED = "no cleaner was misled by a missed transaction marker";
 
   /** A story, and what must hold instead if another is the true one. */
   private record Told(Reading reading, List<String> otherwise) {
@@ -171,7 +171,7 @@ record Readings(PartitionContext context) {
               LifeEvent.TAIL_CUT_OFF,
               "a leader was elected uncleanly since: "
                   + name
-                  + " had removed the value because of a later one, which was then cut off with its tail"),
+                  + " compacted the value away because of a later one, which was then truncated"),
           "no leader was elected uncleanly since");
     }
     String deleted = "a later tombstone has removed the value elsewhere";
@@ -184,7 +184,7 @@ record Readings(PartitionContext context) {
               name
                   + " has no batch from there to "
                   + (segment.goesOnAt() - 1)
-                  + ", and may lack a segment: was this copied whole?"),
+                  + ", and may lack a segment; check whether the copy is complete"),
           deleted);
     }
     return new Told(
@@ -192,7 +192,7 @@ record Readings(PartitionContext context) {
             FindingKind.UNEXPLAINED_LOSS,
             name,
             LifeEvent.UNKNOWN,
-            name + " has lost the value in another way, as with a file"),
+            name + " lost the value in another way, for example with a file"),
         deleted);
   }
 

@@ -54,10 +54,10 @@ public final class StatementCheck {
             .toList();
     boolean hasTimes = all.stream().anyMatch(outage -> outage.untilMs() != Long.MAX_VALUE);
     return brokers.isEmpty()
-        ? "no broker was away"
+        ? "no broker had an outage"
         : "only "
             + Words.and(brokers)
-            + (brokers.size() == 1 ? " was away" : " were away")
+            + (brokers.size() == 1 ? " had an outage" : " had outages")
             + (hasTimes ? ", at the times given" : "");
   }
 
@@ -96,7 +96,7 @@ public final class StatementCheck {
         .map(Finding::replica)
         .filter(replica -> !suspected.contains(replica))
         .distinct()
-        .map(replica -> "by it, nothing could explain what " + replica + " lacks")
+        .map(replica -> "if it were true, nothing could explain what " + replica + " lacks")
         .toList();
   }
 
@@ -155,7 +155,7 @@ public final class StatementCheck {
         () ->
             lacksSomething
                 ? Optional.of(
-                    context.name(r) + " would have to have been away, which --away does not say")
+                    context.name(r) + " would have needed an outage, which --away does not name")
                 : Optional.empty());
   }
 

@@ -53,7 +53,7 @@ final class TakenForAbortedFindings {
     CutCandidates.note(notes, candidates, replica.name(), "the marker");
     OffsetRange data = new OffsetRange(part.firstOffset(), part.lastOffset());
     String transaction =
-        "producer " + part.producerId() + "'s transaction at " + Offsets.text(data);
+        "producer " + part.producerId() + "'s transaction at offsets " + Offsets.text(data);
     boolean isReceived =
         taken.hasReceived(key.history.at(judgement.tombstoneOffset()).batchBaseOffset());
     Confidence confidence = taken.isInIndex() ? Confidence.DERIVED : Confidence.INFERRED;
@@ -80,12 +80,13 @@ final class TakenForAbortedFindings {
                     + " never received that; its own cleaner then removed the data as aborted",
                 "law A, section 6"));
     Exhibits exhibits = new Exhibits();
-    exhibits.batch(replica, judgement.offset(), "a value that is alive again");
+    exhibits.batch(replica, judgement.offset(), "a deleted value that has reappeared");
     exhibits.batch(
         context.replicas().get(judgement.witness()),
         judgement.tombstoneOffset(),
         "the tombstone that deleted it");
-    exhibits.absence(replica, judgement.tombstoneOffset(), "goes on here without the tombstone");
+    exhibits.absence(
+        replica, judgement.tombstoneOffset(), "lacks the tombstone; its next batch is here");
     if (taken.showsOpen() != null) {
       exhibits.snapshot(replica, taken.showsOpen(), "shows the transaction open");
     }
@@ -94,7 +95,7 @@ final class TakenForAbortedFindings {
             Fingerprint.of(
                 FindingKind.LOST_COMMIT_MARKER, context, replica, null, part.firstOffset()),
             replica.name(),
-            replica.name() + " never received the COMMIT of " + transaction)
+            replica.name() + " missed the COMMIT marker of " + transaction)
         .confidence(confidence)
         .event(LifeEvent.MISLED_CLEANER)
         .records(List.of(data))

@@ -47,10 +47,10 @@ final class Timeline {
       List<OffsetRange> candidates = loss.candidates().ranges();
       long last = offset != null ? offset : candidates.get(candidates.size() - 1).last();
       return decided.isEmpty()
-          ? ofGone("the transaction's end", loss.replica(), loss.part().lastOffset(), last)
+          ? ofGone("the transaction marker", loss.replica(), loss.part().lastOffset(), last)
           : decided;
     }
-    String what = end.get().kind().map(kind -> "the " + kind).orElse("the end marker");
+    String what = end.get().kind().map(kind -> "the " + kind).orElse("the transaction marker");
     return ofRecord(what, end.get().offset(), end.get().timestamp(), end.get().fullMask());
   }
 
@@ -66,7 +66,7 @@ final class Timeline {
     return List.of(
         new TimelineEntry(
             decision.confidence(),
-            "the transaction's end was decided at "
+            "the transaction's outcome was decided at "
                 + time(decision.decidedMs().getAsLong())
                 + written
                 + ", by its coordinator's clock",
@@ -105,7 +105,7 @@ final class Timeline {
     return List.of(
         new TimelineEntry(
             Confidence.INFERRED,
-            "%s was written between %s and %s, by the timestamps at %d and %d"
+            "%s was written between %s and %s, by the timestamps at offsets %d and %d"
                 .formatted(what, time(fromMs), time(untilMs), before, later.get().baseOffset()),
             null,
             fromMs,
@@ -125,7 +125,12 @@ final class Timeline {
     clauses.add(
         new TimelineEntry(
             Confidence.OBSERVED,
-            what + " at " + offset + " was written at " + time(writtenMs) + ", by its timestamp",
+            what
+                + " at offset "
+                + offset
+                + " was written at "
+                + time(writtenMs)
+                + ", by its timestamp",
             null,
             writtenMs));
     OptionalLong retentionMs = context.cluster().deleteRetentionMs(writtenMs);

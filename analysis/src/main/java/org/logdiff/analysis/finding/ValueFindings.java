@@ -24,15 +24,17 @@ final class ValueFindings {
           Story.Harmless.COPIED_EARLIER,
           "its tombstone may have come after this copy was made; copy all replicas again, at one time",
           Story.Harmless.BEYOND_PARTING,
-          "its tombstone may lie where the lineages have parted",
+          "its tombstone may be after the point where the logs diverged",
           Story.Harmless.IN_TAIL,
-          "the others lack it, and the lineages may have parted before it: keep it with the tail",
+          "the others lack it, and the logs may have diverged before it: keep it with the"
+              + " diverged records",
           Story.Harmless.OUTCOME_OPEN,
           "whether it is right there depends on a transaction whose outcome is not known",
           Story.Harmless.MAY_BE_AHEAD,
           "its tombstone may lie past this log's end, and the leader's log start takes the value away when it returns",
           Story.Harmless.MAY_BE_CUT_OFF,
-          "it lacks the value, and its cleaner may have gone by a record that an unclean election has cut off",
+          "it lacks the value, and its cleaner may have gone by a record that was truncated"
+              + " after an unclean election",
           Story.Harmless.HIDDEN_BY_DAMAGE,
           "the record that decides may lie in what is damaged or was not copied");
 

@@ -83,24 +83,25 @@ public final class VanishedFindings {
             List.of(
                 new Step(
                     Confidence.OBSERVED,
-                    "the ABORT at "
+                    "the ABORT at offset "
                         + own.lastOffset()
-                        + " ends data from "
+                        + " ends data from offset "
                         + own.firstOffset()
-                        + " on by "
+                        + " on according to "
                         + indexes.own().file().getFileName()
                         + " of "
                         + replica.name()
-                        + ", and only from "
+                        + ", but only from "
                         + othersFirst
-                        + " on by that of "
+                        + " on according to that of "
                         + witness,
                     "section 6"),
                 new Step(
                     Confidence.INFERRED,
-                    "so an end lay between that "
+                    "so there was a marker in between that "
                         + replica.name()
-                        + " never received. Values below it are alive there and gone elsewhere: it was a COMMIT, and their tombstones went as aborted",
+                        + " missed. Older values survive there and are gone elsewhere: it was a COMMIT, and"
+                        + " their tombstones were removed as aborted",
                     "law V, section 6")))
         .assumptions(
             List.of(witness + " did not copy the log while the aborted data was half cleaned away"))
@@ -122,9 +123,9 @@ public final class VanishedFindings {
             Fingerprint.of(kind, context, replica, null, firstOffset),
             replica.name(),
             replica.name()
-                + " never received the COMMIT of producer "
+                + " missed the COMMIT marker of producer "
                 + producerId
-                + "'s transaction at "
+                + "'s transaction at offset "
                 + where)
         .producerId(producerId);
   }
@@ -135,7 +136,7 @@ public final class VanishedFindings {
     List<Effect> seen = new ArrayList<>();
     for (Difference value : keys) {
       if (seen.size() < KEYS_LISTED) {
-        exhibits.batch(replica, value.offset(), "a value that is alive again");
+        exhibits.batch(replica, value.offset(), "a deleted value that has reappeared");
         seen.addAll(new KeyView(value.key(), context, transactions).effects());
       }
     }
@@ -186,13 +187,13 @@ public final class VanishedFindings {
     for (Replica other : context.replicas()) {
       exhibits.batch(other, missed.endOffset(), "the COMMIT");
     }
-    exhibits.absence(replica, missed.endOffset(), "goes on here without the COMMIT");
+    exhibits.absence(replica, missed.endOffset(), "lacks the COMMIT; its next batch is here");
     List<Effect> effects = aliveAgain(replica, keys, exhibits);
     return lostCommit(
             replica,
             missed.producerId(),
             missed.firstOffset(),
-            missed.firstOffset() + ", at " + missed.endOffset())
+            missed.firstOffset() + " (marker at offset " + missed.endOffset() + ")")
         .confidence(Confidence.DERIVED)
         .at(missed.endOffset())
         .reasoning(steps)
@@ -266,7 +267,8 @@ public final class VanishedFindings {
               "section 6"));
     }
     if (isFirstGapSingle) {
-      assumptions.add("the marker was the one offset that is missing directly at the cut-off");
+      assumptions.add(
+          "the marker was the one missing offset at the replica's log end when it went offline");
     }
     Exhibits exhibits = new Exhibits();
     exhibits.snapshot(replica, transaction.snapshot(), "shows the transaction open");

@@ -5,9 +5,9 @@ package org.logdiff.analysis.replica;
  * say. {@code AtStartTest} holds each against that replay.
  */
 public enum AtStart {
-  CUTS_TORN_BATCH("the broker cuts the torn batch off when it starts"),
-  CUTS_DAMAGE("the broker cuts it off when it starts"),
-  OVERLOOKS_DAMAGE("the broker does not look at it when it starts, and appends behind it"),
+  CUTS_TORN_BATCH("the broker truncates the incomplete batch when it starts"),
+  CUTS_DAMAGE("the broker truncates it when it starts"),
+  OVERLOOKS_DAMAGE("the broker does not check it when it starts, and appends after it"),
   TAKES_SHORT_LOG("a broker that starts with this copies it anew from the leader"),
   FINISHES_SWAP("at its next start the broker puts them in place of the segments that they cover"),
   DELETES_LEFTOVERS("the broker deletes them, at its next start at the latest"),

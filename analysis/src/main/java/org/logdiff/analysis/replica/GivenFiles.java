@@ -59,12 +59,12 @@ public final class GivenFiles {
 
   private static NotExamined unrecognised(String replica, DirectoryEntry entry) {
     if (LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
-      return new NotExamined(replica, entry.name(), "a directory, where a file belongs", true);
+      return new NotExamined(replica, entry.name(), "expected a file, found a directory", true);
     }
     return new NotExamined(
         replica,
         entry.name(),
-        StandIns.refusal(entry.path()).orElse("no file that a broker puts there"),
+        StandIns.refusal(entry.path()).orElse("not a file that a broker creates"),
         !entry.isDirectory() && MAY_HOLD_RECORDS.matcher(entry.name()).matches());
   }
 }

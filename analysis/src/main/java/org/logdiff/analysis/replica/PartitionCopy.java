@@ -59,7 +59,10 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
   /** Which of several counts, in words. */
   public static String whichCounts(List<PartitionCopy> copies) {
     return usedLast(copies)
-        .map(copy -> copy.directory() + " counts: by leader epoch and log end it was in use last")
+        .map(
+            copy ->
+                copy.directory()
+                    + " was used: its leader epoch and log end offset show that it was in use last")
         .orElse("their leader epochs and log ends do not tell which was in use last");
   }
 

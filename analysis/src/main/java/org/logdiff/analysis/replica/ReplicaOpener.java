@@ -258,7 +258,8 @@ public final class ReplicaOpener {
             new NotExamined(
                 source.name(),
                 files.log().path().getFileName().toString(),
-                "of a cleaning that was in progress when this was copied or the broker stopped; no part of the log",
+                "left by a cleaner pass that was running when this was copied or the broker stopped;"
+                    + " not part of the log",
                 false));
       }
     }

@@ -11,7 +11,8 @@ public final class Unreadable {
   /** Which file, and why. */
   public static String why(IOException e) {
     if (e instanceof AccessDeniedException denied) {
-      return denied.getFile() + ": may not be read; run as a user who can read the broker's files";
+      return denied.getFile()
+          + ": permission denied; run as a user who can read the broker's files";
     }
     if (e instanceof NoSuchFileException gone) {
       return gone.getFile()

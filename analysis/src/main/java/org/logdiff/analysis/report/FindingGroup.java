@@ -78,13 +78,9 @@ public record FindingGroup(List<Finding> findings) {
     }
     return switch (first().kind()) {
       case LOST_TOMBSTONE ->
-          first().replica() + " never received " + findings.size() + " deletions" + written();
+          first().replica() + " missed " + findings.size() + " tombstones" + written();
       case TOMBSTONE_GONE_BEFORE_CATCH_UP ->
-          first().replica()
-              + " can no longer receive "
-              + findings.size()
-              + " deletions"
-              + written();
+          first().replica() + " can no longer fetch " + findings.size() + " tombstones" + written();
       default -> findings.size() + " findings like this one: " + first().summary();
     };
   }

@@ -132,7 +132,7 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
                       .getValue()
                       .replace("%s", names.isEmpty() ? "a replica" : Words.or(names))
                   + (trust.wrong().isEmpty() && !trust.lacking().isEmpty()
-                      ? " That is the likeliest reading, not the only one."
+                      ? " That is the most likely cause, but not the only possible one."
                       : "");
             });
   }

@@ -231,7 +231,8 @@ public record PartitionReport(
                     null,
                     "the other replicas",
                     coverage.replicasAssigned() == null
-                        ? "all are required, and nothing tells how many there are; give what kafka-topics.sh --describe prints with --config"
+                        ? "all are required, but their number is unknown; pass the output of kafka-topics.sh"
+                            + " --describe with --config"
                         : "all are required",
                     true)));
   }

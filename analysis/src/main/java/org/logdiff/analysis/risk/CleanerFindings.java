@@ -89,9 +89,9 @@ final class CleanerFindings {
             r,
             offset,
             replica.name()
-                + " keeps "
+                + " has "
                 + traces.unstamped(r)
-                + " tombstones that its cleaner has passed and not stamped",
+                + " tombstones that its cleaner has passed without setting a delete horizon",
             List.of(
                 CleanerFinding.observed(
                     "they lie below the cleaner's checkpoint "

@@ -175,7 +175,8 @@ public final class PartitionRiskAssessment {
           new NotExamined(
               null,
               "how many replicas there are",
-              "neither __cluster_metadata nor a description (--config) tells; others may need more than these",
+              "unknown without __cluster_metadata or kafka-topics.sh --describe output (--config);"
+                  + " other replicas may need more than these",
               false));
     }
     boolean isMissing = assigned != null && assigned > bounds.size();

@@ -62,7 +62,7 @@ final class StalledCleaner {
     if (isPinned) {
       steps.add(
           CleanerFinding.observed(
-              "a transaction is open since " + stable + "; no pass goes beyond it"));
+              "a transaction is open since offset " + stable + ", and compaction cannot pass it"));
     }
     obstacle.ifPresent(found -> steps.add(CleanerFinding.observed(found.observation())));
     steps.addAll(further);
@@ -72,9 +72,9 @@ final class StalledCleaner {
         r,
         base,
         replica.name()
-            + "'s cleaner is stuck at "
+            + "'s cleaner is stuck at offset "
             + base
-            + (isPinned ? ", before the transaction that is open since " + stable : ""),
+            + (isPinned ? ", before the transaction that is open since offset " + stable : ""),
         steps,
         Detail.NONE
             .with(Fact.CLEANER_WAITS_FOR_TRANSACTION, isPinned)

@@ -37,7 +37,7 @@ public final class SlimCopy {
   public static final String START = DIRECTORY + "/start.json";
   public static final String SPANS_SUFFIX = ".spans";
   public static final String WARNING =
-      "values are hashes. It is no backup, and no broker starts on it";
+      "values are hashes. It is not a backup, and no broker starts on it";
   private static final int LONGEST_FILE_BYTES = 1 << 30;
 
   private final Path root;

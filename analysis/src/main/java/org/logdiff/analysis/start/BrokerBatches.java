@@ -113,7 +113,7 @@ final class BrokerBatches implements Closeable {
       return false;
     }
     if (!open(batch, records)) {
-      throw unreadable(batch, "a compressed end marker");
+      throw unreadable(batch, "a compressed transaction marker");
     }
     if (!records.next()) {
       return false;
@@ -123,7 +123,7 @@ final class BrokerBatches implements Closeable {
         || control
             .filter(marker -> marker.version() >= 0 && !marker.type().isEndTransaction())
             .isPresent()) {
-      throw unreadable(batch, "an end marker");
+      throw unreadable(batch, "a transaction marker");
     }
     return control.flatMap(ControlRecord::coordinatorEpoch).isPresent();
   }

@@ -87,7 +87,7 @@ final class BrokerFiles {
                         new LoadFailure(
                             Hazard.Cause.FOREIGN_NAME,
                             files.get(name).path(),
-                            "its name ends in " + ending + " and is no offset")));
+                            "its name ends in " + ending + " but is not an offset")));
       }
     }
     return offsets;

@@ -149,7 +149,7 @@ final class BrokerSegment {
       throw new LoadFailure(
           Hazard.Cause.REPEATED_TRANSACTIONS,
           log.path(),
-          "offsets go back to the end marker at " + batch.lastOffset());
+          "offsets go back to the transaction marker at " + batch.lastOffset());
     }
   }
 
@@ -204,7 +204,7 @@ final class BrokerSegment {
       throw new LoadFailure(
           Hazard.Cause.UNREADABLE_BATCH,
           log.path(),
-          "offset " + fromOffset + " lies behind a higher one");
+          "offset " + fromOffset + " comes after a higher one");
     }
     try (BrokerBatches batches = new BrokerBatches(log.path(), endPosition)) {
       long highest = -1;
@@ -212,7 +212,7 @@ final class BrokerSegment {
         if (producers != null) {
           requireNewTransaction(next, highest);
           if (!producers.append(next, batches)) {
-            throw batches.unreadable(next, "an end marker");
+            throw batches.unreadable(next, "a transaction marker");
           }
         }
         highest = Math.max(highest, next.lastOffset());

@@ -286,7 +286,8 @@ final class BrokerStart {
           new NotExamined(
               name,
               "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
-              "no metadata tells the ISR. Start it only if kafka-topics.sh --describe shows another leader",
+              "there is no metadata that shows the ISR. Start it only if kafka-topics.sh"
+                  + " --describe shows another leader",
               true));
     }
     boolean mayStartUnclean =

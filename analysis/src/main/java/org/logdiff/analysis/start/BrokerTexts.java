@@ -53,7 +53,7 @@ final class BrokerTexts {
           Hazard.Cause.MALFORMED_PARTITION_FILE,
           words -> numbers.add(Math.min(Integer.parseInt(words[0]), Long.parseLong(words[1]))));
     } catch (NumberFormatException e) {
-      throw new LoadFailure(Hazard.Cause.FATAL_PARTITION_FILE, file, "an entry is no number");
+      throw new LoadFailure(Hazard.Cause.FATAL_PARTITION_FILE, file, "an entry is not a number");
     }
     require(
         numbers.stream().allMatch(number -> number >= 0),
@@ -137,7 +137,7 @@ final class BrokerTexts {
           .lines()
           .toList();
     } catch (java.nio.charset.CharacterCodingException e) {
-      throw new LoadFailure(malformed, file, "it is no text");
+      throw new LoadFailure(malformed, file, "it is not text");
     }
   }
 

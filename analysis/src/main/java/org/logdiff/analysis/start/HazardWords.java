@@ -32,7 +32,8 @@ final class HazardWords {
           "the broker does not start";
       case REPEATED_TRANSACTIONS -> "the broker most likely does not start";
       case MALFORMED_PARTITION_FILE, MALFORMED_CHECKPOINT ->
-          "the log dir goes offline; a broker that has no other one, or writes to it while loading, ends";
+          "the log dir goes offline; the broker exits if it has no other one, or writes to it"
+              + " while loading";
       case RECOVERY_TRUNCATES ->
           "the broker truncates the log at "
               + hazard.offsets().first()
@@ -48,13 +49,15 @@ final class HazardWords {
               + offsets
               + ": the node goes on without these changes, or hangs while it starts";
       case CUT_SNAPSHOT, CUT_SPARE_SNAPSHOT ->
-          "the node loads only what is before the cut: it fails, or goes on without the topics behind it";
+          "the node loads only the records before the truncation: it fails, or runs without"
+              + " the later topics";
       case DOUBTFUL_BOOTSTRAP_CHECKPOINT ->
           "the node starts only if it can decode the file all the same. Once the metadata log has records, the file can be moved away";
-      case OTHER_CLUSTER_ID -> "the voters refuse a node of another cluster, and it ends";
+      case OTHER_CLUSTER_ID -> "the voters reject a node of another cluster, and it exits";
       case LEADER_LACKS_METADATA ->
           hazard.seen()
-              + ". Once it leads, the other nodes end or truncate their metadata logs, and the topics that it lacks are lost";
+              + ". Once it is the leader, the other nodes exit or truncate their metadata logs, and"
+              + " the topics that it lacks are lost";
       case NO_ELECTABLE_VOTER ->
           "no leader can be elected, so no broker gets metadata; " + hazard.seen();
       case UNKNOWN_TOPIC -> SET_ASIDE + hazard.seen() + NEVER_HAD;
@@ -84,10 +87,11 @@ final class HazardWords {
       case INDEX_HIDES_END ->
           "the broker overlooks "
               + offsets
-              + " and uses them again; if it leads, followers truncate too";
+              + " and reuses these offsets; if it is the leader, followers truncate too";
       case OFFSETS_GO_BACK -> "the log ends too low after the start: new records reuse " + offsets;
       case APPENDS_BEHIND_DAMAGE ->
-          "the broker appends behind damage, where readers fail and the next recovery truncates";
+          "the broker appends after the damage, where consumers fail and the next recovery"
+              + " truncates";
       case LOG_START_BEYOND_END ->
           "the broker deletes the whole log, " + offsets + ", when it starts";
       case EARLY_RETENTION ->
@@ -108,7 +112,7 @@ final class HazardWords {
       case FUTURE_TIMESTAMP ->
           "retention by time keeps this segment and all later ones until that time";
       case SEGMENT_IS_SPLIT, ODD_SEGMENT_NAME, METADATA_OF_LATER_RELEASE ->
-          "what the broker does then is not replayed";
+          "what the broker does then is not simulated";
     };
   }
 }

@@ -237,7 +237,7 @@ final class LogLoading {
           new Hazard(
               Hazard.Cause.APPENDS_BEHIND_DAMAGE,
               active.log.path(),
-              "it ends in bytes that are no batch, and after a clean stop nothing is recovered"));
+              "it ends in bytes that are not a batch, and after a clean shutdown nothing is recovered"));
     }
     if (end < given.logStartOffset()) {
       lose(
@@ -260,7 +260,7 @@ final class LogLoading {
           ? new LoadFailure(
               Hazard.Cause.UNREADABLE_INDEX,
               active.path(LogFileName.Kind.OFFSET_INDEX),
-              "its last entry leads to no batch")
+              "its last entry does not point to a batch")
           : e;
     }
   }

@@ -37,7 +37,7 @@ final class QuorumStateFile {
     try {
       state = JSON.readTree(lines.get(0));
     } catch (JacksonException e) {
-      throw new LoadFailure(Hazard.Cause.QUORUM_STATE, file, "its first line is no JSON");
+      throw new LoadFailure(Hazard.Cause.QUORUM_STATE, file, "its first line is not JSON");
     }
     require(state.has("data_version"), "it has no data_version");
     short version = state.get("data_version").shortValue();

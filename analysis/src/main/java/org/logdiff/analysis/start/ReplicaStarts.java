@@ -92,7 +92,8 @@ public record ReplicaStarts(
                 new NotExamined(
                     null,
                     hazard.path().getFileName().toString(),
-                    "missing or unfit on all replicas, so probably only in the copies; if the brokers' own files are like that, see logdiff start before they start",
+                    "missing or unusable on all replicas, so probably only in the copies; if the"
+                        + " brokers' own files are like that, see logdiff start before they start",
                     false))
         .forEach(notes::add);
     return compared.judgedBy(findings, notes);

@@ -95,7 +95,7 @@ public record StartReport(
     FOLLOWS("follows the leader"),
     TRUNCATES("truncates its metadata log to follow the leader"),
     MIXES_HISTORIES("keeps a part of its metadata log, and appends the leader's other history"),
-    FAILS("ends when it joins the leader"),
+    FAILS("exits when it joins the leader"),
     UNKNOWN("no leader can be elected among these");
 
     private final String words;

@@ -105,7 +105,8 @@ public final class Starts {
                         path
                             + (entry == null
                                 ? ": does not exist"
-                                : ": is no whole log dir; give the directory that has meta.properties and the checkpoints")));
+                                : ": is not a complete log dir; give the directory that has meta.properties and the"
+                                    + " checkpoints")));
       }
       if (own.size() == paths.size()) {
         brokers.add(own);
@@ -152,8 +153,8 @@ public final class Starts {
       notes.add(
           new NotExamined(
               all.get(0).name(),
-              "what it truncates when it follows a leader, and the quorum",
-              "that takes the other brokers' and the controllers' log dirs: --beside DIR...",
+              "follower truncation and the KRaft quorum",
+              "add the other brokers' and the controllers' log dirs with --beside DIR...",
               false));
       return List.of();
     }

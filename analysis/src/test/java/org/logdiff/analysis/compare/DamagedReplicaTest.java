@@ -67,7 +67,7 @@ class DamagedReplicaTest {
     truncate(directory.resolve(name), size);
     Finding finding = onlyFinding("damaged-batch");
     assertEquals(Verdict.UNDETERMINED, partition().verdict());
-    assertEquals("a log of kafka3 is cut off between two batches", finding.summary());
+    assertEquals("a segment of kafka3 is truncated between two batches", finding.summary());
   }
 
   @Test

@@ -262,7 +262,7 @@ final class HistoryParser {
   }
 
   private int number(String word) {
-    check(word.matches("\\d{1,9}"), "'" + word + "' is no number");
+    check(word.matches("\\d{1,9}"), "'" + word + "' is not a number");
     return Integer.parseInt(word);
   }
 

@@ -76,7 +76,7 @@ class HistoryTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "k=1 | back two; step 2 'back two': 'two' is no number",
+        "k=1 | back two; step 2 'back two': 'two' is not a number",
         "away; step 1 'away': which replica?",
         "leader 1 2; step 1 'leader 1 2': expected one number",
         "back 2 from; step 1 'back 2 from': expected one number",

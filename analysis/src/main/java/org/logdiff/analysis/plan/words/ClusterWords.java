@@ -61,7 +61,7 @@ record ClusterWords(Subject subject) {
               .say(
                   "On each broker, and on a stopped one before it starts, copy "
                       + subject.one("the directory", "the directories")
-                      + ". A slim copy is no backup.",
+                      + ". A slim copy is not a backup.",
                   BrokerFiles.copy(subject.directories()))
               .build();
       case EXPORT_RECORDS -> exportRecords();

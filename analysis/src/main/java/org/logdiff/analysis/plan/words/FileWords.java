@@ -74,7 +74,7 @@ record FileWords(Subject subject) {
                   "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
               .build();
       case MOVE_FOREIGN_DIRECTORY ->
-          move("Move " + files() + " out of the log dir of " + broker, "It is no partition.")
+          move("Move " + files() + " out of the log dir of " + broker, "It is not a partition.")
               .build();
       case MOVE_DUPLICATE_DIRECTORY ->
           stopped("Keep one directory of each partition on " + broker + ", and save the other")
@@ -107,7 +107,7 @@ record FileWords(Subject subject) {
       case WRITE_PARTITION_METADATA ->
           stopped("Write partition.metadata of " + subject.partitions() + " on " + broker)
               .say(
-                  "If this is a copy, see first whether the broker's own file is sound. If the records are of an earlier topic of that name, do nothing.")
+                  "If this is a copy, see first whether the broker's own file is intact. If the records are of an earlier topic of that name, do nothing.")
               .say(WRITE_TOPIC_ID)
               .risk("Do not only delete the file: the directory would be taken for stray.");
       case RESTORE_MISSING_FILES ->
