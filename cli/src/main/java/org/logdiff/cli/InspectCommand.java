@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.browse.TransactionOutcomes;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
@@ -38,6 +39,7 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.InternalTopicName;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
+import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.record.RecordFormat;
 import org.logdiff.cli.text.InspectionStyle;
@@ -90,6 +92,8 @@ final class InspectCommand extends ConsoleCommand {
           "A partition directory, a log dir, or any file in them; * and ? are wildcards. For a"
               + " log dir, partitions are only listed, unless you filter. With --bootstrap-server: a partition, as in foo-0.")
   private List<String> paths = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
 
   @Mixin private SelectionOptions selection;
 
@@ -211,6 +215,13 @@ final class InspectCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
+    PartitionSelection wanted = partitions.given(spec.commandLine());
+    if (!wanted.takesAll()) {
+      paths = selected(wanted);
+      if (paths.isEmpty()) {
+        return refuse(wanted + ": not found in any of the directories");
+      }
+    }
     Optional<Decoder> builtIn = Decoder.of(decode);
     try (ProgramDecoder program = new ProgramDecoder(decode, console::complain)) {
       ValueDecoder decoder = builtIn.isPresent() ? builtIn.get() : program;
@@ -237,6 +248,17 @@ final class InspectCommand extends ConsoleCommand {
     if (format != null && selection.detail() == Detail.BATCHES) {
       throw problem("--format prints records; leave out --batches");
     }
+  }
+
+  /** The directories of the partitions that are selected, in what was given. */
+  private List<String> selected(PartitionSelection wanted) {
+    HeldReplicas held = HeldReplicas.of(brokers(paths));
+    held.failures().forEach(console::complain);
+    hasFailed |= !held.failures().isEmpty();
+    return held.replicas().stream()
+        .filter(replica -> wanted.takes(replica.partition()))
+        .map(replica -> replica.directory().toString())
+        .toList();
   }
 
   private List<Path> examined() {

@@ -1,85 +1,86 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code docs/commands.md} has a section for each command, with its options and no others. */
+/**
+ * {@code docs/commands.md} has a section for each command, and the manual names no option that is
+ * not there.
+ */
 class CommandsPageTest {
-  private static final String COMMON = "For all commands";
-  private static final Pattern OPTION = Pattern.compile("--[a-z][a-z0-9-]*");
+  private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
   private static final CommandLine PROGRAM = CommandTree.of(new TestConsole().console, "help");
 
-  static Stream<String> titles() {
-    return Stream.concat(
-        Stream.of("logdiff"),
-        PROGRAM.getSubcommands().keySet().stream()
-            .filter(name -> !name.equals("help") && !name.equals("compare"))
-            .map(name -> "logdiff " + name));
+  private static String page(String name) throws IOException {
+    return Files.readString(Path.of("docs", name));
   }
 
-  @ParameterizedTest
-  @MethodSource("titles")
-  void aSectionNamesAllOptions(String title) throws IOException {
-    Set<String> missing = options(title);
-    missing.removeAll(optionsIn(sections().get(COMMON)));
-    missing.removeAll(optionsIn(sections().get(title)));
-    assertEquals(Set.of(), missing);
+  @Test
+  void eachCommandHasASection() throws IOException {
+    String page = page("commands.md");
+    assertEquals(
+        List.of("compare", "help"),
+        CommandTree.names().stream()
+            .filter(name -> !page.contains("\n## logdiff " + name + "\n"))
+            .toList());
   }
 
-  /** Rows of tables that begin with an option are about the command's own. */
-  @ParameterizedTest
-  @MethodSource("titles")
-  void aSectionNamesNoOptionThatIsNotThere(String title) throws IOException {
-    Set<String> named =
-        optionsIn(
-            sections()
-                .get(title)
-                .lines()
-                .filter(line -> line.startsWith("| `-"))
-                .map(line -> line.split(" \\| ", 2)[0])
-                .collect(Collectors.joining("\n")));
-    named.removeAll(options(title));
-    assertEquals(Set.of(), named);
+  /** Each option has its own help, which the manual pages are made from. */
+  @Test
+  void eachOptionIsDescribed() {
+    for (CommandLine command : PROGRAM.getSubcommands().values()) {
+      for (OptionSpec option : command.getCommandSpec().options()) {
+        assertTrue(option.description().length > 0, option.longestName());
+      }
+    }
   }
 
-  private static Set<String> options(String title) {
-    CommandLine command =
-        title.equals("logdiff")
-            ? PROGRAM
-            : PROGRAM.getSubcommands().get(title.substring("logdiff ".length()));
-    return command.getCommandSpec().options().stream()
-        .filter(option -> !option.hidden())
-        .map(CommandLine.Model.OptionSpec::longestName)
-        .collect(Collectors.toCollection(TreeSet::new));
+  @Test
+  void sharedOptionsAreInTheCommandsNamed() throws IOException {
+    List<String> rows =
+        page("commands.md")
+            .lines()
+            .filter(line -> line.matches("\\| `-.*\\| compare, .*"))
+            .toList();
+    assertFalse(rows.isEmpty());
+    for (String row : rows) {
+      String[] cells = row.split(" ?\\| ?", -1);
+      for (String command : cells[3].split(", ", -1)) {
+        assertHas(command, cells[1]);
+      }
+    }
   }
 
-  private static Set<String> optionsIn(String text) {
-    return OPTION
-        .matcher(text)
+  @Test
+  void theRunbookUsesOptionsThatExist() throws IOException {
+    List<String> lines =
+        page("runbook.md").lines().filter(line -> line.startsWith("    logdiff ")).toList();
+    assertFalse(lines.isEmpty());
+    for (String line : lines) {
+      String word = line.strip().split(" ", -1)[1];
+      assertHas(CommandTree.names().contains(word) ? word : "compare", line);
+    }
+  }
+
+  private static void assertHas(String command, String options) {
+    CommandSpec spec = PROGRAM.getSubcommands().get(command).getCommandSpec();
+    OPTION
+        .matcher(options)
         .results()
-        .map(result -> result.group())
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** By title. */
-  private static Map<String, String> sections() throws IOException {
-    return Arrays.stream(Files.readString(Path.of("docs", "commands.md")).split("(?m)^## "))
-        .collect(
-            Collectors.toMap(
-                section -> section.lines().findFirst().orElse(""), Function.identity()));
+        .forEach(
+            option ->
+                assertTrue(
+                    spec.optionsMap().containsKey(option.group()), command + " " + option.group()));
   }
 }

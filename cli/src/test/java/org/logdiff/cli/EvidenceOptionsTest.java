@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.verify.PublishedSchema;
 import org.logdiff.samples.Samples;
 
 /** What evidence holds, and what is kept out of it. */
@@ -207,7 +208,7 @@ class EvidenceOptionsTest {
       assertFalse(test.out().contains(secret), secret + " in " + test.out());
     }
     Pattern own = Pattern.compile("\\b" + Pattern.quote(System.getProperty("user.name")) + "\\b");
-    boolean isOrdinaryWord = own.matcher(Files.readString(Path.of("docs/json.md"))).find();
+    boolean isOrdinaryWord = own.matcher(PublishedSchema.EVIDENCE.text()).find();
     assertFalse(!isOrdinaryWord && own.matcher(test.out()).find());
   }
 

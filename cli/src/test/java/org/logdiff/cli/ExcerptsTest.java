@@ -20,11 +20,8 @@ class ExcerptsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "README.md, '  What to do (add --plan for the checks and commands)', lost-tombstone.txt",
-    "docs/commands.md, '  As of 2026-12-17 06:16:00 UTC.', "
-        + "risk-last-surviving-stamped-tombstone.txt",
-    "docs/commands.md, 'foo-0 on kafka2: the cleaner would not compact it now', clean-explain.txt",
-    "docs/commands.md, '  What stands out', txns-stuck-lso.txt",
+    "README.md, '  Fingerprint: 2df81bbd3c2c4a8ba42d37fe', lost-tombstone.txt",
+    "docs/commands.md, 'foo-0, key \"balance\" (7 bytes)', key-history.txt",
   })
   void anExcerptIsInTheTranscript(Path document, String with, String transcript)
       throws IOException {

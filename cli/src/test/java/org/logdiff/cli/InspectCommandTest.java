@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.verify.PublishedSchema;
 
 /** The command as a user meets it. */
 class InspectCommandTest {
@@ -392,8 +393,7 @@ class InspectCommandTest {
 
   @Test
   void everyFieldIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("docs/json.md"));
-    page = page.substring(page.indexOf("logdiff-inspection/1"));
+    String page = PublishedSchema.INSPECTION.text().replace('"', '`');
     TestConsole test =
         run(
             SAMPLE.toString(),

@@ -46,6 +46,7 @@ class SharedOptionsTest {
             BROKERS + " --markdown - ",
             "check " + SAMPLE + "kafka1 ",
             "txns " + SAMPLE + "kafka1 ",
+            "inspect " + SAMPLE + "kafka1 ",
             "clean --at 2027-01-01 " + SAMPLE + "kafka1 ")) {
       assertEquals(run(command + "-p foo-0"), run(command + spelling), command);
     }
