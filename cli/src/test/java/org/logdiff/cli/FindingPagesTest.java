@@ -89,10 +89,11 @@ class FindingPagesTest {
   @ParameterizedTest
   @EnumSource
   void theListHasIt(FindingKind kind) throws IOException {
-    String row = "| [%s](%s.md) | %s | ".formatted(kind.id(), kind.id(), severity(kind));
+    String link = "[%s](%s.md)".formatted(kind.id(), kind.id());
     assertTrue(
-        Files.readAllLines(PAGES.resolve(LIST)).stream().anyMatch(line -> line.startsWith(row)),
-        row);
+        Files.readAllLines(PAGES.resolve(LIST)).stream()
+            .anyMatch(line -> line.startsWith("- " + severity(kind) + ": ") && line.contains(link)),
+        link);
   }
 
   private static String severity(FindingKind kind) {

@@ -99,7 +99,7 @@ final class ConfigText {
                             || setting.getValue().equals("null")));
     if (read.settings.isEmpty() && read.partitions.isEmpty()) {
       throw new InvalidConfigException(
-          "holds no setting that matters here, as in cleanup.policy=compact"
+          "has no setting that logdiff uses, such as cleanup.policy=compact"
               + read.notes.stream().map(note -> "; " + note).collect(Collectors.joining()));
     }
     return read;
@@ -178,7 +178,7 @@ final class ConfigText {
           rest.substring(configs + "Configs:".length()).replaceFirst("\\s+MarkedForDeletion.*", ""),
           of(ConfigScope.topic(topic)));
     } else {
-      notes.add("a line about topic " + topic + " is cut short or unknown, and was ignored");
+      notes.add("a line about topic " + topic + " is truncated or not recognised, and was ignored");
     }
   }
 

@@ -224,12 +224,12 @@ public final class GivenConfig implements Serializable {
 
   private static String unknown(String name) {
     if (TopicConfigSynonyms.isKnown(name)) {
-      return name + " is a configuration of Kafka, but changes nothing here";
+      return name + " is a Kafka setting, but logdiff does not use it";
     }
 
-    return "there is no configuration \""
+    return "there is no setting \""
         + name
-        + "\" here; the nearest are "
+        + "\"; similar names: "
         + String.join(", ", NearestNames.to(name, ConfigKey.allNames()));
   }
 

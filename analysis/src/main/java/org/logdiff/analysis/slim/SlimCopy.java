@@ -61,7 +61,7 @@ public final class SlimCopy {
     if (!new String(
             ReadOnlyFile.readAll(root.resolve(MANIFEST_HASH), 1024), StandardCharsets.US_ASCII)
         .equals(hashOf(root.resolve(MANIFEST), block))) {
-      throw refusal("is cut short or was changed: its manifest is damaged");
+      throw refusal("is truncated or was changed: its manifest is damaged");
     }
     SlimManifest manifest =
         SlimJson.read(

@@ -118,7 +118,7 @@ class ConfigTextTest {
   @Test
   void nothingThatMatters() {
     assertEquals(
-        "holds no setting that matters here, as in cleanup.policy=compact",
+        "has no setting that logdiff uses, such as cleanup.policy=compact",
         assertThrows(InvalidConfigException.class, () -> given("listeners=PLAINTEXT://:9092"))
             .getMessage());
   }

@@ -43,9 +43,9 @@ class GivenConfigTest {
       value = {
         "delete.retention.ms | \"delete.retention.ms\" is not of the form name=value",
         "=5 | \"=5\" is not of the form name=value",
-        "delete.retention=5 | there is no configuration \"delete.retention\" here; the nearest are"
+        "delete.retention=5 | there is no setting \"delete.retention\"; similar names:"
             + " delete.retention.ms, log.retention.ms, retention.ms",
-        "flush.ms=5 | flush.ms is a configuration of Kafka, but changes nothing here",
+        "flush.ms=5 | flush.ms is a Kafka setting, but logdiff does not use it",
         "log.preallocate=true | log.preallocate is a configuration of Kafka, but changes nothing"
             + " here",
         "delete.retention.ms=-1 | delete.retention.ms must be a whole number from 0 to"
