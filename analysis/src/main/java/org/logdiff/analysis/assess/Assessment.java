@@ -161,6 +161,12 @@ public final class Assessment {
     return InternalTopic.of(topic()).isPresent();
   }
 
+  /** Whether a replica was fetched from a running broker: only then are segment borders unknown. */
+  public boolean isFetched() {
+    return report.background().coverage().unknown().stream()
+        .anyMatch(unknown -> unknown.kind().equals("segment-borders"));
+  }
+
   public boolean isCompared() {
     return report.replicas().size() > 1;
   }

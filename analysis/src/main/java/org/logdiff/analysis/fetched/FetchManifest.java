@@ -133,7 +133,7 @@ public record FetchManifest(
   public static void requireBrokersOwn(Path directory, String command) throws IOException {
     if (isIn(directory) || FetchedReplica.isIn(directory)) {
       throw new IOException(
-          "was fetched from a running broker, and has none of its segment files, snapshots and checkpoints; run logdiff "
+          "this was fetched from a running broker, and has none of its segment files, snapshots and checkpoints; run logdiff "
               + command
               + " on the broker's own log dir");
     }

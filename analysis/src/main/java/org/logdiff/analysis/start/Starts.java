@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -47,6 +48,9 @@ public final class Starts {
     List<Assessment> assessed = List.of();
     try {
       List<List<LogDirectory>> asked = listed(request.brokers());
+      for (List<LogDirectory> own : asked) {
+        FetchManifest.requireBrokersOwn(own.get(0).path(), "start");
+      }
       List<BrokerLogDirs> all =
           named(Stream.concat(asked.stream(), listed(request.beside()).stream()).toList());
       List<BrokerLogDirs> brokers = all.subList(0, asked.size());

@@ -57,13 +57,15 @@ record ClusterWords(Subject subject) {
                   TOOLS.pauseCompaction(subject.topicNames()))
               .risk("The logs grow while compaction is paused.");
       case SAVE_COPIES ->
-          new AdviceBuilder("Copy all replicas" + ofPartitions())
-              .say(
-                  "On each broker, and on a stopped one before it starts, copy "
-                      + subject.one("the directory", "the directories")
-                      + ". A slim copy is not a backup.",
-                  BrokerFiles.copy(subject.directories()))
-              .build();
+          isFetched()
+              ? fetchCopies()
+              : new AdviceBuilder("Copy all replicas" + ofPartitions())
+                  .say(
+                      "On each broker, and on a stopped one before it starts, copy "
+                          + subject.one("the directory", "the directories")
+                          + ". A slim copy is not a backup.",
+                      BrokerFiles.copy(subject.directories()))
+                  .build();
       case EXPORT_RECORDS -> exportRecords();
       case CATCH_UP -> catchUp();
       case WIDEN_ISR ->
@@ -117,8 +119,32 @@ record ClusterWords(Subject subject) {
   }
 
   private Command compare() {
-    return Command.of("logdiff DIR DIR...")
-        .and(subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList());
+    return ofPartitions(isFetched() ? fromCluster("logdiff") : Command.of("logdiff DIR DIR..."));
+  }
+
+  private boolean isFetched() {
+    return subject.targets().stream().anyMatch(target -> target.assessment().isFetched());
+  }
+
+  private static Command fromCluster(String command) {
+    return Command.of(
+        command,
+        "--bootstrap-server \"$BOOTSTRAP_SERVER\"",
+        "--command-config \"${COMMAND_CONFIG:-/dev/null}\"");
+  }
+
+  private Advice fetchCopies() {
+    return new AdviceBuilder("Copy all replicas" + ofPartitions())
+        .say(
+            "Fetch whole copies from the running brokers. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
+            ofPartitions(fromCluster("logdiff collect --whole"))
+                .and("--to \"$(mktemp -d \"${BACKUP_DIR:?}\"/fetched.XXXXXX)\""))
+        .build();
+  }
+
+  private Command ofPartitions(Command command) {
+    return command.and(
+        subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList());
   }
 
   private Advice keepStopped() {

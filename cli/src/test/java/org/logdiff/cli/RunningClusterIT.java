@@ -1,0 +1,232 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Time;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.logdiff.live.AllowedRequest;
+
+/**
+ * Fetches from two real brokers in this process, which create any topic that they are asked for.
+ */
+@Isolated
+class RunningClusterIT {
+  /** What the nodes send to each other. */
+  private static final Set<String> OF_NODES =
+      Set.of(
+          "BrokerHeartbeat",
+          "AlterPartition",
+          "AssignReplicasToDirs",
+          "OffsetForLeaderEpoch",
+          "AllocateProducerIds",
+          "FetchFollower",
+          "FetchConsumer");
+
+  @TempDir Path folder;
+  private final List<KafkaRaftServer> servers = new ArrayList<>();
+  private String address;
+
+  private record Answer(int status, String text) {}
+
+  @AfterEach
+  void stop() {
+    for (int i = servers.size() - 1; i >= 0; i--) {
+      servers.get(i).shutdown();
+      servers.get(i).awaitShutdown();
+    }
+  }
+
+  @Test
+  @Timeout(600)
+  void itOnlyReadsAndGetsWhatTheDisksHold() throws Exception {
+    start();
+    Map<String, Object> client = Map.of("bootstrap.servers", address, "enable.idempotence", false);
+    try (Admin admin = Admin.create(client);
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      while (admin.describeCluster().nodes().get().size() < 2) {
+        Thread.sleep(100);
+      }
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic("foo", Map.of(0, List.of(1, 2)))
+                      .configs(Map.of("cleanup.policy", "compact"))))
+          .all()
+          .get();
+      while (!Files.exists(folder.resolve("kafka1/foo-0"))) {
+        Thread.sleep(100);
+      }
+      for (int i = 0; i < 20; i++) {
+        producer
+            .send(new ProducerRecord<>("foo", "key-" + i % 7, i % 5 == 0 ? null : "value"))
+            .get();
+      }
+    }
+
+    Map<String, Long> before = requestCounts();
+    Path whole = folder.resolve("whole");
+    Path slim = folder.resolve("slim");
+    assertEquals(0, fetch("collect", "--whole", "--to", whole.toString()).status);
+    assertEquals(0, fetch("collect", "--to", slim.toString()).status);
+    assertEquals(0, fetch().status);
+    assertEquals(0, fetch("risk").status);
+    assertEquals(0, fetch("txns", "-p", "foo-0").status);
+    assertTrue(fetch("inspect", "foo-0", "--broker", "2", "-k").text.contains("key-6"));
+    assertEquals(2, fetch("--topic", "not-there").status);
+    Set<String> sent = new TreeSet<>();
+    requestCounts()
+        .forEach(
+            (name, count) -> {
+              if (count > before.getOrDefault(name, 0L) && !OF_NODES.contains(name)) {
+                sent.add(name);
+              }
+            });
+    assertTrue(
+        sent.containsAll(Set.of("Metadata", "ListOffsets", "DescribeProducers")), sent::toString);
+    Stream.of(AllowedRequest.values())
+        .forEach(each -> sent.remove(ApiKeys.valueOf(each.name()).name));
+    assertEquals(Set.of(), sent);
+    try (Admin admin = Admin.create(client)) {
+      assertEquals(Set.of("foo"), admin.listTopics().names().get());
+    }
+
+    for (int node = 1; node <= 2; node++) {
+      String log = node + "/foo-0/00000000000000000000.log";
+      assertArrayEquals(
+          Files.readAllBytes(folder.resolve("kafka" + log)),
+          Files.readAllBytes(whole.resolve("broker-" + log)));
+    }
+    assertEquals(0, run(slim.toString()).status);
+    assertEquals(2, run("check", whole.resolve("broker-1").toString()).status);
+    assertEquals(2, run("start", whole.resolve("broker-1").toString()).status);
+
+    servers.remove(1).shutdown();
+    Answer down = fetch("--verbose");
+    assertEquals(3, down.status, down.text);
+    assertTrue(down.text.contains("broker 2 "), down.text);
+    Answer beside = fetch(folder.resolve("kafka2").toString(), "--topic", "foo");
+    assertEquals(0, beside.status, beside.text);
+  }
+
+  @Test
+  void anOfflineRunLoadsNoClassOfKafka() throws Exception {
+    String sample = "samples/captured/lost-tombstone/kafka";
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-verbose:class",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                sample + 1,
+                sample + 2,
+                sample + 3)
+            .redirectErrorStream(true)
+            .start();
+    String loaded = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(1, process.waitFor());
+    assertTrue(loaded.contains(CompareCommand.class.getName()));
+    assertFalse(loaded.contains(" org.apache.kafka."));
+  }
+
+  private Answer fetch(String... arguments) {
+    return run(
+        Stream.concat(Stream.of(arguments), Stream.of("--bootstrap-server", address))
+            .toArray(String[]::new));
+  }
+
+  private static Answer run(String... arguments) {
+    TestConsole console = TestConsole.pipe();
+    int status = Program.run(console.console, arguments);
+    return new Answer(status, console.out() + console.err());
+  }
+
+  private static Map<String, Long> requestCounts() throws Exception {
+    MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+    Map<String, Long> counts = new TreeMap<>();
+    for (ObjectName name :
+        beans.queryNames(
+            new ObjectName("kafka.network:type=RequestMetrics,name=RequestsPerSec,*"), null)) {
+      counts.merge(
+          name.getKeyProperty("request"), (Long) beans.getAttribute(name, "Count"), Long::sum);
+    }
+    return counts;
+  }
+
+  private void start() throws Exception {
+    List<String> addresses = new ArrayList<>();
+    InetAddress loopback = InetAddress.getByName("127.0.0.1");
+    try (ServerSocket a = new ServerSocket(0, 1, loopback);
+        ServerSocket b = new ServerSocket(0, 1, loopback);
+        ServerSocket c = new ServerSocket(0, 1, loopback)) {
+      Stream.of(a, b, c).forEach(free -> addresses.add("127.0.0.1:" + free.getLocalPort()));
+    }
+    address = addresses.get(1);
+    String clusterId = Uuid.randomUuid().toString();
+    for (int node = 1; node <= 2; node++) {
+      Properties settings = new Properties();
+      settings.put("node.id", Integer.toString(node));
+      settings.put("process.roles", node == 1 ? "broker,controller" : "broker");
+      settings.put("log.dirs", folder.resolve("kafka" + node).toString());
+      settings.put("controller.quorum.voters", "1@" + addresses.get(0));
+      settings.put("controller.listener.names", "CONTROLLER");
+      settings.put(
+          "listeners",
+          "PLAINTEXT://"
+              + addresses.get(node)
+              + (node == 1 ? ",CONTROLLER://" + addresses.get(0) : ""));
+      settings.put("advertised.listeners", "PLAINTEXT://" + addresses.get(node));
+      settings.put("log.cleaner.dedupe.buffer.size", "2097152");
+      settings.put("broker.heartbeat.interval.ms", "300");
+      settings.put("broker.session.timeout.ms", "60000");
+      settings.put("initial.broker.registration.timeout.ms", "300000");
+      Path file = folder.resolve(node + ".properties");
+      try (var out = Files.newOutputStream(file)) {
+        settings.store(out, null);
+      }
+      assertEquals(
+          0,
+          kafka.tools.StorageTool.execute(
+              new String[] {"format", "--config", file.toString(), "--cluster-id", clusterId},
+              new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
+      servers.add(new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM));
+      servers.get(node - 1).startup();
+    }
+  }
+}

@@ -1,0 +1,337 @@
+package org.logdiff.live;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** Fetches from a model cluster that changes between two requests, and judges the result. */
+class ClusterFetchTest {
+  private static final TopicPartition FOO = new TopicPartition("foo", 0);
+
+  @TempDir Path folder;
+  private ModelBrokers brokers = new ModelBrokers();
+  private ClusterFetch fetch;
+
+  /** Three equal replicas; "-" is a tombstone. */
+  private void write(String... records) {
+    for (int node = 1; node <= 3; node++) {
+      ModelReplica replica = brokers.replicas.getOrDefault(FOO, Map.of()).get(node);
+      replica = replica == null ? brokers.add(FOO, node, new ModelReplica()) : replica;
+      for (String record : records) {
+        String[] parts = record.split("=", -1);
+        replica.write(parts[0], parts[1].equals("-") ? null : parts[1]);
+      }
+    }
+  }
+
+  private ModelReplica on(int node) {
+    return brokers.replicas.get(FOO).get(node);
+  }
+
+  /** Once, just before a broker is asked for an offset. */
+  private void when(int node, long offset, Runnable change) {
+    AtomicBoolean isDone = new AtomicBoolean();
+    brokers.beforeFetch =
+        (asked, at) -> {
+          if (asked == node && at == offset && !isDone.getAndSet(true)) {
+            change.run();
+          }
+        };
+  }
+
+  private static ComparisonRequest request(List<List<Path>> directories) {
+    return new ComparisonRequest(directories, List.of(), List.of(), 1, 32 << 20, 1000);
+  }
+
+  private ComparisonReport compare() throws IOException {
+    return Comparison.run(fetch.addedTo(request(List.of())), Progress.NONE);
+  }
+
+  private ComparisonReport firstRead() throws IOException {
+    FetchPlan plan =
+        new FetchPlan(
+            PartitionSelection.ALL, partition -> true, FetchPlan.Replicas.ALL, true, bytes -> {});
+    fetch = new ClusterFetch(brokers, Optional.empty(), plan, folder);
+    fetch.run(Progress.NONE);
+    return compare();
+  }
+
+  private ComparisonReport confirmed(ComparisonReport first) throws IOException {
+    Confirmation.run(fetch, request(List.of()), first, Progress.NONE);
+    return compare();
+  }
+
+  private static void assertUndetermined(ComparisonReport report, String words) {
+    assertEquals(List.of(), report.failures());
+    assertEquals(Verdict.UNDETERMINED, report.verdict());
+    List<String> reasons =
+        Stream.concat(
+                report.notExamined().stream(),
+                report.partitions().stream().flatMap(each -> each.notExamined().stream()))
+            .filter(NotExamined::leavesVerdictOpen)
+            .map(NotExamined::why)
+            .toList();
+    assertTrue(reasons.stream().anyMatch(why -> why.contains(words)), reasons::toString);
+  }
+
+  @Test
+  void recordsThatAreCleanedAheadOfTheReaderAreNoLoss() throws IOException {
+    write("a=1", "b=1", "c=1", "d=1");
+    when(
+        3,
+        1,
+        () -> {
+          write("b=2", "c=2");
+          on(3).clean(1, 2);
+        });
+    assertEquals(Verdict.CONSISTENT, firstRead().verdict());
+  }
+
+  @Test
+  void aTombstoneThatExpiresDuringTheReadIsNoLoss() throws IOException {
+    write("a=1", "b=1", "a=-", "c=1");
+    on(1).clean(0, 2);
+    on(2).clean(0, 2);
+    when(3, 1, () -> on(3).clean(0, 2));
+    ComparisonReport first = firstRead();
+    assertEquals(Verdict.INCONSISTENT, first.verdict());
+    assertEquals(Verdict.CONSISTENT, confirmed(first).verdict());
+  }
+
+  @Test
+  void aLostTombstoneIsConfirmed() throws IOException {
+    write("a=1", "b=1", "a=-", "c=1");
+    on(1).clean(0, 2);
+    on(2).clean(0, 2);
+    on(3).clean(2);
+    assertEquals(Set.of(3), blamed(confirmed(firstRead())));
+  }
+
+  @Test
+  void aRaceInEveryReadLeavesTheVerdictOpen() throws IOException {
+    write("a=1", "b=1", "c=1", "x=1", "y=1", "a=-", "b=-", "c=-", "z=1");
+    on(1).clean(0, 1, 2, 5, 6, 7);
+    on(2).clean(0, 1, 2, 5, 6, 7);
+    AtomicInteger reads = new AtomicInteger();
+    brokers.beforeFetch =
+        (node, offset) -> {
+          if (node == 3 && offset == 4) {
+            int key = reads.getAndIncrement();
+            on(3).clean(key, 5 + key);
+          }
+        };
+    assertUndetermined(confirmed(firstRead()), "pause compaction");
+  }
+
+  @Test
+  void retentionThatPassesTheReaderStartsItAgain() throws IOException {
+    write("a=1", "b=1", "c=1", "d=1");
+    when(
+        2,
+        1,
+        () -> {
+          on(2).clean(0, 1, 2);
+          on(2).logStartOffset = 3;
+        });
+    assertEquals(Verdict.CONSISTENT, firstRead().verdict());
+  }
+
+  @Test
+  void aReassignmentDuringTheReadIsFollowed() throws IOException {
+    write("a=1", "b=1", "c=1");
+    when(2, 1, () -> brokers.add(FOO, 4, brokers.replicas.get(FOO).remove(2)));
+    ComparisonReport report = firstRead();
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+    assertEquals(
+        List.of(1, 3, 4),
+        report.partitions().get(0).replicas().stream().map(each -> each.nodeId()).toList());
+  }
+
+  @Test
+  void aBrokerThatGoesDownIsNamed() throws IOException {
+    write("a=1", "b=1", "c=1");
+    when(2, 1, () -> brokers.addresses.remove(2));
+    assertUndetermined(firstRead(), "broker 2 is down");
+  }
+
+  @Test
+  void aServiceThatAnswersForFollowersFromOneLogIsNotCompared() throws IOException {
+    brokers =
+        new ModelBrokers() {
+          @Override
+          public boolean answersAsLeader(int node, Partition partition) {
+            return true;
+          }
+        };
+    write("a=1");
+    assertUndetermined(firstRead(), "a proxy or not Apache Kafka");
+  }
+
+  @Test
+  void brokersWithOneAddressAreNotCompared() throws IOException {
+    write("a=1");
+    brokers.addresses.put(3, brokers.addresses.get(2));
+    assertUndetermined(firstRead(), "the same address");
+  }
+
+  @Test
+  void aServiceThatDoesNotServeFollowersIsNamed() throws IOException {
+    write("a=1");
+    brokers.beforeFetch =
+        (node, offset) -> {
+          if (node != 1) {
+            throw new Refusal(Refusal.Kind.NOT_SERVED, "answered NOT_LEADER_OR_FOLLOWER");
+          }
+        };
+    assertUndetermined(firstRead(), "does not serve followers");
+  }
+
+  @Test
+  void aLogThatGrowsFasterThanItIsReadEndsTheRead() throws IOException {
+    write("a=1");
+    brokers.beforeFetch =
+        (node, offset) ->
+            Stream.of("x", "y").filter(key -> node == 2).forEach(key -> on(2).write(key, "1"));
+    assertUndetermined(firstRead(), "faster than it can be read");
+  }
+
+  @Test
+  void aRefusalNamesTheAcl() {
+    write("a=1");
+    brokers.forbidden.add("foo");
+    String message = assertThrows(IOException.class, this::firstRead).getMessage();
+    assertTrue(message.contains("--operation Read --topic foo"), message);
+  }
+
+  @Test
+  void theBrokersSettingsReachTheReport() throws IOException {
+    write("a=1");
+    brokers.settings.put(
+        "foo",
+        new FetchManifest.Settings(
+            Map.of("cleanup.policy", "compact"), Map.of("delete.retention.ms", "5")));
+    Set<String> settings =
+        firstRead().partitions().get(0).evidence().get(0).configuration().stream()
+            .map(each -> each.name() + "=" + each.value())
+            .collect(Collectors.toSet());
+    assertTrue(
+        settings.containsAll(Set.of("cleanup.policy=compact", "delete.retention.ms=5")),
+        settings::toString);
+  }
+
+  @Test
+  void aFetchedFileThatWasCutIsNoLossOfItsBroker() throws IOException {
+    write("a=1", "b=1");
+    firstRead();
+    Files.write(folder.resolve("broker-2/foo-0/00000000000000000000.log"), new byte[0]);
+    ComparisonReport report = compare();
+    assertEquals(Set.of(), blamed(report));
+    assertTrue(report.failures().toString().contains("is not as it was fetched"));
+  }
+
+  @Test
+  void aPasswordIsNotQuoted() {
+    for (String login : List.of("x.Login required password=\"hunter\" two;", "x.Login hunter")) {
+      ClientSettings settings =
+          new ClientSettings(
+              List.of("127.0.0.1:9"),
+              Map.of(
+                  "security.protocol",
+                  "SASL_PLAINTEXT",
+                  "sasl.mechanism",
+                  "PLAIN",
+                  "sasl.jaas.config",
+                  login),
+              List.of());
+      String message = assertThrows(IOException.class, () -> new KafkaWire(settings)).getMessage();
+      assertTrue(message.contains("sasl.jaas.config"), message);
+      assertFalse(message.contains("hunter") || message.contains("two"), message);
+    }
+  }
+
+  @Test
+  void oneClassUsesKafkasClient() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.KafkaWire(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.kafka..")
+        .check(
+            new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("org.logdiff.live"));
+  }
+
+  /** A running broker has truncated its diverged tail, so those samples cannot be served. */
+  static Stream<Sample> samples() {
+    return Samples.all().stream()
+        .filter(
+            sample -> sample.brokers().size() > 1 && !sample.name().matches(".*(-tail|unclean).*"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void whatTheProtocolGivesBlamesNoSoundReplicaAndHidesNoLoss(Sample sample) throws IOException {
+    List<List<Path>> logDirs = sample.brokers().stream().map(List::of).toList();
+    ComparisonReport onDisks = Comparison.run(request(logDirs), Progress.NONE);
+    brokers = ModelBrokers.of(logDirs, onDisks);
+    // Read on the topic alone is the least that anybody has.
+    if (sample.name().hashCode() % 2 == 0 && !sample.name().contains("group")) {
+      brokers.replicas.keySet().removeIf(partition -> partition.topic().startsWith("__"));
+    }
+    ComparisonReport fetched = firstRead();
+    assertEquals(List.of(), fetched.failures());
+    assertTrue(blamed(onDisks).containsAll(blamed(fetched)), () -> "blamed: " + blamed(fetched));
+    assertEquals(onDisks.verdict() == Verdict.CONSISTENT, fetched.verdict() == Verdict.CONSISTENT);
+  }
+
+  /** The nodes with an error. */
+  private static Set<Integer> blamed(ComparisonReport report) {
+    return report.partitions().stream()
+        .flatMap(
+            partition ->
+                partition.replicas().stream()
+                    .filter(
+                        replica ->
+                            partition.findings().stream()
+                                .anyMatch(
+                                    f ->
+                                        f.severity() == Severity.ERROR
+                                            && replica.name().equals(f.replica())))
+                    .map(replica -> replica.nodeId()))
+        .collect(Collectors.toSet());
+  }
+}
