@@ -215,6 +215,8 @@ public final class ClusterFetch implements AutoCloseable {
       Function<TopicPartition, String> name) {
     if (all.stream().noneMatch(one::takes)) {
       List<String> nearest = NearestNames.to(wanted, all.stream().map(name).distinct().toList());
+      omissions.mention(
+          topicsOf(all.stream().filter(each -> nearest.contains(name.apply(each))).toList()));
       omissions.add(
           wanted,
           "it does not exist, or this client may not describe it (the ACL is: --operation Read --topic NAME)"
@@ -323,6 +325,7 @@ public final class ClusterFetch implements AutoCloseable {
                   ? Optional.of(forbidden.get(partition.topic()))
                   : fetchOne(partition, wanted, progress);
           if (result.isEmpty()) {
+            omissions.mention(List.of(partition.topic()));
             omissions.add(partition.topic(), "it was deleted while it was read", false);
           } else {
             results.put(partition, result.get());
@@ -428,7 +431,8 @@ public final class ClusterFetch implements AutoCloseable {
               features,
               isBroker ? settings.getOrDefault(node, Map.of()) : Map.of(),
               partitions,
-              omissions.notes()));
+              omissions.notes(),
+              omissions.topics()));
     }
   }
 

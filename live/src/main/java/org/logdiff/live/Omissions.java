@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest.Note;
 
 /** What was refused or left out. Each is told once, with the ACL that would help. */
@@ -17,6 +18,7 @@ final class Omissions {
   private final SortedSet<String> unreadable = new TreeSet<>();
   private final SortedSet<String> withoutSettings = new TreeSet<>();
   private final SortedSet<String> coordinators = new TreeSet<>();
+  private final SortedSet<String> mentioned = new TreeSet<>();
   private final boolean areTopicsNamed;
 
   Omissions(boolean areTopicsNamed) {
@@ -28,6 +30,18 @@ final class Omissions {
     if (!notes.contains(note)) {
       notes.add(note);
     }
+  }
+
+  /** Tells which topics the text of a note names. */
+  synchronized void mention(Collection<String> topics) {
+    mentioned.addAll(topics);
+  }
+
+  synchronized List<String> topics() {
+    return Stream.of(mentioned, unreadable, withoutSettings)
+        .flatMap(Set::stream)
+        .distinct()
+        .toList();
   }
 
   synchronized void mayNotRead(String topic) {

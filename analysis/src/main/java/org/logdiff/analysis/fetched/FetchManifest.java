@@ -22,6 +22,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * @param partitions those that were asked for and have a replica on this broker, or of which no
  *     replica could be read; other directories are internal topics that are there as evidence only
  * @param notes what was refused or left out
+ * @param topicsInNotes the names that a redacted report must hide in them
  */
 public record FetchManifest(
     int version,
@@ -31,7 +32,8 @@ public record FetchManifest(
     Map<String, Integer> features,
     Map<String, Settings> topics,
     Map<String, Partition> partitions,
-    List<Note> notes) {
+    List<Note> notes,
+    List<String> topicsInNotes) {
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
 
@@ -40,6 +42,7 @@ public record FetchManifest(
     topics = sorted(topics);
     partitions = sorted(partitions);
     notes = List.copyOf(notes);
+    topicsInNotes = List.copyOf(topicsInNotes);
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.collect.TransactionalIds;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.intake.PartitionNames;
 import org.logdiff.analysis.select.PartitionSelection;
@@ -40,6 +41,11 @@ public final class HiddenNames {
       Pattern.compile("(?<![A-Za-z0-9._/-])/(?:[^\\s/,;:'\"()]+/)+(?=[^\\s/])");
 
   /** Of what a topic's name can consist, with what may follow it in a directory's name. */
+  /** As a fetch tells why it has not read a broker. */
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "\\S+:\\d{1,5}(?= (?:cannot be reached|did not answer|could not be|answered|does not support)|, so its own)");
+
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
 
   private final Salt salt;
@@ -82,6 +88,7 @@ public final class HiddenNames {
     paths.forEach((path, name) -> names.hideDirectory(path, name));
     if (hidesTopics) {
       given.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
+      given.forEach(names::hideTopicsOfFetch);
       names.hide(selection);
       given.forEach(
           path ->
@@ -123,6 +130,20 @@ public final class HiddenNames {
       TopicPartition.parse(partition).ifPresent(named -> hideTopic(named.topic()));
     }
     selection.topicGlobs().forEach(glob -> globs.put(glob, topic(glob)));
+  }
+
+  /** A fetch also names topics of which it has got no directory. */
+  private void hideTopicsOfFetch(Path logDir) {
+    try {
+      for (FetchManifest manifest : FetchManifest.in(logDir).stream().toList()) {
+        manifest.topicsInNotes().forEach(this::hideTopic);
+        manifest.partitions().keySet().stream()
+            .flatMap(name -> TopicPartition.parse(name).stream())
+            .forEach(partition -> hideTopic(partition.topic()));
+      }
+    } catch (IOException e) {
+      return; // nothing of such a manifest is in a report
+    }
   }
 
   private void hideTopicsIn(Path logDir) {
@@ -188,6 +209,7 @@ public final class HiddenNames {
     for (Map.Entry<Pattern, String> directory : directories.entrySet()) {
       hidden = directory.getKey().matcher(hidden).replaceAll(directory.getValue());
     }
+    hidden = ADDRESS.matcher(hidden).replaceAll("HOST:PORT");
     hidden = DIRECTORIES.matcher(withoutForeign(hidden)).replaceAll("");
     for (Map.Entry<String, String> glob : globs.entrySet()) {
       hidden = hidden.replace(glob.getKey(), glob.getValue());
