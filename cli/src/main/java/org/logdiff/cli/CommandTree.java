@@ -41,6 +41,7 @@ final class CommandTree {
     add("risk", "Is compaction about to remove what a replica still needs?", RiskCommand::new);
     add("start", "Is it safe to start this broker?", StartCommand::new);
     add("check", "Are this broker's files intact?", CheckCommand::new);
+    add("usage", "Why is the disk full, and what frees it?", UsageCommand::new);
     add("txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
     add("key", "What does each replica have for this key?", KeyCommand::new);
     add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);

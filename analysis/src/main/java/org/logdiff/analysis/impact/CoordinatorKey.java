@@ -1,11 +1,9 @@
 package org.logdiff.analysis.impact;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
 import org.logdiff.analysis.report.NamedText.Role;
-import org.logdiff.format.BigEndian;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.message.InternalTopic;
@@ -20,9 +18,6 @@ import org.logdiff.format.message.MessageValue;
  * @param partition null if it is about none
  */
 record CoordinatorKey(InternalTopic topic, int type, Name owner, Name member, Name partition) {
-  /** All these keys begin with their type and the length of the owner's name. */
-  private static final int OWNER_POSITION = 2 * Short.BYTES;
-
   /** Empty if it is damaged, or of a type that Kafka 4.4 does not load. */
   static Optional<CoordinatorKey> of(InternalTopic topic, Bytes bytes) {
     if (!(topic.read(Optional.of(bytes), Optional.empty()).key().orElse(null)
@@ -43,18 +38,6 @@ record CoordinatorKey(InternalTopic topic, int type, Name owner, Name member, Na
             new Name(role, text(fields.fields().get(0).value())),
             fields.field("memberId").map(id -> new Name(Role.MEMBER, text(id))).orElse(null),
             fields.field("partition").isEmpty() ? null : partition(fields)));
-  }
-
-  /** Without decoding the rest, since there are millions; null if the key begins with no name. */
-  static String ownerOf(RecordCursor record) {
-    int length =
-        record.keyLength() < OWNER_POSITION
-            ? -1
-            : BigEndian.getShort(record.array(), record.keyAt() + Short.BYTES);
-    return length < 0 || OWNER_POSITION + length > record.keyLength()
-        ? null
-        : new String(
-            record.array(), record.keyAt() + OWNER_POSITION, length, StandardCharsets.UTF_8);
   }
 
   /** The fields of a record's value; empty for a tombstone, and if they cannot be read. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.impact.GroupRecordType.GroupType;
 import org.logdiff.analysis.impact.GroupRecordType.Part;
+import org.logdiff.analysis.key.DecodedKey;
 import org.logdiff.analysis.report.NamedText.Name;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -65,7 +66,7 @@ final class CoordinatorState implements LogRecords.Visitor {
 
   @Override
   public void record(SegmentCursor batch, RecordCursor record) {
-    Owner owner = owners.get(CoordinatorKey.ownerOf(record));
+    Owner owner = owners.get(DecodedKey.ownerOf(record));
     CoordinatorKey key =
         owner == null ? null : keys.decode(record.key().orElseThrow()).orElse(null);
     if (key == null) {

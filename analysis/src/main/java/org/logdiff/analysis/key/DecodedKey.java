@@ -1,7 +1,10 @@
 package org.logdiff.analysis.key;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.BigEndian;
+import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.message.RecordReading;
@@ -13,6 +16,24 @@ import org.logdiff.format.message.RecordReading;
  * @param parts the values of its fields, as in {@code billing}, {@code orders}, {@code 0}
  */
 public record DecodedKey(String kind, List<String> parts) {
+  /** The keys of coordinators begin with their type and the length of the owner's name. */
+  private static final int OWNER_POSITION = 2 * Short.BYTES;
+
+  /**
+   * The group or transactional id, without decoding the rest, since there are millions; null if the
+   * key begins with no name.
+   */
+  public static String ownerOf(RecordCursor record) {
+    int length =
+        record.keyLength() < OWNER_POSITION
+            ? -1
+            : BigEndian.getShort(record.array(), record.keyAt() + Short.BYTES);
+    return length < 0 || OWNER_POSITION + length > record.keyLength()
+        ? null
+        : new String(
+            record.array(), record.keyAt() + OWNER_POSITION, length, StandardCharsets.UTF_8);
+  }
+
   /** Empty if the record has no key, or one that cannot be decoded. */
   public static Optional<DecodedKey> of(RecordReading reading) {
     if (!(reading.key().orElse(null) instanceof MessageReading.Read read)

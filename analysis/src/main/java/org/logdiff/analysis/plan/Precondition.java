@@ -30,7 +30,9 @@ public enum Precondition {
   LISTED_AS_HANGING,
   /** The node is an observer, or a majority of the voters runs without it. */
   QUORUM_RUNS_WITHOUT_NODE,
-  COMPARISON_CLEAN;
+  COMPARISON_CLEAN,
+  /** Only the topic's owner knows. */
+  RECORDS_NOT_NEEDED;
 
   /** As in {@code source-leads}. It is public, and never changes. */
   public String id() {

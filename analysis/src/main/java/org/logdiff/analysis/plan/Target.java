@@ -15,13 +15,23 @@ import org.logdiff.analysis.report.KeyEvidence;
  * @param findings that it is done for
  * @param files relative to the log dir, as in {@code foo-0/leader-epoch-checkpoint}
  * @param preconditions those of the action's type, and what this partition needs beyond them
+ * @param relief what it frees on the disk; null unless it is done for that
  */
 public record Target(
     Assessment assessment,
     AssessedReplica replica,
     List<Finding> findings,
     List<String> files,
-    List<Precondition> preconditions) {
+    List<Precondition> preconditions,
+    Relief relief) {
+  Target(
+      Assessment assessment,
+      AssessedReplica replica,
+      List<Finding> findings,
+      List<String> files,
+      List<Precondition> preconditions) {
+    this(assessment, replica, findings, files, preconditions, null);
+  }
 
   /** As in {@code foo-0}. */
   public String partition() {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.server.util.Scheduler;
 
 /** Runs nothing: what a broker does in the background stays undone. */
-final class IdleScheduler implements Scheduler {
+public final class IdleScheduler implements Scheduler {
 
   private static final class Never extends FutureTask<Void> implements ScheduledFuture<Void> {
 

@@ -20,7 +20,7 @@ public final class Metrics {
 
   private final String prefix;
 
-  private Metrics(Appendable out, String prefix, String runLabels) {
+  Metrics(Appendable out, String prefix, String runLabels) {
     this.out = out;
     this.prefix = prefix;
     this.runLabels = runLabels;
@@ -117,7 +117,7 @@ public final class Metrics {
         Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
   }
 
-  private void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {
+  void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {
     out.append("# HELP " + prefix + name + " " + help + "\n# TYPE " + prefix + name + " gauge\n");
     for (Map.Entry<String, Long> series : byLabels.entrySet()) {
       out.append(
@@ -132,7 +132,7 @@ public final class Metrics {
     }
   }
 
-  private static String label(String name, String value) {
+  static String label(String name, String value) {
     return name
         + "=\""
         + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")

@@ -83,7 +83,7 @@ final class FirstScreen {
   }
 
   /** All titles fit the screen: only the first step with a command is unfolded. */
-  private void plan(Plan plan) throws IOException {
+  void plan(Plan plan) throws IOException {
     html.begin("div", "class", "plan").element("h2", "What to do").begin("ol");
     boolean isOpen = true;
     for (Plan.Step step : plan.steps()) {

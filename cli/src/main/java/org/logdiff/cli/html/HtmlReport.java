@@ -60,7 +60,9 @@ public final class HtmlReport {
     HtmlWriter html = new HtmlWriter(out);
     html.doctype();
     html.begin("html", "lang", "en");
-    head(html, report);
+    head(
+        html,
+        "logdiff: " + CoverageLines.verdict(report.verdict(), report.partitions()) + names(report));
     html.begin("body");
     patterns(html);
     Overview overview = Overview.of(report.partitions());
@@ -114,7 +116,7 @@ public final class HtmlReport {
     return partitions == 0 ? "" : ", " + partitions + " " + Phrases.name(verdict);
   }
 
-  private static void head(HtmlWriter html, ComparisonReport report) throws IOException {
+  static void head(HtmlWriter html, String title) throws IOException {
     String sheet = sheet();
     html.begin("head").empty("meta", "charset", "utf-8");
     html.empty(
@@ -127,9 +129,7 @@ public final class HtmlReport {
             + "'; base-uri 'none'; form-action 'none'");
     html.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     html.empty("meta", "name", "referrer", "content", "no-referrer");
-    html.element(
-        "title",
-        "logdiff: " + CoverageLines.verdict(report.verdict(), report.partitions()) + names(report));
+    html.element("title", title);
     html.style(sheet).endLine();
   }
 

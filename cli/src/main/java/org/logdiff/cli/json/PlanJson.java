@@ -1,5 +1,6 @@
 package org.logdiff.cli.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
@@ -123,7 +125,8 @@ public record PlanJson(
       List<String> files,
       List<KeyJson> keys,
       List<Long> offsets,
-      List<String> preconditions) {
+      List<String> preconditions,
+      @JsonInclude(JsonInclude.Include.NON_NULL) ReliefJson relief) {
     static TargetJson of(Action action, Target target, KeyDisclosure keys) {
       boolean isOfKeys =
           action.type() == ClusterAction.WRITE_TOMBSTONES
@@ -142,7 +145,26 @@ public record PlanJson(
           isOfOffsets
               ? target.findings().stream().map(Finding::offset).filter(Objects::nonNull).toList()
               : List.of(),
-          target.preconditions().stream().map(Precondition::id).toList());
+          target.preconditions().stream().map(Precondition::id).toList(),
+          target.relief() == null ? null : ReliefJson.of(target.relief()));
+    }
+  }
+
+  record ReliefJson(
+      long bytes,
+      boolean estimate,
+      Long logStartOffset,
+      long records,
+      long recordsStillKept,
+      Map<String, String> settings) {
+    static ReliefJson of(Relief relief) {
+      return new ReliefJson(
+          relief.bytes(),
+          relief.isEstimate(),
+          relief.offset() < 0 ? null : relief.offset(),
+          relief.records(),
+          relief.recordsStillKept(),
+          relief.settings());
     }
   }
 

@@ -148,7 +148,7 @@ public class FormOptions {
    * @param file as an option names it; null if this form is not wanted
    * @return false if it could not be written; this has then been complained about
    */
-  static boolean writeTo(String file, Console console, Rendering rendering) {
+  public static boolean writeTo(String file, Console console, Rendering rendering) {
     try {
       if (STANDARD_OUTPUT.equals(file)) {
         toConsole(console, rendering);

@@ -73,9 +73,11 @@ public final class MonitoringOptions {
 
   /** The textfile collector reads one directory, in which no two files have the same name. */
   private String runName() {
-    if (runName != null) {
-      return runName;
-    }
+    return runName != null ? runName : runNameOf(metrics);
+  }
+
+  /** The default name of a run whose metrics go to a file. */
+  public static String runNameOf(String metrics) {
     return metrics.equals("-")
         ? "logdiff"
         : metrics.replaceFirst(".*/", "").replaceFirst("\\.prom$", "");

@@ -123,7 +123,7 @@ final class SessionDefaults {
       case "compare", "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
       case "verify-evidence", "key" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
-      case "txns", "clean", "start" ->
+      case "txns", "clean", "start", "usage" ->
           given == 0 ? List.of(session.holdings().argument(session.replica().broker())) : List.of();
       default -> List.of();
     };

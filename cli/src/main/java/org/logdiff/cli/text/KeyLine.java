@@ -41,6 +41,11 @@ public final class KeyLine {
     return disclosure.salt().isEmpty() && !text.names().stream().allMatch(disclosure::shows);
   }
 
+  /** The key in quotes, or the beginning of its hash. */
+  String brief(Bytes key) {
+    return disclosure.shows(key) ? of(key) : shortened(disclosure.digest(key));
+  }
+
   private String of(Bytes bytes) {
     String size = Phrases.count(bytes.length(), "byte", "bytes");
     if (!disclosure.shows(bytes)) {

@@ -38,6 +38,13 @@ public final class NotExaminedLines {
   private final Map<String, Alike> skipped = new LinkedHashMap<>();
   private final Map<String, Alike> remarks = new LinkedHashMap<>();
 
+  NotExaminedLines() {}
+
+  /** Of a run that has no partitions to tell apart. */
+  public NotExaminedLines(List<NotExamined> gaps) {
+    add(gaps);
+  }
+
   /** Adds what concerns a whole run. */
   NotExaminedLines add(List<NotExamined> gaps) {
     return add(null, gaps);

@@ -25,6 +25,8 @@ public enum PublishedSchema {
   RISK("logdiff-risk-1.schema.json"),
   /** What {@code start} writes. */
   START("logdiff-start-1.schema.json"),
+  /** What {@code usage} writes. */
+  USAGE("logdiff-usage-1.schema.json"),
   /** What {@code txns} writes across partitions. */
   PRODUCER("logdiff-producer-1.schema.json"),
   /** A row of what {@code fleet} writes. */

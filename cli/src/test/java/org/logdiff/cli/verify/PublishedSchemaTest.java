@@ -104,6 +104,18 @@ class PublishedSchemaTest {
   }
 
   @Test
+  void usageFollowsIts() throws IOException {
+    Schema schema = closed(PublishedSchema.USAGE);
+    for (String broker : List.of("samples/usage/kafka1", "no-such-directory")) {
+      assertEquals(
+          List.of(),
+          schema.validate(
+              MAPPER.readTree(
+                  run("usage", "--deep", "-k", "--at", "2040-01-01", "--json", "-", broker))));
+    }
+  }
+
+  @Test
   void transactionsFollowTheirs() throws IOException {
     Schema schema = closed(PublishedSchema.TRANSACTIONS);
     Sample damaged = Samples.named("healthy").copyTo(temporary.resolve("damaged"));

@@ -3,12 +3,14 @@ package org.logdiff.format.disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Shows evidence under the names that a broker gives, in whatever form people bring it: a segment
@@ -77,6 +79,7 @@ public final class StandIns {
 
   private static final Map<Path, StandIn> BY_SHOWN = new ConcurrentHashMap<>();
   private static final Map<Path, StandIn> BY_SOURCE = new ConcurrentHashMap<>();
+  private static final ThreadLocal<Set<Path>> LEFT_OUT = new ThreadLocal<>();
   private static volatile boolean areAny;
   private static volatile Unpacking unpacking = source -> Optional.empty();
 
@@ -161,6 +164,21 @@ public final class StandIns {
     }
   }
 
+  /**
+   * Does something as if files and directories had been moved away: this thread's listings leave
+   * them out.
+   */
+  public static <T> T without(Collection<Path> paths, Supplier<T> work) {
+    Set<Path> leftOut = new HashSet<>();
+    paths.forEach(path -> leftOut.add(absolute(path)));
+    LEFT_OUT.set(leftOut);
+    try {
+      return work.get();
+    } finally {
+      LEFT_OUT.remove();
+    }
+  }
+
   /** Forgets all. What was unpacked is not removed. */
   public static void clear() {
     BY_SHOWN.clear();
@@ -190,6 +208,15 @@ public final class StandIns {
 
   /** The entries of a directory under the names that a broker gives. */
   static List<DirectoryEntry> shown(Path directory, List<DirectoryEntry> entries)
+      throws IOException {
+    List<DirectoryEntry> named = named(directory, entries);
+    Set<Path> leftOut = LEFT_OUT.get();
+    return leftOut == null
+        ? named
+        : named.stream().filter(entry -> !leftOut.contains(absolute(entry.path()))).toList();
+  }
+
+  private static List<DirectoryEntry> named(Path directory, List<DirectoryEntry> entries)
       throws IOException {
     Set<String> names = null;
     List<DirectoryEntry> shown = null;

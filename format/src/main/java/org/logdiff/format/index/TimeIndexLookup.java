@@ -27,6 +27,11 @@ public final class TimeIndexLookup implements Closeable {
     return new TimeIndexLookup(path);
   }
 
+  /** Slots after the last entry, all zero in an intact file. */
+  public int preallocatedCount() {
+    return search.slots().preallocated();
+  }
+
   /** The last entry; of a closed segment it has the largest timestamp. */
   public Optional<TimeIndexEntry> last() throws IOException {
     int count = search.slots().used();

@@ -1,7 +1,9 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Commands for a broker's host. They name no path that was read, since that may be a copy, and they
@@ -27,17 +29,19 @@ final class BrokerFiles {
     return toBackup("mv", "moved", files);
   }
 
-  /** Files of partitions go one by one, as their names repeat. */
+  /** Each partition gets a folder of its own, as the names of their files repeat. */
   private static List<Command> toBackup(String program, String folder, List<String> files) {
-    List<Command> commands = new ArrayList<>();
+    Map<String, List<String>> byPartition = new LinkedHashMap<>();
     List<String> together = new ArrayList<>();
     for (String file : files.stream().distinct().toList()) {
-      if (file.contains("/")) {
-        commands.add(command(program, List.of(file), file.substring(0, file.indexOf('/'))));
-      } else {
-        together.add(file);
-      }
+      int slash = file.indexOf('/');
+      (slash < 0
+              ? together
+              : byPartition.computeIfAbsent(file.substring(0, slash), none -> new ArrayList<>()))
+          .add(file);
     }
+    List<Command> commands = new ArrayList<>();
+    byPartition.forEach((partition, own) -> commands.add(command(program, own, partition)));
     if (!together.isEmpty()) {
       commands.add(command(program, together, folder));
     }

@@ -142,6 +142,41 @@ public final class KafkaTools {
                 "\"(" + pattern(partitions.stream().map(Object::toString).toList()) + ")\""));
   }
 
+  /**
+   * @param nodeId null if it is not known
+   */
+  Command alterBrokerConfig(Integer nodeId, Map<String, String> set) {
+    return tool("kafka-configs")
+        .and(
+            "--alter",
+            "--entity-type brokers",
+            "--entity-name " + (nodeId == null ? "NODE_ID" : nodeId))
+        .and(
+            "--add-config",
+            Shell.word(
+                set.entrySet().stream().map(Object::toString).collect(Collectors.joining(","))));
+  }
+
+  /** Writes the file of offsets, and moves each log start there. */
+  List<Command> deleteRecords(Map<TopicPartition, Long> offsets) {
+    List<String> entries = new ArrayList<>();
+    offsets.forEach(
+        (partition, offset) ->
+            entries.add(
+                Shell.quoted(
+                    "%s{\"topic\":\"%s\",\"partition\":%d,\"offset\":%d}"
+                        .formatted(
+                            entries.isEmpty() ? "" : ",",
+                            partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
+                            partition.partition(),
+                            offset))));
+    return List.of(
+        Command.of("echo", "'{\"version\":1,\"partitions\":['")
+            .and(entries)
+            .and("']}' >delete-records.json"),
+        tool("kafka-delete-records").and("--offset-json-file delete-records.json"));
+  }
+
   Command describeQuorum() {
     return tool("kafka-metadata-quorum").and("describe --replication");
   }

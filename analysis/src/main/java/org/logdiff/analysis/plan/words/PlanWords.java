@@ -10,6 +10,7 @@ import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 
 /** A plan in English, with its commands. */
@@ -31,6 +32,9 @@ public final class PlanWords {
     }
     if (action.type() instanceof FileAction type) {
       return new FileWords(subject).of(type);
+    }
+    if (action.type() instanceof SpaceAction type) {
+      return new SpaceWords(subject).of(type);
     }
     return new NoteWords(subject).of((Note) action.type());
   }

@@ -52,6 +52,10 @@ final class PreconditionWords {
       case LISTED_AS_HANGING -> "the leader lists the transaction as hanging";
       case QUORUM_RUNS_WITHOUT_NODE ->
           broker + " is an observer, or that a majority of the voters runs without it";
+      case RECORDS_NOT_NEEDED ->
+          "the owners of "
+              + subject.topics()
+              + " no longer need the records that go, and that all consumers have read them";
       case COMPARISON_CLEAN -> "a new comparison finds nothing";
     };
   }

@@ -14,6 +14,7 @@ import org.apache.kafka.storage.internals.log.CleanerStats;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogOffsetsListener;
 import org.apache.kafka.storage.internals.log.LogToClean;
 import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
@@ -75,7 +76,10 @@ public final class KafkaCleaner implements LongUnaryOperator, AutoCloseable {
             Integer.MAX_VALUE,
             failures,
             hasSnapshot,
-            Optional.empty());
+            Optional.empty(),
+            new ConcurrentHashMap<>(),
+            true,
+            LogOffsetsListener.NO_OP_OFFSETS_LISTENER);
     log.updateHighWatermark(log.logEndOffset());
     ConcurrentMap<TopicPartition, UnifiedLog> logs = new ConcurrentHashMap<>();
     logs.put(this.partition, log);
@@ -113,6 +117,24 @@ public final class KafkaCleaner implements LongUnaryOperator, AutoCloseable {
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Makes a check of retention.
+   *
+   * @param uploadedEndOffset of a tiered topic: the first offset that is not in remote storage
+   * @return the bytes that the log has afterwards
+   */
+  public long retain(long nowMs, long uploadedEndOffset) throws Exception {
+    clock.set(nowMs);
+    log.updateHighestOffsetInRemoteStorage(uploadedEndOffset - 1);
+    log.deleteOldSegments();
+    return sizeBytes();
+  }
+
+  /** Of all segments. */
+  public long sizeBytes() {
+    return log.size();
   }
 
   @Override

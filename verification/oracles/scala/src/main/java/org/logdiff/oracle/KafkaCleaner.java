@@ -83,7 +83,7 @@ public final class KafkaCleaner implements LongUnaryOperator, AutoCloseable {
             Option.empty(),
             true,
             new ConcurrentHashMap<>(),
-            false,
+            true,
             LogOffsetsListener.NO_OP_OFFSETS_LISTENER);
     log.updateHighWatermark(log.logEndOffset());
     Pool<TopicPartition, UnifiedLog> logs = new Pool<>(Option.empty());
@@ -121,6 +121,24 @@ public final class KafkaCleaner implements LongUnaryOperator, AutoCloseable {
     long checkpoint = (long) result._1();
     manager.doneCleaning(partition, logDir, checkpoint);
     return checkpoint;
+  }
+
+  /**
+   * Makes a check of retention.
+   *
+   * @param uploadedEndOffset of a tiered topic: the first offset that is not in remote storage
+   * @return the bytes that the log has afterwards
+   */
+  public long retain(long nowMs, long uploadedEndOffset) throws Exception {
+    clock.set(nowMs);
+    log.updateHighestOffsetInRemoteStorage(uploadedEndOffset - 1);
+    log.deleteOldSegments();
+    return sizeBytes();
+  }
+
+  /** Of all segments. */
+  public long sizeBytes() {
+    return log.size();
   }
 
   @Override

@@ -1,0 +1,42 @@
+package org.logdiff.analysis.plan;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.logdiff.analysis.config.ConfigKey;
+
+/**
+ * What an action frees on one replica, and what that costs.
+ *
+ * @param isEstimate whether the bytes are those that compaction gets at, not those that it removes
+ * @param offset the new log start; -1 if the action does not move it
+ * @param records that go, at most
+ * @param recordsStillKept those of them that today's settings would keep, at most
+ * @param settings values by name
+ */
+public record Relief(
+    long bytes,
+    boolean isEstimate,
+    long offset,
+    long records,
+    long recordsStillKept,
+    Map<String, String> settings) {
+  public static Relief of(long bytes) {
+    return new Relief(bytes, false, -1, 0, 0, Map.of());
+  }
+
+  public static Relief atMost(long bytes) {
+    return new Relief(bytes, true, -1, 0, 0, Map.of());
+  }
+
+  public Relief deleting(long belowOffset, long going, long stillKept) {
+    return new Relief(bytes, isEstimate, belowOffset, going, stillKept, settings);
+  }
+
+  public Relief setting(ConfigKey key, Object value) {
+    Map<String, String> all = new LinkedHashMap<>(settings);
+    all.put(key.kafkaName(), value.toString());
+    return new Relief(
+        bytes, isEstimate, offset, records, recordsStillKept, Collections.unmodifiableMap(all));
+  }
+}

@@ -1,0 +1,59 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+import static org.logdiff.analysis.plan.Precondition.RECORDS_NOT_NEEDED;
+import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
+
+import java.util.List;
+import org.logdiff.analysis.report.Effect;
+
+/**
+ * What frees a broker's disk. Files are only ever moved; records are deleted by the broker. What
+ * makes compaction come sooner needs a full ISR, or a replica that is away may miss tombstones.
+ */
+public enum SpaceAction implements ActionType {
+  /** All that a stopped broker starts as well without, by the replay of its start. */
+  MAKE_ROOM(Phase.REPAIR_FILES, Effect.CHANGES, BROKER_STOPPED),
+  ENLARGE_VOLUME(Phase.REPAIR_FILES, Effect.NONE),
+  GIVE_SETTINGS(Phase.DECIDE, Effect.NONE),
+  CHECK_DAMAGE(Phase.DECIDE, Effect.NONE),
+  MOVE_STRAY_DIRECTORIES(Phase.REPAIR_FILES, Effect.CHANGES, BROKER_STOPPED),
+  MOVE_FOREIGN_FILES(Phase.REPAIR_FILES, Effect.CHANGES),
+  RESUME_UPLOADS(Phase.WRITE, Effect.CHANGES),
+  RESUME_METADATA_SNAPSHOTS(Phase.WRITE, Effect.CHANGES),
+  LIMIT_LOCAL_BYTES(Phase.WRITE, Effect.CHANGES),
+  ROLL_FOR_RETENTION(Phase.WRITE, Effect.DESTROYS),
+  ROLL_FOR_COMPACTION(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
+  LOWER_DIRTY_RATIO(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
+  DROP_COMPACTION_LAG(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR, RECORDS_NOT_NEEDED),
+  ENLARGE_OFFSET_MAP(Phase.WRITE, Effect.CHANGES),
+  DELETE_RECORDS(Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, RECORDS_NOT_NEEDED),
+  ENABLE_DELETION(Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, RECORDS_NOT_NEEDED),
+  DIVIDE_RETENTION_BYTES(Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, RECORDS_NOT_NEEDED);
+
+  private final Phase phase;
+  private final Effect effect;
+  private final List<Precondition> preconditions;
+
+  SpaceAction(Phase phase, Effect effect, Precondition... preconditions) {
+    this.phase = phase;
+    this.effect = effect;
+    this.preconditions = List.of(preconditions);
+  }
+
+  @Override
+  public Phase phase() {
+    return phase;
+  }
+
+  @Override
+  public Effect effect() {
+    return effect;
+  }
+
+  @Override
+  public List<Precondition> preconditions() {
+    return preconditions;
+  }
+}

@@ -1,0 +1,110 @@
+package org.logdiff.analysis.plan;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Makes one plan of what would free a broker's disk: faults first, then tuning, and last what costs
+ * records that today's settings keep.
+ */
+public final class SpacePlanner {
+  /**
+   * Healthy topics always have something to tune; it is worth a step from this share of the
+   * broker's bytes on.
+   */
+  private static final double LEAST_SHARE = 0.05;
+
+  private static final Set<ActionType> TUNING =
+      Set.of(
+          SpaceAction.ROLL_FOR_RETENTION,
+          SpaceAction.ROLL_FOR_COMPACTION,
+          SpaceAction.LOWER_DIRTY_RATIO,
+          SpaceAction.DIVIDE_RETENTION_BYTES);
+
+  /**
+   * What one directory needs.
+   *
+   * @param directory its name, or {@link Assessment#LOG_DIR}
+   * @param files relative to the log dir
+   */
+  public record Need(
+      ActionType type, String directory, Path logDir, List<String> files, Relief relief) {
+    private String topic() {
+      return TopicPartition.parse(directory).map(TopicPartition::topic).orElse(directory);
+    }
+  }
+
+  private SpacePlanner() {}
+
+  /**
+   * @param brokerBytes of all that was examined
+   */
+  public static Plan of(Broker broker, List<Need> needs, long brokerBytes) {
+    Map<String, Long> byTopic = new HashMap<>();
+    needs.forEach(
+        need ->
+            byTopic.merge(need.type().id() + " " + need.topic(), need.relief().bytes(), Long::sum));
+    Map<ActionType, Map<Path, Target>> targets = new LinkedHashMap<>();
+    for (Need need : needs) {
+      if (!TUNING.contains(need.type())
+          || byTopic.get(need.type().id() + " " + need.topic()) >= LEAST_SHARE * brokerBytes) {
+        targets
+            .computeIfAbsent(need.type(), none -> new LinkedHashMap<>())
+            .putIfAbsent(need.logDir().resolve(need.directory()), target(broker, need));
+      }
+    }
+    List<Action> actions = new ArrayList<>();
+    // What is a remark beside a lost record is a step of its own here.
+    targets.forEach(
+        (type, all) ->
+            actions.add(
+                new Action(
+                    type,
+                    type instanceof Note ? Phase.DECIDE : type.phase(),
+                    broker,
+                    List.copyOf(all.values()))));
+    actions.sort(
+        Comparator.comparingInt(SpacePlanner::rank).thenComparingLong(action -> -bytes(action)));
+    return new Plan(
+        actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList());
+  }
+
+  private static Target target(Broker broker, Need need) {
+    Path directory = need.logDir().resolve(need.directory());
+    Assessment assessment =
+        Assessment.ofOne(need.directory(), broker, directory, List.of(), Placement.UNKNOWN);
+    return new Target(
+        assessment,
+        assessment.replicas().get(0),
+        List.of(),
+        need.files(),
+        need.type().preconditions(),
+        need.relief());
+  }
+
+  private static int rank(Action action) {
+    if (action.type() == SpaceAction.MAKE_ROOM || action.type() == SpaceAction.ENLARGE_VOLUME) {
+      return 0;
+    } else if (action.type() == SpaceAction.GIVE_SETTINGS) {
+      return 1;
+    }
+    if (action.preconditions().contains(Precondition.RECORDS_NOT_NEEDED)) {
+      return 4;
+    }
+    return TUNING.contains(action.type()) ? 3 : 2;
+  }
+
+  private static long bytes(Action action) {
+    return action.targets().stream().mapToLong(target -> target.relief().bytes()).sum();
+  }
+}

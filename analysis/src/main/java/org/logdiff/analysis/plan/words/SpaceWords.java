@@ -1,0 +1,298 @@
+package org.logdiff.analysis.plan.words;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What frees a broker's disk, in words. Each title says what it frees, and what it costs in
+ * records.
+ */
+final class SpaceWords {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+  private static final String SUPERSEDED_ONLY =
+      "Compaction removes only superseded records, aborted ones, and tombstones past delete.retention.ms.";
+
+  private final Subject subject;
+
+  SpaceWords(Subject subject) {
+    this.subject = subject;
+  }
+
+  Advice of(SpaceAction type) {
+    String broker = subject.broker();
+    String topics = subject.topics();
+    return switch (type) {
+      case MAKE_ROOM ->
+          move(
+                  "Move " + bytes() + " to another volume, so that " + broker + " can start",
+                  "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete.")
+              .say(
+                  "See that the start is safe, then start the broker.",
+                  Command.of("logdiff start", BrokerFiles.LOG_DIR))
+              .risk(
+                  "Keep the moved files until the broker has rejoined the ISR. A -stray or -delete directory may hold the only copy of its records.");
+      case ENLARGE_VOLUME ->
+          new AdviceBuilder(
+                  "Enlarge the volume of " + broker + ": nothing can be moved away safely")
+              .say(
+                  "Or copy the whole log dir to a larger volume with cp -a --sparse=always, and name that in log.dirs.")
+              .risk(
+                  "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.");
+      case GIVE_SETTINGS ->
+          new AdviceBuilder(
+                  "Give the settings of "
+                      + topics
+                      + " with --config"
+                      + (sum(Relief::bytes) == 0 ? "" : ": " + bytes() + " may be able to go"))
+              .say(
+                  "Nothing is deleted or moved by a setting that is only assumed. Save the topics' settings, and take the broker's own file.",
+                  TOOLS.describe(subject.topicNames()).and(">topics.txt"),
+                  Command.of(
+                      "logdiff usage",
+                      BrokerFiles.LOG_DIR,
+                      "--config topics.txt",
+                      "--config server.properties"))
+              .build();
+      case CHECK_DAMAGE ->
+          new AdviceBuilder(
+                  "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
+              .say(
+                  "Compaction goes on once the replica is repaired and the broker has been restarted.",
+                  Command.of("logdiff check", BrokerFiles.LOG_DIR, "--deep")
+                      .and(
+                          subject.directories().stream()
+                              .map(name -> "-p " + Shell.word(name))
+                              .toList()))
+              .build();
+      case MOVE_STRAY_DIRECTORIES ->
+          move(
+                  "While "
+                      + broker
+                      + " is stopped, move its -stray "
+                      + subject.one("directory", "directories")
+                      + " to another volume"
+                      + frees(),
+                  "A running broker keeps their files open.")
+              .risk(
+                  "A -stray directory may hold the only copy of its records. Run logdiff start before, and keep the directory if it says so.");
+      case MOVE_FOREIGN_FILES ->
+          move(
+                  "Move the files that no broker wrote to another volume" + frees(),
+                  "Find out who wrote them, and whether a program still has them open.")
+              .build();
+      case RESUME_UPLOADS ->
+          new AdviceBuilder(
+                  "Get the uploads of "
+                      + subject.partitions()
+                      + " to tiered storage going again"
+                      + frees())
+              .say(
+                  "Look for errors of the remote storage plugin in the leader's log, and at its metric RemoteCopyErrorsPerSec. Repair the access to the storage. If the upload still hangs, restart the leader: the next leader begins it anew.")
+              .risk(
+                  "Do not delete these segments, or lower retention.ms for their sake: tiered storage does not have them.");
+      case RESUME_METADATA_SNAPSHOTS ->
+          new AdviceBuilder("Let " + broker + " write metadata snapshots again")
+              .say(
+                  "Put metadata.log.max.snapshot.interval.ms and metadata.log.max.record.bytes.between.snapshots back to their defaults, look for faults of the metadata loader in its log, and restart it.")
+              .say(
+                  "From its second snapshot on it trims the log by metadata.max.retention.bytes and metadata.max.retention.ms.")
+              .risk(
+                  "Do not delete segments of __cluster_metadata-0: without a snapshot the node does not start.");
+      case LIMIT_LOCAL_BYTES ->
+          setting(
+                  "Limit local.retention.bytes of " + topics + frees(),
+                  "A limit by size deletes uploaded segments whatever their timestamps. Put the setting back when they have gone.")
+              .risk("No record is lost. Consumers read the older ones from tiered storage.");
+      case ROLL_FOR_RETENTION ->
+          setting(
+                  "Lower segment.ms of " + topics + " (frees " + bytes() + " of expired records)",
+                  "The next write then closes the active segment, which goes when its newest record is past the retention.")
+              .risk("Records go sooner than today, but none before its retention is over.");
+      case ROLL_FOR_COMPACTION ->
+          setting(
+                  "Lower segment.ms of " + topics + " to a day" + compacts(),
+                  "The next write then closes the active segment, so that it can be compacted.")
+              .risk(SUPERSEDED_ONLY);
+      case LOWER_DIRTY_RATIO ->
+          setting(
+                  "Lower min.cleanable.dirty.ratio of " + topics + compacts(),
+                  "The cleaner then rewrites these logs more often.")
+              .risk(SUPERSEDED_ONLY);
+      case DROP_COMPACTION_LAG ->
+          setting(
+                  "If no consumer of "
+                      + topics
+                      + " needs superseded records, set min.compaction.lag.ms to 0"
+                      + compacts(),
+                  "With any other lag, a timestamp in the future holds compaction back. Put the setting back after the next pass.")
+              .risk(
+                  SUPERSEDED_ONLY
+                      + " Consumers that lag may then miss values that the lag had kept for them.");
+      case ENLARGE_OFFSET_MAP ->
+          new AdviceBuilder("Raise log.cleaner.dedupe.buffer.size of " + broker + compacts())
+              .say(
+                  "Check that the broker's heap has room for "
+                      + Figures.bytes(
+                          Long.parseLong(largest(subject.targets()).values().iterator().next()))
+                      + ".",
+                  TOOLS.alterBrokerConfig(
+                      subject.action().broker().nodeId(), largest(subject.targets())))
+              .risk("A broker whose heap is too small for the buffer fails.");
+      case DELETE_RECORDS -> deleteRecords();
+      case ENABLE_DELETION ->
+          setting(
+                  "Only if keys of "
+                      + topics
+                      + " may expire: add delete to cleanup.policy"
+                      + deletes(),
+                  "")
+              .risk(
+                  "The last values of keys are deleted for good, on all replicas and in all partitions of the topic. Never do this to a topic that holds an application's state.");
+      case DIVIDE_RETENTION_BYTES ->
+          setting(
+                  "Only if retention.bytes was meant for the whole of "
+                      + topics
+                      + ": divide it among the partitions"
+                      + deletes(),
+                  "")
+              .risk(
+                  "The oldest records are deleted for good, on all replicas and in all partitions of the topic.");
+    };
+  }
+
+  private Advice deleteRecords() {
+    long kept = sum(Relief::recordsStillKept);
+    Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+    subject
+        .targets()
+        .forEach(
+            target ->
+                Subject.topicPartition(target)
+                    .forEach(partition -> offsets.put(partition, target.relief().offset())));
+    return new AdviceBuilder(
+            "Delete the records of "
+                + subject.partitions()
+                + subject.one(
+                    " below offset " + subject.targets().get(0).relief().offset(),
+                    " up to their last expired segment")
+                + " (frees "
+                + bytes()
+                + "; deletes up to "
+                + Figures.count(sum(Relief::records), "record", "records")
+                + String.format(Locale.ROOT, ", %,d of them not expired)", kept))
+        .say(subject.checks(Precondition.SAME_TOPIC_ID, Precondition.RECORDS_NOT_NEEDED))
+        .say(
+            "To keep a copy, export them first.",
+            offsets.entrySet().stream()
+                .map(
+                    each ->
+                        Command.of(
+                            "logdiff export",
+                            BrokerFiles.LOG_DIR,
+                            "-p " + Shell.word(each.getKey().toString()),
+                            "--offsets .." + (each.getValue() - 1),
+                            "--out " + Shell.path(each.getKey() + ".jsonl")))
+                .toList())
+        .say(
+            "The brokers delete the segments with their next retention check.",
+            TOOLS.deleteRecords(offsets))
+        .risk(
+            "The records are deleted for good, on all replicas. A consumer that has not read them goes by its auto.offset.reset.");
+  }
+
+  private AdviceBuilder setting(String title, String how) {
+    Map<String, List<Target>> byTopic =
+        subject.targets().stream()
+            .collect(
+                Collectors.groupingBy(
+                    target -> target.assessment().topic(), TreeMap::new, Collectors.toList()));
+    Map<Map<String, String>, List<String>> alike = new LinkedHashMap<>();
+    byTopic.forEach(
+        (topic, targets) ->
+            alike.computeIfAbsent(largest(targets), none -> new ArrayList<>()).add(topic));
+    return new AdviceBuilder(title)
+        .say(subject.checks(Precondition.values()))
+        .say(how)
+        .say(
+            "Change the " + (byTopic.size() == 1 ? "topic." : "topics."),
+            alike.entrySet().stream()
+                .map(each -> TOOLS.alterConfig(each.getValue(), each.getKey(), List.of()))
+                .toList());
+  }
+
+  /** Where partitions want different sizes, the largest does for all. */
+  private static Map<String, String> largest(List<Target> targets) {
+    Comparator<String> asNumbers =
+        Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+    return targets.stream()
+        .map(target -> target.relief().settings())
+        .max(Comparator.comparing(Object::toString, asNumbers))
+        .orElseThrow();
+  }
+
+  private AdviceBuilder move(String title, String why) {
+    AdviceBuilder advice =
+        new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
+    Map<Path, List<String>> byLogDir = new LinkedHashMap<>();
+    subject
+        .targets()
+        .forEach(
+            target ->
+                byLogDir
+                    .computeIfAbsent(
+                        target.replica().directory().resolveSibling(""), none -> new ArrayList<>())
+                    .addAll(target.files()));
+    byLogDir.forEach(
+        (logDir, files) ->
+            advice.say(
+                "BACKUP_DIR must be on another volume, and BROKER_LOG_DIR the log dir that was read as "
+                    + logDir
+                    + ".",
+                BrokerFiles.moveAway(files)));
+    return advice;
+  }
+
+  private String frees() {
+    return sum(Relief::bytes) == 0 ? "" : " (frees " + bytes() + "; deletes no record)";
+  }
+
+  private String compacts() {
+    return subject.targets().stream().anyMatch(target -> target.relief().isEstimate())
+        ? " (lets " + bytes() + " be compacted)"
+        : " (frees up to "
+            + bytes()
+            + " in "
+            + Figures.count(sum(Relief::records), "superseded record", "superseded records")
+            + ")";
+  }
+
+  private String deletes() {
+    return " (frees "
+        + bytes()
+        + "; deletes up to "
+        + Figures.count(sum(Relief::records), "record", "records")
+        + " on this broker)";
+  }
+
+  private String bytes() {
+    return Figures.bytes(sum(Relief::bytes));
+  }
+
+  private long sum(ToLongFunction<Relief> part) {
+    return subject.targets().stream().map(Target::relief).mapToLong(part).sum();
+  }
+}

@@ -1,0 +1,92 @@
+package org.logdiff.analysis.usage;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.obstacle.Obstacle;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
+import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.DirectoryEntry;
+
+/** The usage of one directory in the making, with what would free its bytes. */
+final class Account {
+  final String name;
+  final Optional<TopicPartition> partition;
+  final Path path;
+  final Set<ConfigValue> settings = new LinkedHashSet<>();
+  final List<SpacePlanner.Need> needs = new ArrayList<>();
+
+  /** What a stopped broker can start without; {@link Room} has the last word. */
+  final List<DirectoryEntry> movable = new ArrayList<>();
+
+  long bytes;
+  long preallocatedBytes;
+  long excessBytes;
+  Optional<Expiry> expiry = Optional.empty();
+  Optional<Compaction> compaction = Optional.empty();
+
+  private final Map<Obstacle.Kind, Obstacle> obstacles = new EnumMap<>(Obstacle.Kind.class);
+
+  Account(String name, Optional<TopicPartition> partition, Path path) {
+    this.name = name;
+    this.partition = partition;
+    this.path = path;
+  }
+
+  /**
+   * Of two of a kind the first counts: retention and the cleaner may both wait for the active
+   * segment.
+   */
+  boolean add(Obstacle obstacle) {
+    settings.addAll(obstacle.settings());
+    return obstacles.putIfAbsent(obstacle.kind(), obstacle) == null;
+  }
+
+  void need(ActionType type, Relief relief) {
+    need(type, relief, List.of());
+  }
+
+  /**
+   * @param files in its log dir
+   */
+  void need(ActionType type, Relief relief, List<Path> files) {
+    Path logDir = partition.isPresent() ? path.getParent() : path;
+    needs.add(
+        new SpacePlanner.Need(
+            type,
+            partition.isPresent() ? name : Assessment.LOG_DIR,
+            logDir,
+            files.stream().map(file -> logDir.relativize(file).toString()).toList(),
+            relief));
+  }
+
+  DirectoryUsage usage() {
+    return new DirectoryUsage(
+        name,
+        partition,
+        path,
+        bytes,
+        preallocatedBytes,
+        Math.min(bytes, excessBytes),
+        expiry,
+        compaction,
+        obstacles.values().stream()
+            .sorted(
+                Comparator.comparing((Obstacle obstacle) -> obstacle.kind().isOrdinary())
+                    .thenComparingLong(obstacle -> -obstacle.bytes()))
+            .toList(),
+        List.copyOf(settings));
+  }
+}

@@ -1,0 +1,233 @@
+package org.logdiff.analysis.usage;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.obstacle.Obstacle;
+import org.logdiff.analysis.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LeftoverSuffix;
+import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/** Bytes that neither retention nor the cleaner looks after. */
+final class FileAccounts {
+  /**
+   * Twice the defaults of {@code metadata.log.max.record.bytes.between.snapshots} and {@code
+   * metadata.log.max.snapshot.interval.ms}.
+   */
+  private static final long MOST_BYTES_WITHOUT_SNAPSHOT = 2 * (20L << 20);
+
+  private static final long LONGEST_WITHOUT_SNAPSHOT_MS = Duration.ofHours(2).toMillis();
+
+  private FileAccounts() {}
+
+  /** Of a file, or of all below a directory; a directory that links lead to twice counts once. */
+  static long bytes(DirectoryEntry entry) throws IOException {
+    long bytes = 0;
+    Set<String> seen = new HashSet<>();
+    Deque<DirectoryEntry> left = new ArrayDeque<>(List.of(entry));
+    while (!left.isEmpty()) {
+      DirectoryEntry next = left.pop();
+      bytes += next.sizeBytes();
+      if (next.isDirectory()
+          && (seen.add(next.fileKey())
+              || next.fileKey().isEmpty()
+              || next.fileKey().equals("null"))) {
+        try {
+          left.addAll(ReadOnlyFile.listAsItLies(next.path()));
+        } catch (NoSuchFileException e) {
+          continue; // a running broker has just deleted it
+        }
+      }
+    }
+    return bytes;
+  }
+
+  /**
+   * A directory that the broker does not serve. Source: {@code LogManager.loadLog}, Kafka 4.2.1.
+   *
+   * @param hasReplica whether the broker also has a directory in use of that partition
+   */
+  static void unserved(
+      Account account,
+      DirectoryEntry entry,
+      PartitionDirectoryName.State state,
+      boolean hasReplica,
+      boolean isRunning) {
+    long bytes = account.bytes;
+    account.excessBytes = bytes;
+    switch (state) {
+      case DELETE ->
+          account.add(
+              new Obstacle(
+                  Kind.DELETE_DIRECTORY,
+                  bytes,
+                  "The topic was deleted, or the replica was moved away.",
+                  isRunning
+                      ? "The broker deletes the directory after file.delete.delay.ms, a minute by default."
+                      : "The broker deletes the directory file.delete.delay.ms after its start, a minute by default."));
+      case STRAY -> {
+        account.add(
+            new Obstacle(
+                Kind.STRAY_DIRECTORY,
+                bytes,
+                "The broker has set this directory aside, as the cluster's metadata did not place it here. It may hold the only copy of its records.",
+                "Kafka never deletes it."));
+        account.need(SpaceAction.MOVE_STRAY_DIRECTORIES, Relief.of(bytes), List.of(entry.path()));
+      }
+      case FUTURE ->
+          account.add(
+              new Obstacle(
+                  Kind.FUTURE_DIRECTORY,
+                  bytes,
+                  "The replica is being moved to this log dir, and is on the disks twice until then.",
+                  "When this copy has caught up, the broker deletes the other one."));
+      case CURRENT -> throw new IllegalArgumentException(entry.name());
+    }
+    if (state != PartitionDirectoryName.State.FUTURE || hasReplica) {
+      account.movable.add(entry);
+    }
+  }
+
+  /** Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0. */
+  static void leftovers(Account account, PartitionDirectory directory, boolean isRunning) {
+    if (directory.leftoverSegments().isEmpty() && directory.leftoverFiles().isEmpty()) {
+      return;
+    }
+    List<DirectoryEntry> files =
+        directory.entries().stream()
+            .filter(entry -> !entry.isDirectory() && suffix(entry).isPresent())
+            .toList();
+    long bytes = files.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
+    List<String> suffixes =
+        files.stream()
+            .map(file -> suffix(file).orElseThrow().suffix())
+            .distinct()
+            .sorted()
+            .toList();
+    account.excessBytes += bytes;
+    account.add(
+        new Obstacle(
+            Kind.LEFTOVER_FILES,
+            bytes,
+            Figures.count(files.size(), "file", "files")
+                + " ending in "
+                + Words.or(suffixes)
+                + (files.size() == 1 ? " is" : " are")
+                + " left from a deletion or a compaction.",
+            isRunning
+                ? "The broker removes such files within file.delete.delay.ms or when the pass ends, and else at its next start."
+                : "The broker removes them when it starts."));
+    // A .cleaned file tells the broker that the .swap files beside it are not complete.
+    if (!suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
+      account.movable.addAll(files);
+    }
+  }
+
+  private static Optional<LeftoverSuffix> suffix(DirectoryEntry entry) {
+    LogFileName name = LogFileName.parse(entry.name());
+    return name.kind() == LogFileName.Kind.UNRECOGNISED ? Optional.empty() : name.leftover();
+  }
+
+  /**
+   * Files whose names no broker gives.
+   *
+   * @return their bytes
+   */
+  static long foreign(Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
+    long bytes = 0;
+    List<DirectoryEntry> found = new ArrayList<>();
+    for (DirectoryEntry entry : entries) {
+      try {
+        long size = bytes(entry);
+        bytes += size;
+        if (size > 0) {
+          found.add(entry);
+        }
+      } catch (IOException e) {
+        notes.add(
+            new NotExamined(
+                null,
+                entry.path().toString(),
+                "its size is not counted: " + Unreadable.why(e),
+                false));
+      }
+    }
+    if (bytes > 0) {
+      account.excessBytes += bytes;
+      account.add(
+          new Obstacle(
+              Kind.FOREIGN_FILES,
+              bytes,
+              "No broker wrote "
+                  + Words.some(found.stream().map(DirectoryEntry::name).toList(), 3)
+                  + ".",
+              "Kafka never deletes such files."));
+      account.need(
+          SpaceAction.MOVE_FOREIGN_FILES,
+          Relief.of(bytes),
+          found.stream().map(DirectoryEntry::path).toList());
+      account.movable.addAll(found);
+    }
+    return bytes;
+  }
+
+  /**
+   * The metadata log is trimmed only below a snapshot. Source: {@code
+   * KafkaMetadataLog.cleanSnapshots}, Kafka 4.2.1.
+   */
+  static void metadataLog(Account account, PartitionDirectory directory, StoredLog log)
+      throws IOException {
+    long snapshotOffset =
+        directory.kraftSnapshots().stream()
+            .mapToLong(file -> file.name().offset().orElse(0))
+            .max()
+            .orElse(0);
+    int first = 0;
+    while (first < log.count() && log.baseOffset(first) < snapshotOffset) {
+      first++;
+    }
+    // The segment that holds the snapshot's offset is covered in part; its indexes are not asked
+    // how far.
+    long bytes = log.bytes(first, log.count());
+    if (bytes == 0) {
+      return;
+    }
+    long firstMs = log.firstTimestampMs(first);
+    long spanMs = firstMs < 0 ? 0 : log.largestTimestampMs(log.active()) - firstMs;
+    if (bytes > MOST_BYTES_WITHOUT_SNAPSHOT
+        || spanMs > LONGEST_WITHOUT_SNAPSHOT_MS
+        || (snapshotOffset == 0 && log.count() > 1)) {
+      account.add(
+          new Obstacle(
+                  Kind.NO_METADATA_SNAPSHOT,
+                  bytes,
+                  "The metadata log has no snapshot"
+                      + (snapshotOffset == 0 ? "" : " after offset " + snapshotOffset)
+                      + ", although it goes on for "
+                      + Figures.duration(Math.max(0, spanMs))
+                      + " up to offset "
+                      + log.logEndOffset()
+                      + ".",
+                  "Its segments go only once a snapshot covers them.")
+              .at(snapshotOffset));
+      account.need(SpaceAction.RESUME_METADATA_SNAPSHOTS, Relief.atMost(bytes));
+    }
+  }
+}

@@ -1,0 +1,290 @@
+package org.logdiff.analysis.usage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.cleaner.CleanerConfig;
+import org.logdiff.analysis.cleaner.LogStateReader;
+import org.logdiff.analysis.cleaner.ProducerStates;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.obstacle.CleanerObstacles;
+import org.logdiff.analysis.obstacle.Obstacle;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.layout.LeftoverSuffix;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.message.InternalTopic;
+
+/** Accounts for the directories of one topic on one broker. */
+final class PartitionAccounts {
+  /** A running broker deletes and replaces segments while they are read. */
+  private static final int ATTEMPTS = 3;
+
+  /**
+   * A partition's directory.
+   *
+   * @param logDir what the files beside it say
+   */
+  record Place(LogDir logDir, PartitionDirectoryName name, DirectoryEntry entry) {
+    boolean isCurrent() {
+      return name.state() == PartitionDirectoryName.State.CURRENT;
+    }
+  }
+
+  private final Usage.Survey survey;
+  private final String topic;
+  private final List<Place> places;
+  private final ReplicaConfig config;
+  private final TopicRetention limits;
+  private final Map<Account, StoredLog> served = new LinkedHashMap<>();
+
+  PartitionAccounts(Usage.Survey survey, String topic, List<Place> places) {
+    this.survey = survey;
+    this.topic = topic;
+    this.places = places;
+    TopicConfiguration configuration =
+        TopicConfiguration.of(
+            topic,
+            survey.request().config(),
+            survey.metadata(),
+            survey.metadata().topic(topic),
+            places.stream().anyMatch(place -> place.logDir().hasCleaned(topic)));
+    configuration.notes().stream()
+        .map(note -> new NotExamined(null, "configuration", note, false))
+        .filter(note -> !survey.notes().contains(note))
+        .forEach(survey.notes()::add);
+    config = configuration.last(Optional.ofNullable(survey.broker().nodeId()));
+    limits = TopicRetention.of(topic, config);
+  }
+
+  List<Account> all() {
+    List<Account> accounts = new ArrayList<>();
+    for (Place place : places) {
+      account(place).ifPresent(accounts::add);
+    }
+    int partitions =
+        Math.max(
+            served.size(),
+            survey.metadata().topic(topic).map(known -> known.partitions().size()).orElse(0));
+    long topicBytes = served.values().stream().mapToLong(StoredLog::bytes).sum();
+    served.forEach(
+        (account, log) -> {
+          try {
+            MistakenSettings.perPartition(
+                account, log, limits, partitions, topicBytes, survey.atMs());
+          } catch (IOException e) {
+            survey.failures().add(account.path + ": " + Unreadable.why(e));
+          }
+        });
+    return accounts;
+  }
+
+  /**
+   * Empty if a broker has deleted the directory. What cannot be read still counts with its size.
+   */
+  private Optional<Account> account(Place place) {
+    for (int attempt = 1; ; attempt++) {
+      Account account =
+          new Account(
+              place.name().name(), Optional.of(place.name().partition()), place.entry().path());
+      try {
+        Optional<PartitionDirectory> directory = PartitionDirectory.list(account.path);
+        if (directory.isPresent()) {
+          enter(account, place, directory.get());
+        }
+        return directory.map(listed -> account);
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS || !survey.isRunning()) {
+          survey.failures().add(account.path + ": " + Unreadable.why(e));
+          account.movable.clear();
+          account.needs.clear();
+          return Optional.of(account);
+        }
+      }
+    }
+  }
+
+  private void enter(Account account, Place place, PartitionDirectory directory)
+      throws IOException {
+    account.bytes = directory.entries().stream().mapToLong(DirectoryEntry::sizeBytes).sum();
+    StoredLog log = null;
+    if (!directory.segments().isEmpty()) {
+      log =
+          new StoredLog(
+              directory.segments(),
+              LogDir.entry(place.logDir().logStartOffsets(), place.name().partition()),
+              survey.headers());
+      account.preallocatedBytes = log.preallocatedBytes();
+      account.bytes -= account.preallocatedBytes;
+    }
+    if (!place.isCurrent()) {
+      boolean hasReplica =
+          places.stream()
+              .anyMatch(
+                  other ->
+                      other.isCurrent()
+                          && other.name().partition().equals(place.name().partition()));
+      FileAccounts.unserved(
+          account, place.entry(), place.name().state(), hasReplica, survey.isRunning());
+      return;
+    }
+    List<DirectoryEntry> foreign = directory.unrecognised();
+    account.bytes +=
+        FileAccounts.foreign(account, foreign, survey.notes())
+            - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
+    FileAccounts.leftovers(account, directory, survey.isRunning());
+    if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
+      FileAccounts.metadataLog(account, directory, log);
+    } else if (log != null) {
+      serve(account, place, directory, log);
+      served.put(account, log);
+    }
+  }
+
+  private void serve(Account account, Place place, PartitionDirectory directory, StoredLog log)
+      throws IOException {
+    TopicPartition partition = place.name().partition();
+    Optional<KafkaUuid> topicId =
+        limits.isUploaded()
+            ? directory.partitionMetadata().value().map(PartitionMetadata::topicId)
+            : Optional.empty();
+    // What lies below the log start goes without an upload.
+    long keptFrom =
+        limits.isUploaded()
+            ? Math.min(
+                log.logEndOffset(),
+                Math.max(
+                    log.logStartOffset(), survey.uploads().uploadedEndOffset(topicId, partition)))
+            : log.logEndOffset();
+    RetentionAccount retention =
+        new RetentionAccount(account, log, config, limits, keptFrom, survey.atMs());
+    retention.enter(survey.startMs());
+    MistakenSettings.onCompacted(account, log, limits, survey.atMs());
+    if (limits.isUploaded()) {
+      awaitUpload(account, place, log, topicId, keptFrom, retention.notUploadedBytes());
+    } else if (survey.request().makesRoom()
+        && !config.value(ConfigKey.REMOTE_STORAGE_ENABLE).asBoolean()
+        && directory.leftoverSegments().stream()
+            .noneMatch(files -> files.leftover().orElseThrow() == LeftoverSuffix.SWAP)) {
+      Room.offerExpired(
+          account,
+          log,
+          limits,
+          LogDir.entry(place.logDir().highWatermarks(), partition),
+          survey.startMs());
+    }
+    if (config.isCompacted()) {
+      compact(account, place, log, retention);
+    } else if (limits.policy().certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT
+        && log.bytes() > 0) {
+      account.need(SpaceAction.GIVE_SETTINGS, Relief.of(0));
+    }
+  }
+
+  private void compact(Account account, Place place, StoredLog log, RetentionAccount retention)
+      throws IOException {
+    CompactionAccount compaction = new CompactionAccount(account, log, config, survey.atMs());
+    KeyCensus census = survey.request().isDeep() && log.bytes() > 0 ? new KeyCensus(topic) : null;
+    if (census == null
+        && compaction.isCleanUpToActive(
+            LogDir.entry(place.logDir().cleanerOffsets(), place.name().partition()))) {
+      compaction.enterClean();
+      return;
+    }
+    try (Replica replica = open(place)) {
+      compaction.enter(
+          replica, survey.profile(), census, survey.progressOf(account.name, log.bytes()));
+    }
+    for (int s = 0; census != null && s < log.count(); s++) {
+      account.excessBytes +=
+          Math.min(
+              census.supersededBytes(log.baseOffset(s)),
+              log.sizeBytes(s) - retention.beyondBytes(s));
+    }
+  }
+
+  /**
+   * No segment is uploaded that reaches beyond the last stable offset. Source: {@code
+   * RemoteLogManager.candidateLogSegments}, Kafka 4.2.1.
+   */
+  private void awaitUpload(
+      Account account,
+      Place place,
+      StoredLog log,
+      Optional<KafkaUuid> topicId,
+      long uploadedEnd,
+      long waitingBytes)
+      throws IOException {
+    TopicPartition partition = place.name().partition();
+    Optional<Obstacle> found =
+        survey.uploads().unfinished(topicId, partition, log, waitingBytes, survey.atMs());
+    if (found.isEmpty() && waitingBytes > 0) {
+      int next = log.segmentOf(Math.max(uploadedEnd, log.logStartOffset()));
+      Optional<ProducerStates.Open> open;
+      try (Replica replica = open(place)) {
+        open =
+            LogStateReader.read(replica, CleanerConfig.of(config), survey.atMs())
+                .producers()
+                .firstOpen();
+      }
+      found =
+          open.filter(transaction -> transaction.firstOffset() < log.endOffset(next))
+              .map(
+                  transaction ->
+                      CleanerObstacles.openTransaction(
+                          transaction,
+                          log.bytes(next, log.active()),
+                          "the upload to tiered storage"))
+              .or(
+                  () ->
+                      Optional.of(
+                          survey.uploads().notBegun(topicId, partition, waitingBytes, limits)));
+    }
+    found.ifPresent(
+        obstacle -> {
+          account.add(obstacle);
+          account.need(
+              obstacle.kind() == Obstacle.Kind.OPEN_TRANSACTION
+                  ? Note.LIST_TRANSACTIONS
+                  : SpaceAction.RESUME_UPLOADS,
+              Relief.of(waitingBytes));
+        });
+  }
+
+  private Replica open(Place place) throws IOException {
+    List<NotExamined> notes = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    Optional<Replica> replica =
+        ReplicaOpener.open(
+            new ReplicaSource(
+                survey.broker().name(),
+                place.logDir(),
+                place.entry().path(),
+                place.name().partition()),
+            Optional.of(limits.isUploaded()),
+            notes,
+            failures);
+    survey.failures().addAll(failures);
+    notes.stream().filter(NotExamined::leavesVerdictOpen).forEach(survey.notes()::add);
+    return replica.orElseThrow(
+        () -> new IOException("its segments have vanished while they were read"));
+  }
+}

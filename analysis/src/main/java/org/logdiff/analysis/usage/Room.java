@@ -1,0 +1,191 @@
+package org.logdiff.analysis.usage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.start.LoadedLog;
+import org.logdiff.analysis.start.MetadataVersions;
+import org.logdiff.analysis.start.StartReport;
+import org.logdiff.analysis.start.StartRequest;
+import org.logdiff.analysis.start.Starts;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * What can be moved away from a broker whose disk is too full for it to start. The start is
+ * replayed with and without those files, and they are named only if it does no worse without them.
+ */
+final class Room {
+  private final List<Path> logDirs;
+  private final GivenConfig config;
+  private final long atMs;
+
+  Room(List<Path> logDirs, GivenConfig config, long atMs) {
+    this.logDirs = logDirs;
+    this.config = config;
+    this.atMs = atMs;
+  }
+
+  /**
+   * The closed segments that the broker's first check of retention deletes by settings that are
+   * known.
+   *
+   * @param highWatermark as stored: what lies above it may not be committed
+   */
+  static void offerExpired(
+      Account account, StoredLog log, TopicRetention limits, OptionalLong highWatermark, long atMs)
+      throws IOException {
+    long keptFrom = Math.min(highWatermark.orElse(0), log.baseOffset(log.active()));
+    int certain = limits.certainRule().expired(log, log.logStartOffset(), keptFrom, atMs);
+    int assumed = limits.rule().expired(log, log.logStartOffset(), keptFrom, atMs);
+    // The oldest first, so that a move that breaks off leaves no gap.
+    for (int s = 0; s < Math.min(certain, log.active()); s++) {
+      SegmentFiles files = log.files(s);
+      Stream.of(
+              Optional.of(files.log()),
+              files.offsetIndex(),
+              files.timeIndex(),
+              files.transactionIndex())
+          .flatMap(Optional::stream)
+          .forEach(file -> account.movable.add(file.entry()));
+    }
+    if (assumed > certain) {
+      account.need(SpaceAction.GIVE_SETTINGS, Relief.of(log.bytes(certain, assumed)));
+    }
+  }
+
+  /** Gives each account its need, and returns whether any has one. */
+  boolean make(List<Account> accounts, List<NotExamined> notes, List<String> failures)
+      throws IOException {
+    List<Account> moved =
+        new ArrayList<>(accounts.stream().filter(account -> !account.movable.isEmpty()).toList());
+    StartReport before = start(List.of());
+    failures.addAll(before.failures());
+    if (before.brokers().size() != 1) {
+      return false;
+    }
+    if (!moved.isEmpty() && !isNoWorse(before, start(moved), moved)) {
+      List<Account> kept = new ArrayList<>();
+      keepHarmless(before, moved, kept);
+      moved.removeAll(kept);
+      moved.forEach(
+          account ->
+              notes.add(
+                  new NotExamined(
+                      null,
+                      account.path.toString(),
+                      "nothing of it is to be moved: the replay of the start goes worse without its files",
+                      false)));
+      moved = kept;
+    }
+    long bytes = 0;
+    for (Account account : moved) {
+      long own = 0;
+      for (DirectoryEntry entry : account.movable) {
+        own += FileAccounts.bytes(entry);
+      }
+      own = Math.min(own, account.bytes);
+      bytes += own;
+      account.needs.removeIf(
+          need ->
+              need.type() == SpaceAction.MOVE_STRAY_DIRECTORIES
+                  || need.type() == SpaceAction.MOVE_FOREIGN_FILES);
+      account.need(
+          SpaceAction.MAKE_ROOM,
+          Relief.of(own),
+          account.movable.stream().map(DirectoryEntry::path).toList());
+    }
+    return bytes > 0;
+  }
+
+  /** By halves, as few directories do harm. */
+  private void keepHarmless(StartReport before, List<Account> tried, List<Account> kept) {
+    if (tried.size() < 2) {
+      return;
+    }
+    for (List<Account> half :
+        List.of(
+            tried.subList(0, tried.size() / 2), tried.subList(tried.size() / 2, tried.size()))) {
+      List<Account> together = Stream.concat(kept.stream(), half.stream()).toList();
+      if (isNoWorse(before, start(together), together)) {
+        kept.addAll(half);
+      } else {
+        keepHarmless(before, half, kept);
+      }
+    }
+  }
+
+  private StartReport start(List<Account> without) {
+    StartRequest request =
+        new StartRequest(List.of(logDirs), List.of(), config, atMs, MetadataVersions.any());
+    return StandIns.without(
+        without.stream()
+            .flatMap(account -> account.movable.stream())
+            .map(DirectoryEntry::path)
+            .toList(),
+        () ->
+            new Starts(request)
+                .replay(
+                    () -> {
+                      throw new IllegalStateException("one broker is compared with none");
+                    }));
+  }
+
+  private static boolean isNoWorse(StartReport with, StartReport without, List<Account> moved) {
+    if (without.brokers().size() != 1 || without.failures().size() > with.failures().size()) {
+      return false;
+    }
+    StartReport.StartedBroker before = with.brokers().get(0);
+    StartReport.StartedBroker after = without.brokers().get(0);
+    // By partition: without a future directory that would replace it, the replica itself is served.
+    Map<TopicPartition, LoadedLog> served = new HashMap<>();
+    after.logs().stream()
+        .filter(log -> log.use() == LoadedLog.Use.SERVED)
+        .forEach(log -> served.put(log.partition(), log));
+    Set<Path> changed = moved.stream().map(account -> account.path).collect(Collectors.toSet());
+    return (after.processStarts() || !before.processStarts())
+        && errors(before).containsAll(errors(after))
+        && before.logs().stream()
+            .filter(log -> log.use() == LoadedLog.Use.SERVED && changed.contains(log.directory()))
+            .allMatch(log -> keepsAll(log, served.get(log.partition())));
+  }
+
+  private static Set<String> errors(StartReport.StartedBroker broker) {
+    return broker.findings().stream()
+        .filter(finding -> finding.severity() == Severity.ERROR)
+        .map(Finding::fingerprint)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether the log ends no earlier, and lacks only what retention deletes anyway. */
+  private static boolean keepsAll(LoadedLog before, LoadedLog after) {
+    long keptFrom =
+        before.segments().stream()
+            .filter(segment -> !segment.isExpired() && segment.fate() != LoadedLog.Fate.DELETED)
+            .mapToLong(LoadedLog.LoadedSegment::baseOffset)
+            .min()
+            .orElse(before.logEndOffset());
+    return after != null
+        && after.logEndOffset() >= before.logEndOffset()
+        && after.logStartOffset() <= Math.max(keptFrom, before.logStartOffset())
+        && before.hazards().stream()
+            .noneMatch(hazard -> hazard.cause() == Hazard.Cause.EARLY_RETENTION);
+  }
+}

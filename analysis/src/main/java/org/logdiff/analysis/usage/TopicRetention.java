@@ -1,0 +1,59 @@
+package org.logdiff.analysis.usage;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.obstacle.RetentionRule;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * The limits by which a broker deletes a topic's local segments. Source: {@code
+ * UnifiedLog.localRetentionMs}, {@code isRemoteLogEnabled}, Kafka 4.4.0.
+ *
+ * @param isUploaded whether a segment goes only once tiered storage has it
+ * @param applies whether the topic's policy lets these limits delete anything
+ */
+record TopicRetention(
+    ConfigValue policy, ConfigValue time, ConfigValue size, boolean isUploaded, boolean applies) {
+  private static final long AS_THE_TOTAL = -2;
+
+  static TopicRetention of(String topic, ReplicaConfig config) {
+    boolean isUploaded =
+        config.value(ConfigKey.REMOTE_STORAGE_ENABLE).asBoolean()
+            && !config.value(ConfigKey.REMOTE_LOG_COPY_DISABLE).asBoolean()
+            && !config.isCompacted()
+            && InternalTopic.of(topic).isEmpty();
+    return new TopicRetention(
+        config.value(ConfigKey.CLEANUP_POLICY),
+        limit(config, isUploaded, ConfigKey.LOCAL_RETENTION_MS, ConfigKey.RETENTION_MS),
+        limit(config, isUploaded, ConfigKey.LOCAL_RETENTION_BYTES, ConfigKey.RETENTION_BYTES),
+        isUploaded,
+        config.isDeleted() || isUploaded);
+  }
+
+  private static ConfigValue limit(
+      ReplicaConfig config, boolean isUploaded, ConfigKey local, ConfigKey total) {
+    return config.value(isUploaded && config.longValue(local) != AS_THE_TOTAL ? local : total);
+  }
+
+  RetentionRule rule() {
+    return applies ? new RetentionRule(time.asLong(), size.asLong()) : new RetentionRule(-1, -1);
+  }
+
+  /** The same rule without the limits that are only assumed. */
+  RetentionRule certainRule() {
+    boolean isCertain = applies && policy.isKnown();
+    return new RetentionRule(
+        isCertain && time.isKnown() ? time.asLong() : -1,
+        isCertain && size.isKnown() ? size.asLong() : -1);
+  }
+
+  /** Those that are in force. */
+  List<ConfigValue> limits() {
+    return applies
+        ? Stream.of(time, size).filter(limit -> limit.asLong() >= 0).toList()
+        : List.of();
+  }
+}

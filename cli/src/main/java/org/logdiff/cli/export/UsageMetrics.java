@@ -1,0 +1,56 @@
+package org.logdiff.cli.export;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.logdiff.analysis.usage.UsageReport;
+import org.logdiff.analysis.usage.UsageReport.Topic;
+
+/** A broker's usage in Prometheus' text format, by topic: partitions would be too many series. */
+public final class UsageMetrics {
+  private UsageMetrics() {}
+
+  public static void write(
+      UsageReport report, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    Metrics metrics =
+        new Metrics(
+            out,
+            "logdiff_usage_",
+            Metrics.label("broker", report.broker() == null ? "" : report.broker().name())
+                + ","
+                + Metrics.label("run", run));
+    Map<String, Long> bytes = new TreeMap<>();
+    Map<String, Long> excess = new TreeMap<>();
+    Map<String, Long> held = new TreeMap<>();
+    for (Topic topic : report.topics()) {
+      String label = Metrics.label("topic", Objects.requireNonNullElse(topic.name(), ""));
+      bytes.put(label, topic.bytes());
+      excess.put(label, topic.excessBytes());
+      topic
+          .reasons()
+          .forEach(
+              reason ->
+                  held.put(
+                      label
+                          + ","
+                          + Metrics.label("id", reason.obstacle().kind().id())
+                          + ","
+                          + Metrics.label(
+                              "ordinary", Boolean.toString(reason.obstacle().kind().isOrdinary())),
+                      reason.bytes()));
+    }
+    metrics.gauge(
+        "last_run_timestamp_seconds", "When the run ended.", Map.of("", finished.getEpochSecond()));
+    metrics.gauge(
+        "exit_status",
+        "0 answered, 2 not done, 3 answered in part.",
+        Map.of("", (long) exitStatus));
+    metrics.gauge("bytes", "Of all files, without what is only preallocated.", bytes);
+    metrics.gauge("excess_bytes", "Expired, superseded or unused, as far as is known.", excess);
+    metrics.gauge(
+        "obstacle_bytes", "Kept on the disk, or kept from compaction, by an obstacle.", held);
+  }
+}

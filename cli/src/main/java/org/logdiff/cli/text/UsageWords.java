@@ -1,0 +1,203 @@
+package org.logdiff.cli.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.report.NamedText;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.usage.DirectoryUsage;
+import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
+import org.logdiff.analysis.usage.DirectoryUsage.Weight;
+import org.logdiff.analysis.usage.UsageReport;
+import org.logdiff.analysis.usage.UsageReport.Reason;
+import org.logdiff.analysis.usage.UsageReport.Topic;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.key.KeyDisclosure;
+
+/** A broker's usage in sentences, the same in the terminal and on the page. */
+public final class UsageWords {
+  private final UsageReport report;
+  private final KeyLine keys;
+
+  public UsageWords(UsageReport report, Printable printable, KeyDisclosure disclosure) {
+    this.report = report;
+    keys = new KeyLine(printable, disclosure);
+  }
+
+  public String headline() {
+    long excess = report.sum(DirectoryUsage::excessBytes);
+    boolean isKnown = report.topics().stream().allMatch(Topic::isExcessKnown);
+    String held =
+        report.broker().name()
+            + " holds "
+            + Figures.bytes(report.bytes())
+            + " in "
+            + Figures.count(
+                report.sum(directory -> directory.partition().isPresent() ? 1 : 0),
+                "partition",
+                "partitions")
+            + ".";
+    if (excess == 0) {
+      return held + (isKnown ? " None is expired or superseded." : " None is expired.");
+    }
+    return held + (isKnown ? " " : " At least ") + Figures.bytes(excess) + " could go.";
+  }
+
+  /** As of when all is said. */
+  public String time() {
+    String at = Figures.time(report.atMs());
+    long due = report.sum(directory -> directory.expiry().map(Expiry::dueByNowBytes).orElse(0L));
+    return switch (report.clock()) {
+      case RUNNING -> "As of " + at + "; the broker is running.";
+      case GIVEN -> "As of " + at + ".";
+      case LAST_RUN ->
+          "As of "
+              + at
+              + ", when it last ran."
+              + (due == 0 ? "" : " Started now, it would delete " + Figures.bytes(due) + ".");
+    };
+  }
+
+  public static String name(Topic topic) {
+    return topic.directories().size() == 1 || topic.name() == null
+        ? topic.directories().get(0).name()
+        : topic.name() + " (" + topic.directories().size() + ")";
+  }
+
+  public static String excess(long bytes, boolean isKnown) {
+    return bytes == 0 ? (isKnown ? "-" : "?") : Figures.bytes(bytes) + (isKnown ? "" : "+");
+  }
+
+  public static String label(Topic topic) {
+    return topic.reasons().stream()
+        .findFirst()
+        .map(reason -> reason.obstacle().kind().label())
+        .orElseGet(() -> label(topic.directories().get(0)));
+  }
+
+  public static String label(DirectoryUsage directory) {
+    return directory.obstacles().stream()
+        .findFirst()
+        .map(obstacle -> obstacle.kind().label())
+        .orElse(
+            directory.expiry().filter(expiry -> expiry.nextMs().isPresent()).isPresent()
+                ? "within retention"
+                : "");
+  }
+
+  /** Where it is, and how much it keeps. */
+  public static String subject(Reason reason) {
+    return reason.largest().name()
+        + (reason.directories() == 1 ? "" : " and " + (reason.directories() - 1) + " more")
+        + (reason.bytes() == 0 ? "" : " (" + Figures.bytes(reason.bytes()) + ")");
+  }
+
+  public static String text(Reason reason) {
+    return reason.obstacle().why() + " " + reason.obstacle().outlook();
+  }
+
+  /** When retention and the cleaner next come to a directory; empty if nothing is to be said. */
+  public static String outlook(DirectoryUsage directory) {
+    List<String> parts = new ArrayList<>();
+    directory
+        .expiry()
+        .filter(expiry -> expiry.nextMs().isPresent())
+        .ifPresent(
+            expiry ->
+                parts.add(
+                    Figures.bytes(expiry.nextBytes())
+                        + " goes at "
+                        + Figures.time(expiry.nextMs().getAsLong())
+                        + "."));
+    directory
+        .compaction()
+        .filter(state -> state.nextPassMs().isPresent())
+        .ifPresent(
+            state ->
+                parts.add(
+                    "Compaction is due at " + Figures.time(state.nextPassMs().getAsLong()) + "."));
+    return String.join(" ", parts);
+  }
+
+  /** What the records show, for each partition that was read; the largest first. */
+  public List<String> records() {
+    List<String> lines = new ArrayList<>();
+    for (DirectoryUsage directory : report.directories()) {
+      directory
+          .compaction()
+          .flatMap(DirectoryUsage.Compaction::records)
+          .filter(read -> read.superseded() > 0)
+          .ifPresent(
+              read ->
+                  lines.add(
+                      String.format(
+                          Locale.ROOT,
+                          "%s: %s%,d of %s are superseded (%s).%s",
+                          directory.name(),
+                          read.isLowerBound() ? "at least " : "",
+                          read.superseded(),
+                          Figures.count(read.count(), "record", "records"),
+                          Figures.bytes(read.supersededBytes()),
+                          read.heaviest().isEmpty()
+                              ? ""
+                              : read.heaviest().stream()
+                                  .limit(3)
+                                  .map(this::weight)
+                                  .collect(Collectors.joining("; ", " The most: ", ".")))));
+    }
+    return lines;
+  }
+
+  private String weight(Weight weight) {
+    String name =
+        weight
+            .owner()
+            .map(
+                role ->
+                    keys.of(
+                        NamedText.of(
+                            role == NamedText.Role.GROUP ? "group " : "transactional id ",
+                            new NamedText.Name(
+                                role,
+                                new String(weight.name().toArray(), StandardCharsets.UTF_8)))))
+            .orElseGet(() -> "key " + keys.brief(weight.name()));
+    return name + ", " + Math.round(100 * weight.share()) + " %";
+  }
+
+  /** What the reader must know to trust the figures. */
+  public List<String> caveats() {
+    List<String> lines = new ArrayList<>();
+    if (!report.isDeep() && !report.topics().stream().allMatch(Topic::isExcessKnown)) {
+      lines.add("? is a compacted topic: --deep reads its records to tell what is superseded.");
+    }
+    long preallocated = report.sum(DirectoryUsage::preallocatedBytes);
+    if (preallocated >= Math.min(1 << 20, report.bytes() / 10) && preallocated > 0) {
+      lines.add(
+          "Not counted: "
+              + Figures.bytes(preallocated)
+              + " of preallocated, sparse files that only look large.");
+    }
+    List<ConfigValue> assumed = report.assumed();
+    if (!assumed.isEmpty()) {
+      lines.add(
+          "Assumed: "
+              + Words.some(
+                  assumed.stream()
+                      .map(value -> value.key().kafkaName() + "=" + value.text())
+                      .toList(),
+                  2)
+              + ". Give "
+              + (assumed.stream()
+                      .anyMatch(
+                          value -> value.certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)
+                  ? "the topics' settings and "
+                  : "")
+              + "server.properties with --config.");
+    }
+    return lines;
+  }
+}

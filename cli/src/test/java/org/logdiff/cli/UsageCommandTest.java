@@ -1,0 +1,288 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.cli.json.JsonTree;
+
+/**
+ * The command on a real broker's files, which {@code bin/try-usage-remedies} has captured and then
+ * freed.
+ */
+class UsageCommandTest {
+  private static final Path SAMPLE = Path.of("samples", "usage");
+  private static final String FIRST = "00000000000000000000";
+
+  @TempDir Path scratch;
+  private Path broker;
+  private String at;
+
+  @BeforeEach
+  void copy() throws IOException {
+    broker = scratch.resolve("kafka1");
+    at = Files.readString(SAMPLE.resolve("time.txt")).strip();
+    FileTime time = FileTime.from(Instant.parse(at).minusSeconds(600));
+    for (Path file : files(SAMPLE.resolve("kafka1"))) {
+      Path to = broker.resolve(SAMPLE.resolve("kafka1").relativize(file).toString());
+      Files.createDirectories(to.getParent());
+      Files.setLastModifiedTime(Files.copy(file, to), time);
+    }
+  }
+
+  @Test
+  void namesEachReasonThatTheBrokerWasGiven() throws IOException {
+    for (boolean isDeep : List.of(true, false)) {
+      JsonNode usage = isDeep ? json("--deep") : json();
+      for (String line : Files.readAllLines(SAMPLE.resolve("truth.properties"))) {
+        List<String> ids =
+            new ArrayList<>(List.of(line.substring(line.indexOf('=') + 1).split(" ", -1)));
+        ids.removeIf(id -> !isDeep && id.equals("offset-map-full"));
+        assertTrue(
+            topic(usage, line.substring(0, line.indexOf('=')))
+                .findValuesAsText("id")
+                .containsAll(ids),
+            line);
+      }
+    }
+  }
+
+  @Test
+  void everyByteIsAccountedFor() throws IOException {
+    Files.write(
+        Files.createDirectories(broker.resolve("backup/inner")).resolve("old.tar"), new byte[777]);
+    Files.write(broker.resolve("clicks-0/notes.txt"), new byte[55]);
+    JsonNode usage = json();
+    assertEquals(
+        files(broker).stream().mapToLong(file -> file.toFile().length()).sum(),
+        usage.get("bytes").asLong() + usage.get("preallocatedBytes").asLong());
+    assertTrue(usage.get("preallocatedBytes").asLong() > 0);
+  }
+
+  @Test
+  void theAnswerFitsAScreenAndCleanUsesItsWords() throws IOException {
+    TestConsole screen = TestConsole.screen();
+    assertEquals(0, Program.run(screen.console, "usage", broker.toString(), "--at", at));
+    assertTrue(
+        screen.out().lines().count() <= 45
+            && screen.out().lines().allMatch(line -> line.length() <= 80),
+        screen.out());
+
+    for (String topic : List.of("pinned", "prices", "lagging", "stalled", "quiet")) {
+      TestConsole clean = TestConsole.pipe();
+      Program.run(
+          clean.console,
+          "clean",
+          broker.toString(),
+          "-p",
+          topic + "-0",
+          "--at",
+          at,
+          "--config",
+          SAMPLE.resolve("server.properties").toString());
+      String why = topic(json(), topic).findValue("why").asText();
+      assertTrue(clean.out().contains(why), why + " is not in " + clean.out());
+    }
+  }
+
+  @Test
+  void theCostOfDeletingIsSaidInRecords() throws IOException {
+    JsonNode relief = action(json(), "delete-records").orElseThrow().findValue("relief");
+    assertEquals(3, relief.get("recordsStillKept").asLong());
+    assertEquals(relief.get("logStartOffset").asLong(), relief.get("records").asLong());
+    assertTrue(relief.get("logStartOffset").asLong() <= 103, "the fresh records begin at 103");
+  }
+
+  @Test
+  void nothingIsDeletedOrMovedByAnAssumedSetting() throws IOException {
+    for (Path file : files(broker.resolve("__cluster_metadata-0"))) {
+      Files.delete(file);
+    }
+    Files.delete(broker.resolve("__cluster_metadata-0"));
+    JsonNode usage =
+        JsonTree.read(
+            run(0, "--json", "-", "--make-room", "--at", "2040-01-01")
+                .out()
+                .getBytes(StandardCharsets.UTF_8));
+    assertTrue(action(usage, "give-settings").isPresent());
+    assertFalse(
+        usage.findValuesAsText("id").contains("records-not-needed"), usage.get("plan").toString());
+    assertFalse(
+        action(usage, "make-room").orElseThrow().findValues("files").toString().contains(".log\""));
+  }
+
+  @Test
+  void makingRoomMovesOnlyWhatTheStartDoesNotNeed() throws IOException {
+    Files.copy(
+        broker.resolve("prices-0/" + FIRST + ".log"),
+        broker.resolve("prices-0/" + FIRST + ".log.swap"));
+    Files.write(broker.resolve("prices-0/" + FIRST + ".log.cleaned"), new byte[10]);
+    at = Instant.parse(at).plus(Duration.ofDays(8)).toString();
+    String moved =
+        action(json("--make-room"), "make-room").orElseThrow().findValues("files").toString();
+    for (String wanted :
+        List.of("-stray", "java_pid1.hprof", ".log.deleted", "events-0/" + FIRST + ".log")) {
+      assertTrue(moved.contains(wanted), wanted + " is not in " + moved);
+    }
+    Path active =
+        files(broker.resolve("events-0")).stream()
+            .filter(file -> file.toString().endsWith(".log"))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    for (String kept :
+        List.of(
+            "prices-0",
+            "clicks-0",
+            "traces-0",
+            "sessions-0",
+            "__cluster_metadata",
+            broker.relativize(active).toString())) {
+      assertFalse(moved.contains(kept), kept + " is in " + moved);
+    }
+  }
+
+  @Test
+  void aFutureDirectoryIsMovedOnlyBesideItsReplica() throws IOException {
+    Path sample = Path.of("samples", "starts", "abandoned-future");
+    for (List<String> logDirs : List.of(List.of("kafka2"), List.of("kafka2", "kafka2-disk2"))) {
+      List<String> copies = new ArrayList<>();
+      for (String logDir : logDirs) {
+        Path copy = scratch.resolve(logDirs.size() + "/" + logDir);
+        for (Path file : files(sample.resolve(logDir))) {
+          Path to = copy.resolve(sample.resolve(logDir).relativize(file).toString());
+          Files.createDirectories(to.getParent());
+          Files.copy(file, to);
+        }
+        copies.add(copy.toString());
+      }
+      TestConsole test = TestConsole.pipe();
+      Program.run(test.console, "usage", String.join(",", copies), "--make-room", "--json", "-");
+      JsonNode usage = JsonTree.read(test.out().getBytes(StandardCharsets.UTF_8));
+      assertTrue(usage.findValuesAsText("id").contains("future-directory"), test.err());
+      assertEquals(
+          logDirs.size() == 2,
+          usage.get("plan").findValues("files").toString().contains("-future"));
+    }
+  }
+
+  @Test
+  void keysAndGroupsAreHiddenUnlessAskedFor() throws IOException {
+    for (String form : List.of("--json", "--report")) {
+      assertFalse(run(0, "--deep", form, "-").out().contains("key-1"), form);
+      assertTrue(run(0, "--deep", "--show-keys", form, "-").out().contains("key-1"), form);
+    }
+    JsonNode heaviest = topic(json("--deep", "-k"), "prices").findValue("heaviest");
+    assertEquals(List.of("50", "50", "50", "50"), heaviest.findValuesAsText("records"));
+  }
+
+  @Test
+  void thePageIsWellFormedAndTheMetricsAddUp() throws Exception {
+    Files.write(broker.resolve("<b>&.txt"), new byte[5]);
+    String page = run(0, "--report", "-").out();
+    assertEquals(
+        json().get("topics").size(),
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)))
+            .getElementsByTagName("svg")
+            .getLength());
+    assertEquals(
+        json().get("bytes").asLong(),
+        run(0, "--metrics", "-")
+            .out()
+            .lines()
+            .filter(line -> line.startsWith("logdiff_usage_bytes{"))
+            .mapToLong(line -> Long.parseLong(line.replaceAll(".* ", "")))
+            .sum());
+  }
+
+  @Test
+  void badInputIsNamedWithTheNextStep() {
+    Map.of(
+            "nowhere",
+            "does not exist",
+            "samples/captured/healthy",
+            "give those of one broker",
+            "docs",
+            "log dir",
+            "samples/captured/healthy/kafka1 -t nothing",
+            "has no directory of")
+        .forEach(
+            (arguments, complaint) -> {
+              TestConsole test = TestConsole.pipe();
+              assertEquals(
+                  2, Program.run(test.console, ("usage " + arguments).split(" ", -1)), arguments);
+              assertTrue(test.err().contains(complaint), test.err());
+            });
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      return all.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  private static JsonNode topic(JsonNode usage, String name) {
+    return usage
+        .get("topics")
+        .valueStream()
+        .filter(topic -> topic.get("topic").asText().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Optional<JsonNode> action(JsonNode usage, String type) {
+    return usage
+        .get("plan")
+        .get("steps")
+        .valueStream()
+        .map(step -> step.get("actions").get(0))
+        .filter(action -> action.get("type").asText().equals(type))
+        .findFirst();
+  }
+
+  private JsonNode json(String... options) throws IOException {
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                "--json",
+                "-",
+                "--at",
+                at,
+                "--config",
+                SAMPLE.resolve("server.properties").toString()));
+    all.addAll(List.of(options));
+    return JsonTree.read(run(0, all.toArray(String[]::new)).out().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private TestConsole run(int status, String... options) {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(
+        status,
+        Program.run(
+            test.console,
+            Stream.concat(Stream.of("usage", broker.toString()), Stream.of(options))
+                .toArray(String[]::new)),
+        test::err);
+    return test;
+  }
+}
