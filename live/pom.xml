@@ -26,6 +26,13 @@
       <version>${kafka.version}</version>
     </dependency>
     <dependency>
+      <!-- kafka-clients needs it for OAUTHBEARER with a token endpoint, and does not declare it. -->
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>0.9.6</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.logdiff</groupId>
       <artifactId>logdiff-samples</artifactId>
       <scope>test</scope>

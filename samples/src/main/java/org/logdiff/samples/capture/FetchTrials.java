@@ -11,8 +11,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -20,6 +23,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -123,6 +127,7 @@ public final class FetchTrials {
           () ->
               cluster.brokers().stream()
                   .noneMatch(broker -> Files.exists(broker.dataDirectory().resolve("foo-0"))));
+      Waiting.until("the name foo is free", 300_000, () -> isFree(admin));
     }
     try (Stage stage = new Stage(cluster, new Truth())) {
       scenario.play(stage);
@@ -141,6 +146,24 @@ public final class FetchTrials {
       check(
           "the " + disk.length + " bytes of broker " + broker.id() + " equal its disk",
           Arrays.equals(disk, logs(work.resolve(name).resolve("broker-" + broker.id()))));
+    }
+  }
+
+  /** ZooKeeper keeps a topic marked for deletion a little longer than its directories. */
+  private static boolean isFree(Admin admin) throws Exception {
+    try {
+      admin
+          .createTopics(
+              List.of(new NewTopic("foo", 1, (short) 1)),
+              new CreateTopicsOptions().validateOnly(true))
+          .all()
+          .get();
+      return true;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof TopicExistsException) {
+        return false;
+      }
+      throw e;
     }
   }
 

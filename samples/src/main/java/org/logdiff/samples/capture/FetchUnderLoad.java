@@ -26,7 +26,8 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 /**
  * Fetches and compares again and again, while a healthy cluster is written to, cleans, deletes by
  * retention, restarts its brokers, moves replicas and elects leaders. No outage is long enough to
- * lose anything, so every finding is a false alarm.
+ * lose anything, so every finding is a false alarm. That holds while a broker restarts within the
+ * three minutes of delete.retention.ms; on an overloaded machine, compare the disks too.
  *
  * <pre>FetchUnderLoad EMPTY_DIRECTORY MINUTES</pre>
  */
