@@ -44,10 +44,9 @@ class GivenConfigTest {
         "delete.retention.ms | \"delete.retention.ms\" is not of the form name=value",
         "=5 | \"=5\" is not of the form name=value",
         "delete.retention=5 | there is no setting \"delete.retention\"; similar names:"
-            + " delete.retention.ms, log.retention.ms, retention.ms",
+            + " delete.retention.ms, log.retention.ms, local.retention.ms",
         "flush.ms=5 | flush.ms is a Kafka setting, but logdiff does not use it",
-        "log.preallocate=true | log.preallocate is a configuration of Kafka, but changes nothing"
-            + " here",
+        "log.preallocate=true | log.preallocate is a Kafka setting, but logdiff does not use it",
         "delete.retention.ms=-1 | delete.retention.ms must be a whole number from 0 to"
             + " 9223372036854775807, but is \"-1\"",
         "delete.retention.ms=1y | delete.retention.ms must be a whole number from 0 to"

@@ -29,7 +29,7 @@ import org.logdiff.samples.Samples;
 /** When things happened, as findings tell it, against what Kafka's dump tool printed. */
 class TimelineTruthTest {
   private static final Pattern WRITTEN =
-      Pattern.compile("the .* at (\\d+) was written at (\\S+), by its timestamp");
+      Pattern.compile("the .* at offset (\\d+) was written at (\\S+), by its timestamp");
   private static final Pattern AWAY =
       Pattern.compile("kafka2 was out of the ISR from (\\S+) to (\\S+), by .*");
   private static final Pattern REMOVABLE =
