@@ -113,6 +113,28 @@ class UsageCommandTest {
   }
 
   @Test
+  void nothingIsDeletedOrMovedThatExpiresOnlyLater() throws IOException {
+    at = Instant.now().plus(Duration.ofDays(8)).toString();
+    JsonNode usage =
+        json(
+            "--make-room",
+            "--config",
+            "retention.ms="
+                + (System.currentTimeMillis()
+                    - Instant.parse(Files.readString(SAMPLE.resolve("time.txt")).strip())
+                        .minus(Duration.ofDays(1))
+                        .toEpochMilli()));
+    assertTrue(topic(usage, "events").findValue("dueBytes").asLong() > 0);
+    assertEquals(Optional.empty(), action(usage, "delete-records"));
+    assertFalse(
+        action(usage, "make-room")
+            .orElseThrow()
+            .findValues("files")
+            .toString()
+            .contains("events-"));
+  }
+
+  @Test
   void nothingIsDeletedOrMovedByAnAssumedSetting() throws IOException {
     for (Path file : files(broker.resolve("__cluster_metadata-0"))) {
       Files.delete(file);
@@ -136,9 +158,12 @@ class UsageCommandTest {
         broker.resolve("prices-0/" + FIRST + ".log"),
         broker.resolve("prices-0/" + FIRST + ".log.swap"));
     Files.write(broker.resolve("prices-0/" + FIRST + ".log.cleaned"), new byte[10]);
-    at = Instant.parse(at).plus(Duration.ofDays(8)).toString();
+
     String moved =
-        action(json("--make-room"), "make-room").orElseThrow().findValues("files").toString();
+        action(json("--make-room", "--config", "retention.ms=1"), "make-room")
+            .orElseThrow()
+            .findValues("files")
+            .toString();
     for (String wanted :
         List.of("-stray", "java_pid1.hprof", ".log.deleted", "events-0/" + FIRST + ".log")) {
       assertTrue(moved.contains(wanted), wanted + " is not in " + moved);

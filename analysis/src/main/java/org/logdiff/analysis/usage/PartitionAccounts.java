@@ -189,7 +189,7 @@ final class PartitionAccounts {
           log,
           limits,
           LogDir.entry(place.logDir().highWatermarks(), partition),
-          survey.startMs());
+          Math.min(survey.startMs(), survey.request().nowMs()));
     }
     if (config.isCompacted()) {
       compact(account, place, log, retention);

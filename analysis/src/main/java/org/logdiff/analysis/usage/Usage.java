@@ -235,6 +235,8 @@ public final class Usage {
               Relief.of(0)));
     }
     accounts.forEach(account -> needs.addAll(account.needs));
+    // What has expired by a later time has not expired yet.
+    needs.removeIf(need -> need.type() == SpaceAction.DELETE_RECORDS && atMs > request.nowMs());
     Plan plan =
         SpacePlanner.of(broker, needs, accounts.stream().mapToLong(account -> account.bytes).sum());
     return new UsageReport(
