@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.select.PartitionSelection;
@@ -37,6 +38,7 @@ import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.redact.Redaction;
+import org.logdiff.cli.remedy.PlanScript;
 import org.logdiff.cli.remedy.RemedyScript;
 import org.logdiff.cli.text.TextRenderer;
 import picocli.CommandLine.Command;
@@ -243,7 +245,8 @@ final class CompareCommand extends ConsoleCommand {
         pages.write(
                 console,
                 page -> new HtmlReport(tool, run, keys).render(shown, page),
-                script -> new RemedyScript(tool, run).render(shown, script))
+                script -> new RemedyScript(tool, run).render(shown, script),
+                script -> new PlanScript(tool, run).render(Plans.of(shown), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
     return monitoring.write(console, shown, ExitStatus.of(shown).code()) && allWritten

@@ -211,7 +211,8 @@ class CollectCommandTest {
         "--remedy-script",
         folder.resolve("script"));
     assertTrue(
-        Files.readString(folder.resolve("script")).endsWith("without --redact' >&2\nexit 1\n"));
+        Files.readString(folder.resolve("script"))
+            .endsWith("without --redact.' >&2\necho 'Nothing was written.' >&2\nexit 1\n"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,7 +40,9 @@ class PageOptionsTest {
     assertTrue(page.contains("<h1>foo-0: INCONSISTENT. "));
     assertTrue(page.contains("<figure>"));
     assertFalse(page.contains("user-17"), "a key that was not asked for");
-    assertTrue(Files.readString(script).contains("\nuser-17|NULL\n"));
+    assertTrue(Files.readString(script).contains("\tuser-17\n"));
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(script));
   }
 
   @Test
@@ -93,7 +96,7 @@ class PageOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--report", "--remedy-script"})
+  @ValueSource(strings = {"--report", "--remedy-script", "--plan-script", "--disputed-keys"})
   void neverBelowADataDirectory(String option) throws IOException {
     Sample sample = Samples.named("lost-tombstone").copyTo(folder.resolve("copy"));
     Path inside = sample.broker("kafka1").resolve("foo-0").resolve("new");
@@ -108,7 +111,7 @@ class PageOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--report", "--remedy-script"})
+  @ValueSource(strings = {"--report", "--remedy-script", "--plan-script", "--disputed-keys"})
   void aPlaceThatIsNotThereIsSaidBeforeAnyWork(String option) {
     TestConsole test = compare(2, "healthy", option, folder.resolve("missing/file"));
     assertTrue(test.err().startsWith("logdiff: cannot write "), test.err());
@@ -122,7 +125,7 @@ class PageOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--report", "--remedy-script"})
+  @ValueSource(strings = {"--report", "--remedy-script", "--plan-script", "--disputed-keys"})
   void nothingOverTheJson(String option) {
     TestConsole test = compare(2, "healthy", "--json", report, option, report);
     assertTrue(test.err().contains("will not write both --json and " + option), test.err());

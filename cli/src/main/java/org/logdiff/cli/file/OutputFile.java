@@ -11,6 +11,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.logdiff.cli.console.Utf8Writer;
 
 /**
@@ -62,12 +64,28 @@ public final class OutputFile {
    * name. What is no regular file, as a pipe, is written directly.
    */
   public void write(Content content) throws IOException {
+    write(content, false);
+  }
+
+  /**
+   * As {@link #write(Content)}.
+   *
+   * @param isPrivate whether only its owner may read it, from the first byte on
+   */
+  public void write(Content content, boolean isPrivate) throws IOException {
     Path target = target();
     if (Files.exists(target) && !Files.isRegularFile(target)) {
       fill(Files.newOutputStream(target, StandardOpenOption.WRITE), content);
       return;
     }
-    Path temporary = TemporaryFiles.made(() -> Files.createFile(temporaryBeside(target)));
+    FileAttribute<?>[] permissions =
+        isPrivate && target.getFileSystem().supportedFileAttributeViews().contains("posix")
+            ? new FileAttribute<?>[] {
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+            }
+            : new FileAttribute<?>[0];
+    Path temporary =
+        TemporaryFiles.made(() -> Files.createFile(temporaryBeside(target), permissions));
     try {
       fill(
           Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),

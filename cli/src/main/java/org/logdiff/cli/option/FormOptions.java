@@ -26,7 +26,15 @@ public class FormOptions {
   /** All options that name a file to write, whichever of them a command has. */
   public static final List<String> OUTPUTS =
       List.of(
-          "--json", "--report", "--remedy-script", "--metrics", "--markdown", "--junit", "--keys");
+          "--json",
+          "--report",
+          "--remedy-script",
+          "--metrics",
+          "--markdown",
+          "--junit",
+          "--keys",
+          "--plan-script",
+          "--disputed-keys");
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -149,11 +157,18 @@ public class FormOptions {
    * @return false if it could not be written; this has then been complained about
    */
   public static boolean writeTo(String file, Console console, Rendering rendering) {
+    return writeTo(file, false, console, rendering);
+  }
+
+  /**
+   * @param isPrivate whether it holds keys or values, so that only its owner may read it
+   */
+  static boolean writeTo(String file, boolean isPrivate, Console console, Rendering rendering) {
     try {
       if (STANDARD_OUTPUT.equals(file)) {
         toConsole(console, rendering);
       } else if (file != null) {
-        OutputFile.at(file).write(rendering::to);
+        OutputFile.at(file).write(rendering::to, isPrivate);
       }
       return true;
     } catch (IOException e) {

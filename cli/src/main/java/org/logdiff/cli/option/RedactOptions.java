@@ -43,7 +43,14 @@ public final class RedactOptions {
       }
       return new Privacy(Optional.empty(), false);
     }
-    for (String name : List.of("--show-values", "--show-keys", "--remedy-script", "--keys")) {
+    for (String name :
+        List.of(
+            "--show-values",
+            "--show-keys",
+            "--remedy-script",
+            "--keys",
+            "--plan-script",
+            "--disputed-keys")) {
       if (command.getParseResult().hasMatchedOption(name)) {
         throw new ParameterException(command, "--redact hides what " + name + " shows");
       }

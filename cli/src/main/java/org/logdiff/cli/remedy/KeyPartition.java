@@ -1,16 +1,10 @@
 package org.logdiff.cli.remedy;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /**
  * The partition that Kafka's default partitioner gives a key (BuiltInPartitioner.partitionForKey
  * and Utils.murmur2 of kafka-clients): {@code hash % partitions}.
  */
 final class KeyPartition {
-  /** More partitions has no topic that a console reaches. */
-  static final int MOST_PARTITIONS = 100_000;
-
   private static final int SEED = 0x9747b28c;
   private static final int MULTIPLIER = 0x5bd1e995;
   private static final int SHIFT = 24;
@@ -20,17 +14,6 @@ final class KeyPartition {
   /** Not negative. */
   static int hash(byte[] key) {
     return murmur2(key) & 0x7fffffff;
-  }
-
-  /** Every number of partitions with which a key of this hash belongs into a partition. */
-  static List<Integer> counts(int hash, int partition) {
-    List<Integer> counts = new ArrayList<>();
-    for (int count = partition + 1; count <= MOST_PARTITIONS; count++) {
-      if (hash % count == partition) {
-        counts.add(count);
-      }
-    }
-    return counts;
   }
 
   private static int murmur2(byte[] data) {

@@ -1,2 +1,2 @@
-/** What is to be done, as a script with the keys whose deletions were lost. */
+/** Files that carry out a plan: the two shell scripts, and the list of disputed keys. */
 package org.logdiff.cli.remedy;

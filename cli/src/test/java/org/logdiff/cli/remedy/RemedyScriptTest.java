@@ -1,13 +1,10 @@
 package org.logdiff.cli.remedy;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
@@ -24,43 +21,52 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.tools.LineMessageReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.json.RunJson;
-import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.remedy.ReplayedTools.Run;
 import org.logdiff.format.Bytes;
 
-/** The script, run by a shell; what it gives Kafka's console producer, read by Kafka's own code. */
+/** The script against recorded tools; what it gives the console producer, read by Kafka's code. */
 class RemedyScriptTest {
-  private static final String SERVER = "localhost:9092";
+  private static final String SERVER = ReplayedTools.SERVER;
+  private static final String CONSUMER = "kafka-console-consumer.sh";
+  private static final String TOPICS = "kafka-topics.sh";
 
   @TempDir Path directory;
+  private ReplayedTools tools;
 
-  @Test
-  void theConsoleProducerMakesTombstonesOfTheKeys() throws Exception {
-    List<String> keys =
-        List.of("user-17", "", " ", "a|b", "ends|", "NULL", "it's", "$(x) `y` \\ \"", "sch\u00f6n");
-    Run run = run(script(0, bytes(keys)), 1);
-    assertEquals(0, run.status(), run.errors());
-    List<ProducerRecord<byte[], byte[]>> records = records(run);
-    assertEquals(
-        keys, records.stream().map(r -> new String(r.key(), StandardCharsets.UTF_8)).toList());
-    records.forEach(record -> assertNull(record.value()));
-    records.forEach(record -> assertEquals("foo", record.topic()));
+  /** The leader's end at the check. The replicas were compared two offsets before. */
+  private long end;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4.4.0", "3.9.1"})
+  void itWritesAndReadsBack(String release) throws Exception {
+    prepare(release, "foo-0", 0, keys("user-17"));
+    Files.writeString(tools.file("my client.properties"), "");
+    Run run = tools.run("", SERVER, "my client.properties");
+    assertEquals(List.of("produce"), run.ends(0, "1 deletion written to foo-0").changes());
+    assertTrue(
+        tools.lines("calls").stream()
+            .skip(1)
+            .allMatch(call -> call.contains("config my client.properties")));
   }
 
   @Test
-  void anyTextIsReadBackAsItWas() throws Exception {
+  void theConsoleProducerMakesTombstonesOfAnyText() throws Exception {
     Random random = new Random(20261201);
     String letters = "|<>1N UL'\"\\$`a\u00e9\u4e2d#-";
-    Set<String> keys = new LinkedHashSet<>();
+    Set<String> keys = new LinkedHashSet<>(List.of("", " ", "NULL", "$(x) `y`", "END-OF:ROWS"));
     for (int i = 0; i < 300; i++) {
       StringBuilder key = new StringBuilder();
       for (int length = random.nextInt(6); length > 0; length--) {
@@ -68,68 +74,117 @@ class RemedyScriptTest {
       }
       keys.add(key.toString());
     }
-    keys.addAll(List.of("<1>", "<2>", "|", "NULL", "NULL1", "END_OF_KEYS"));
-    Run run = run(script(0, bytes(List.copyOf(keys))), 1);
-    assertEquals(0, run.status(), run.errors());
+    prepare(keys(keys.toArray(String[]::new)));
+    // The recorded log has none of these tombstones.
+    tools.run("", SERVER).ends(1, "no tombstone of NULL was read back");
+    List<ProducerRecord<byte[], byte[]>> records = records();
     assertEquals(
         List.copyOf(keys),
-        records(run).stream().map(r -> new String(r.key(), StandardCharsets.UTF_8)).toList());
+        records.stream().map(r -> new String(r.key(), StandardCharsets.UTF_8)).toList());
+    records.forEach(record -> assertNull(record.value()));
+    records.forEach(record -> assertEquals("foo", record.topic()));
   }
 
-  /** Its records are for the coordinators alone. */
-  @Test
-  void nothingIsWrittenToATopicOfKafka() throws Exception {
-    String script = script("__consumer_offsets-0", List.of(Bytes.ofUtf8("k")));
-    assertTrue(script.contains("# There are no deletions to be written again."), script);
-    assertTrue(script.endsWith("exit 0\n"), script);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "version # 4\\.4\\.0 # 3.1.2 # older than Kafka 3.2",
+        "version # 4\\.4\\.0 # 7.1.4-ccs # older than Kafka 3.2",
+        "version # 4\\.4\\.0 # unknown # does not tell a version",
+        "kafka-cluster.sh # ID:.* # ID: other # is of cluster other",
+        "kafka-topics.sh # TopicId: \\S+ # TopicId: other # the id of topic foo is other",
+        "kafka-topics.sh # Topic: foo # Topic: f-o # has no topic foo",
+        "kafka-topics.sh # Isr: \\S+ # Isr: 1,3 # broker 2 is not in the ISR",
+        "kafka-topics.sh # Elr: # Adding Replicas: # is being reassigned",
+        "kafka-get-offsets.sh # :\\d+\\n # :1 # ends at offset 1",
+        "kafka-get-offsets.sh # foo:0 # foo:1 # does not tell where foo-0 ends",
+        "kafka-console-consumer.sh # Offset:.* # '' # could not be read up to",
+        "kafka-console-consumer.sh # load-\\S+ # user-17 # user-17 was written at offset"
+      })
+  void nothingIsWrittenUnlessAllIsAsItWas(String tool, String pattern, String other, String reason)
+      throws Exception {
+    prepare(keys("user-17"));
+    tools.edit(tool, 0, text -> text.replaceAll(pattern, other));
+    assertEquals(List.of(), tools.run("", SERVER).ends(1, reason).changes());
   }
 
   @Test
-  void keysThatAreNoTextAreListedAndNotWritten() throws Exception {
-    List<Bytes> binary =
-        List.of(
-            Bytes.copyOf(new byte[] {(byte) 0xff, 0}),
-            Bytes.ofUtf8("a\nb"),
-            Bytes.ofUtf8("a\rb"),
-            Bytes.ofUtf8("\u001b[31m"),
-            Bytes.ofUtf8("\u2028"));
-    String script = script(0, binary);
+  void aKeyThatIsNotAsciiIsKnownAgain() throws Exception {
+    prepare(keys("sch\u00f6n"));
+    tools.edit(CONSUMER, 0, text -> text.replaceAll("load-\\S+", "sch\\\\xC3\\\\xB6n"));
+    assertEquals(List.of(), tools.run("", SERVER).ends(1, "sch\u00f6n was written").changes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void unreadOffsetsAreMarkersOnlyIfThereAreProducersForThem(int producers) throws Exception {
+    prepare(keys("user-17"));
+    tools.edit(
+        CONSUMER, 0, text -> text.contains("null-") ? text : "Offset:" + (end - 3) + "\tk\tv\n");
+    tools.complain(CONSUMER, "org.apache.kafka.common.errors.TimeoutException\n");
+    tools.edit(
+        "kafka-transactions.sh",
+        0,
+        none -> "7 0 -1 5 1 None\n" + "8 3 2 0 1 None\n".repeat(producers));
+    tools.run("", SERVER).ends(2 - producers, producers == 1 ? "could not be read" : "read back");
+  }
+
+  @Test
+  void aWriteThatCameBetweenIsReportedAndSaved() throws Exception {
+    prepare(keys("user-17"));
+    tools.edit(CONSUMER, 1, text -> "Offset:" + end + "\tuser-17\tnew\n" + text);
+    tools.run("", SERVER).ends(1, "deleted that value");
+    assertEquals(List.of("foo-0\t" + end + "\tuser-17\tnew"), tools.lines("script.overwritten"));
+  }
+
+  @Test
+  void nothingIsWrittenIfTheTopicCannotBeSeen() throws Exception {
+    prepare(keys("user-17"));
+    tools.fail(TOPICS, 0);
+    assertEquals(List.of(), tools.run("", SERVER).ends(1, "Timed out").changes());
+    tools.run("").ends(2, "usage");
+  }
+
+  @Test
+  void aDotInATopicIsNoWildcard() throws Exception {
+    prepare("4.4.0", "f.o-0", 0, keys("user-17"));
+    tools.run("", SERVER).ends(1, "has no topic f.o");
+    assertTrue(tools.lines("calls").get(2).endsWith("--topic f[.]o"));
+  }
+
+  /** Elsewhere a tombstone would delete nothing, or a good value. */
+  @Test
+  void keysOfAnotherPartitionerAreLeftOut() throws Exception {
+    List<String> keys = IntStream.range(0, 20).mapToObj(i -> "key-" + i).toList();
+    prepare(keys(keys.toArray(String[]::new)));
+    tools.edit(TOPICS, 0, text -> text.replace("PartitionCount: 1", "PartitionCount: 3"));
+    List<String> own =
+        keys.stream()
+            .filter(
+                k -> BuiltInPartitioner.partitionForKey(k.getBytes(StandardCharsets.UTF_8), 3) == 0)
+            .toList();
+    tools.run("", SERVER).ends(1, "Left out: " + (20 - own.size()) + " keys of foo-0");
+    assertEquals(
+        own, records().stream().map(r -> new String(r.key(), StandardCharsets.UTF_8)).toList());
+  }
+
+  @Test
+  void itSaysWhatElseItLeavesOut() throws Exception {
+    prepare("4.4.0", "foo-0", 5, keys("user-17"));
+    tools.run("", SERVER).ends(1, "beyond --max-keys").ends(1, "1 deletion written");
+    prepare("4.4.0", "__consumer_offsets-0", 0, keys("k"));
+    tools.run("", SERVER).ends(1, "only Kafka itself may write");
+    assertEquals(List.of(), tools.lines("calls"));
+
+    List<Bytes> binary = new ArrayList<>(keys("a\nb", "a\tb", "\u001b[31m", "\u2028"));
+    binary.add(Bytes.copyOf(new byte[] {(byte) 0xff, 0}));
+    prepare(binary);
+    tools.run("", SERVER).ends(1, "5 keys of foo-0 that the console producer cannot write");
     for (Bytes key : binary) {
-      assertTrue(script.contains("#   foo-0 " + Base64.getEncoder().encodeToString(key.toArray())));
+      String line = "#   foo-0 " + Base64.getEncoder().encodeToString(key.toArray());
+      assertTrue(tools.lines("script").contains(line), line);
     }
-    Run run = run(script, 1);
-    assertEquals(0, run.status());
-    assertFalse(Files.exists(directory.resolve("stdin")));
-    assertTrue(run.errors().contains("5 keys of foo cannot be written as text"), run.errors());
-  }
-
-  /** The partitioner would send the deletions elsewhere, where they delete nothing. */
-  @Test
-  void nothingIsWrittenIfTheKeyBelongsElsewhere() throws Exception {
-    byte[] key = "user-17".getBytes(StandardCharsets.UTF_8);
-    int partition = BuiltInPartitioner.partitionForKey(key, 3);
-    String script = script(partition, List.of(Bytes.copyOf(key)));
-    assertEquals(0, run(script, 3).status());
-    Files.delete(directory.resolve("stdin"));
-    int others = 0;
-    for (int partitions = partition + 1; partitions < 12; partitions++) {
-      boolean isThere = BuiltInPartitioner.partitionForKey(key, partitions) == partition;
-      assertEquals(isThere ? 0 : 1, run(script, partitions).status(), partitions + " partitions");
-      assertEquals(isThere, Files.deleteIfExists(directory.resolve("stdin")));
-      others += isThere ? 0 : 1;
-    }
-    assertTrue(others > 0);
-  }
-
-  @Test
-  void keysOfAnotherPartitionerAreNotGivenToTheConsoleProducer() throws Exception {
-    List<Bytes> keys = new ArrayList<>();
-    for (int i = 0; i < 40; i++) {
-      keys.add(Bytes.ofUtf8("key-" + i));
-    }
-    String script = script(5, keys); // by murmur2 they are not all in one of many partitions
-    assertTrue(script.contains("another has written them"), script);
-    assertFalse(script.contains("kafka-console-producer.sh"));
   }
 
   @Test
@@ -142,169 +197,37 @@ class RemedyScriptTest {
       assertEquals(
           BuiltInPartitioner.partitionForKey(key, partitions), KeyPartition.hash(key) % partitions);
     }
-    assertArrayEquals(
-        new int[] {1, 2, 4}, KeyPartition.counts(4, 0).stream().mapToInt(n -> n).toArray());
   }
 
-  @Test
-  void withoutAServerNothingIsDone() throws Exception {
-    Path file = Files.writeString(directory.resolve("remedy.sh"), script(0, bytes(List.of("k"))));
-    Process process = new ProcessBuilder("sh", file.toString()).start();
-    assertEquals(2, process.waitFor());
+  private static List<Bytes> keys(String... keys) {
+    return Stream.of(keys).map(Bytes::ofUtf8).toList();
   }
 
-  @Test
-  void nothingIsWrittenIfTheTopicCannotBeSeen() throws Exception {
-    Run run = run(script(0, bytes(List.of("k"))), "echo 'not allowed' >&2; exit 1");
-    assertEquals(1, run.status());
-    assertTrue(run.errors().contains("The number of partitions of foo could not be read"));
-    assertFalse(Files.exists(directory.resolve("stdin")));
+  private void prepare(List<Bytes> keys) throws Exception {
+    prepare("4.4.0", "foo-0", 0, keys);
   }
 
-  /** Of a cluster that wants to know who its clients are. */
-  @Test
-  void bothToolsAreGivenTheClientsProperties() throws Exception {
-    Path asked = directory.resolve("asked");
-    String keepAndSay = "printf '%s\\n' \"$@\" > '" + asked + "'; printf 'PartitionCount: 1\\n'";
-    Run run = run(script(0, bytes(List.of("k"))), keepAndSay, "my client.properties");
-    assertEquals(0, run.status(), run.errors());
-    assertEquals(
-        List.of(
-            "--bootstrap-server",
-            SERVER,
-            "--command-config",
-            "my client.properties",
-            "--describe",
-            "--topic",
-            "foo"),
-        Files.readAllLines(asked));
-    assertEquals(
-        List.of("--producer.config", "my client.properties"), run.arguments().subList(2, 4));
-  }
-
-  @Test
-  void withoutLostTombstonesTheScriptDoesNothing() throws Exception {
+  private void prepare(String release, String partition, long notListed, List<Bytes> keys)
+      throws Exception {
+    tools = new ReplayedTools(directory, "remedy-" + release);
+    end = Long.parseLong(tools.recorded("> foo:0:(\\d+)"));
+    List<Finding> findings =
+        keys.stream()
+            .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key).with(List.of()))
+            .toList();
     StringWriter script = new StringWriter();
-    renderer()
-        .render(
-            Reports.of(
-                Reports.partition(
-                    "foo-0",
-                    Verdict.INCONSISTENT,
-                    Reports.finding(FindingKind.LOST_ABORT_MARKER, Bytes.ofUtf8("K")))),
-            script);
-    assertTrue(script.toString().contains("kafka1 and kafka3 are correct"));
-    assertTrue(script.toString().contains("There are no deletions to be written again."));
-    assertEquals(0, run(script.toString(), 1).status());
-    assertFalse(Files.exists(directory.resolve("stdin")));
-  }
-
-  @Test
-  void commentsSayWhatElseThereIsToDo() throws Exception {
-    String script = script(0, bytes(List.of("k")));
-    for (String part :
-        List.of(
-            "# kafka1 and kafka3 are correct",
-            "#     kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics"
-                + " --entity-name foo --add-config min.compaction.lag.ms=99999999999999",
-            "# Rebuild kafka2 from kafka1 or kafka3:",
-            "# Risk: ")) {
-      assertTrue(script.contains(part), script);
-    }
-    assertTrue(
-        script
-            .lines()
-            .filter(line -> line.startsWith("# "))
-            .allMatch(line -> line.length() <= 78 || line.startsWith("#     ")));
-  }
-
-  private static List<Bytes> bytes(List<String> keys) {
-    return keys.stream().map(Bytes::ofUtf8).toList();
-  }
-
-  private static RemedyScript renderer() {
-    return new RemedyScript(
-        ToolJson.of("1.0", null, List.of()), new RunJson("a", "b", "c", null, "17", "Linux"));
-  }
-
-  private static String script(int partition, List<Bytes> keys) throws IOException {
-    return script("foo-" + partition, keys);
-  }
-
-  private static String script(String partition, List<Bytes> keys) throws IOException {
-    StringWriter script = new StringWriter();
-    renderer()
-        .render(
-            Reports.of(
-                Reports.partition(
-                    partition,
-                    Verdict.INCONSISTENT,
-                    keys.stream()
-                        .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key))
-                        .toArray(Finding[]::new))),
-            script);
-    return script.toString();
-  }
-
-  /** What came of a script. */
-  private record Run(int status, String errors, List<String> arguments, byte[] input) {}
-
-  private Run run(String script, int partitions) throws Exception {
-    return run(
-        script,
-        "printf 'Topic: foo\\tTopicId: x\\tPartitionCount: %d\\tReplicationFactor: 3\\n'"
-            .formatted(partitions));
-  }
-
-  /** With tools in the place of Kafka's that keep what they are given. */
-  private Run run(String script, String topicsTool, String... clientProperties) throws Exception {
-    Path bin = Files.createDirectories(directory.resolve("bin"));
-    tool(bin.resolve("kafka-topics.sh"), topicsTool);
-    tool(
-        bin.resolve("kafka-console-producer.sh"),
-        "printf '%s\\n' \"$@\" > '" + directory + "/arguments'; cat > '" + directory + "/stdin'");
-    Path file = Files.writeString(directory.resolve("remedy.sh"), script);
-    List<String> command = new ArrayList<>(List.of("sh", file.toString(), SERVER));
-    command.addAll(List.of(clientProperties));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("PATH", bin + ":" + System.getenv("PATH"));
-    builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    Process process = builder.start();
-    String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    int status = process.waitFor();
-    Path arguments = directory.resolve("arguments");
-    Path input = directory.resolve("stdin");
-    return new Run(
-        status,
-        errors,
-        Files.exists(arguments) ? Files.readAllLines(arguments) : List.of(),
-        Files.exists(input) ? Files.readAllBytes(input) : new byte[0]);
-  }
-
-  /**
-   * Another process writes it: were it open here, a process that a test beside this one starts
-   * could still hold it open when it is run, which is refused then ("Text file busy").
-   */
-  private static void tool(Path file, String command) throws Exception {
-    Process writer =
-        new ProcessBuilder(
-                "sh",
-                "-c",
-                "printf '#!/bin/sh\\n%s\\n' \"$1\" > \"$0\" && chmod +x \"$0\"",
-                file.toString(),
-                command)
-            .inheritIO()
-            .start();
-    assertEquals(0, writer.waitFor());
+    new RemedyScript(ReplayedTools.TOOL, ReplayedTools.RUN)
+        .render(Reports.of(tools.compared(partition, end - 2, notListed, findings)), script);
+    Files.writeString(tools.file("script"), script.toString());
   }
 
   /** By Kafka's own reading of the arguments and of the lines. */
-  private static List<ProducerRecord<byte[], byte[]>> records(Run run) throws Exception {
+  private List<ProducerRecord<byte[], byte[]>> records() throws Exception {
     Object options =
         accessible(
                 Class.forName("org.apache.kafka.tools.ConsoleProducer$ConsoleProducerOptions")
                     .getDeclaredConstructor(String[].class))
-            .newInstance((Object) run.arguments().toArray(String[]::new));
+            .newInstance((Object) tools.lines("producer-arguments").toArray(String[]::new));
     Map<?, ?> given = (Map<?, ?>) method(options, "readerProps").invoke(options);
     Map<String, Object> properties = new HashMap<>();
     given.forEach((name, value) -> properties.put((String) name, value));
@@ -312,7 +235,7 @@ class RemedyScriptTest {
     try (LineMessageReader reader = new LineMessageReader()) {
       reader.configure(properties);
       Iterator<ProducerRecord<byte[], byte[]>> read =
-          reader.readRecords(new ByteArrayInputStream(run.input()));
+          reader.readRecords(new ByteArrayInputStream(Files.readAllBytes(tools.file("produced"))));
       read.forEachRemaining(records::add);
     }
     assertEquals(true, method(options, "sync").invoke(options));

@@ -1,6 +1,5 @@
 package org.logdiff.samples.capture;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +65,7 @@ public final class CaptureSamples {
     Truth truth = new Truth();
     boolean done = false;
     try (Cluster cluster = new Cluster(work, scenario.settings())) {
-      Thread killer = new Thread(() -> closeQuietly(cluster));
+      Thread killer = new Thread(cluster::closeQuietly);
       Runtime.getRuntime().addShutdownHook(killer);
       cluster.formatAndStart();
       if (scenario instanceof MessageFormatsBefore011 old) {
@@ -126,14 +125,6 @@ public final class CaptureSamples {
     }
     if (!before.equals(DataFiles.digests(cluster.brokers(), topics))) {
       throw new IllegalStateException("segments changed while the brokers stopped");
-    }
-  }
-
-  private static void closeQuietly(Cluster cluster) {
-    try {
-      cluster.close();
-    } catch (IOException e) {
-      System.err.println("could not stop a node: " + e);
     }
   }
 }

@@ -124,6 +124,15 @@ final class Cluster implements AutoCloseable {
     }
   }
 
+  /** For a shutdown hook. */
+  void closeQuietly() {
+    try {
+      close();
+    } catch (IOException e) {
+      System.err.println("could not stop a node: " + e);
+    }
+  }
+
   private Map<String, String> settingsOf(int id) {
     Map<String, String> own = release.needsZooKeeper() ? brokerOfZooKeeper(id) : kraft(id);
     own.putAll(settings.all());

@@ -26,6 +26,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The administrator of a cluster, by Kafka's own admin client. */
@@ -41,9 +42,9 @@ final class Control {
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                 bootstrapServers,
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                5000,
+                20_000,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                30000));
+                120_000));
   }
 
   boolean allBrokersUp() throws InterruptedException {
@@ -80,6 +81,42 @@ final class Control {
     admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
   }
 
+  /** For all brokers, while they run. */
+  void setBrokers(String name, String value) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, "");
+    AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+    admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
+  }
+
+  /** What is set for the topic itself, by name. */
+  Map<String, String> topicConfig(String topic) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    Map<String, String> own = new TreeMap<>();
+    admin.describeConfigs(Set.of(resource)).all().get().get(resource).entries().stream()
+        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+        .forEach(entry -> own.put(entry.name(), entry.value()));
+    return own;
+  }
+
+  /** Deletes a topic, and creates an empty one of the same name. */
+  void createAgain(String topic) throws Exception {
+    admin.deleteTopics(Set.of(topic)).all().get();
+    Waiting.until(
+        topic + " is created again",
+        WAIT_MS,
+        () -> {
+          try {
+            createTopic(topic, 1, Map.of());
+            return true;
+          } catch (ExecutionException e) {
+            if (e.getCause() instanceof TopicExistsException) {
+              return false;
+            }
+            throw e;
+          }
+        });
+  }
+
   void commitGroup(String group, TopicPartition partition, long offset) throws Exception {
     admin
         .alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(offset)))
@@ -111,6 +148,11 @@ final class Control {
       }
       throw e;
     }
+  }
+
+  /** The node ids, the preferred leader first. */
+  List<Integer> replicas(TopicPartition partition) throws Exception {
+    return describe(partition).replicas().stream().map(Node::id).toList();
   }
 
   private TopicPartitionInfo describe(TopicPartition partition) throws Exception {

@@ -27,7 +27,7 @@ final class Healing {
     if (!diagnosis.findings().equals(List.of(findings))) {
       throw new IllegalStateException("findings: " + diagnosis.findings());
     }
-    for (String command : diagnosis.commands("Stop the clock")) {
+    for (String command : diagnosis.commands("Pause compaction")) {
       stage.run(command);
     }
     stage.confirmCleanersStandStill();
@@ -36,25 +36,28 @@ final class Healing {
 
   /** Runs the remedy script. */
   void writeDeletionsAgain() throws Exception {
-    stage.run("sh '" + diagnosis.script() + "' HOST:PORT");
+    stage.run("sh '" + diagnosis.script() + "' \"$BOOTSTRAP_SERVER\"");
     stage.awaitReplicated(1, 2, 3);
   }
 
-  /** Runs the commands that end a transaction. */
+  /** Aborts the transaction that is open on the leader; the plan would rather rebuild. */
   void endTransaction() throws Exception {
-    for (String command : diagnosis.commands("Or end the transaction")) {
-      boolean isSearch = command.contains("find-hanging");
-      String said = stage.run(command + (isSearch ? " --max-transaction-timeout 0" : ""));
-      if (isSearch && !said.contains("foo")) {
-        throw new IllegalStateException("the leader lists no hanging transaction: " + said);
-      }
-    }
+    String tool = "kafka-transactions.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" ";
+    String partition = " --topic foo --partition 0";
+    String said = stage.run(tool + "find-hanging --max-transaction-timeout 0" + partition);
+    String[] hanging =
+        said.lines()
+            .filter(line -> line.startsWith("foo"))
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException("nothing is listed as hanging: " + said))
+            .split("\\s+", -1);
+    stage.run(tool + "abort --start-offset " + hanging[5] + partition);
     stage.awaitReplicated(1, 2, 3);
   }
 
   /** Has a broker copy foo-0 from its leader. */
   void rebuild(int broker) throws Exception {
-    stage.run(diagnosis.commands("Rebuild kafka" + broker).get(0));
+    stage.run(diagnosis.commands("Rebuild foo-0 on kafka" + broker).get(0));
     stage.stop(broker);
     stage.deleteReplica(broker);
     stage.start(broker);
@@ -69,7 +72,7 @@ final class Healing {
    */
   void finish() throws Exception {
     confirmHealed();
-    for (String command : diagnosis.commands("Start the clock")) {
+    for (String command : diagnosis.commands("Resume compaction")) {
       stage.run(command);
     }
     stage.settle();

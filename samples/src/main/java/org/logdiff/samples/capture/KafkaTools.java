@@ -1,66 +1,178 @@
 package org.logdiff.samples.capture;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Kafka's own command line tools under the names that they have in its distribution. */
 final class KafkaTools {
-  private static final long TIMEOUT_SECONDS = 120;
+  private static final String TOOLS = "org.apache.kafka.tools.";
   private static final Map<String, String> MAIN_CLASSES =
       Map.of(
-          "kafka-topics.sh", "org.apache.kafka.tools.TopicCommand",
-          "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand",
-          "kafka-transactions.sh", "org.apache.kafka.tools.TransactionsCommand",
-          "kafka-console-producer.sh", "org.apache.kafka.tools.ConsoleProducer",
-          "kafka-reassign-partitions.sh",
-              "org.apache.kafka.tools.reassign.ReassignPartitionsCommand");
+          "kafka-cluster.sh", TOOLS + "ClusterTool",
+          "kafka-configs.sh", TOOLS + "ConfigCommand",
+          "kafka-console-consumer.sh", TOOLS + "consumer.ConsoleConsumer",
+          "kafka-console-producer.sh", TOOLS + "ConsoleProducer",
+          "kafka-get-offsets.sh", TOOLS + "GetOffsetShell",
+          "kafka-leader-election.sh", TOOLS + "LeaderElectionCommand",
+          "kafka-log-dirs.sh", TOOLS + "LogDirsCommand",
+          "kafka-reassign-partitions.sh", TOOLS + "reassign.ReassignPartitionsCommand",
+          "kafka-topics.sh", TOOLS + "TopicCommand",
+          "kafka-transactions.sh", TOOLS + "TransactionsCommand");
+  private static final Map<String, String> MAIN_CLASSES_BEFORE_4 =
+      Map.of(
+          "kafka-configs.sh", "kafka.admin.ConfigCommand",
+          "kafka-console-producer.sh", "kafka.tools.ConsoleProducer");
 
   private final Path directory;
+  private final KafkaRelease release;
   private final String bootstrapServers;
 
   /**
    * @param directory where the tools' scripts are put
    */
-  KafkaTools(Path directory, String bootstrapServers) throws IOException {
+  KafkaTools(Path directory, KafkaRelease release, String bootstrapServers) throws IOException {
     this.directory = Files.createDirectories(directory);
+    this.release = release;
     this.bootstrapServers = bootstrapServers;
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    // As tools-log4j2.yaml of the distribution: warnings and errors, to standard error.
+    Files.write(
+        directory.resolve(Cluster.LOG4J_FILE),
+        List.of(
+            "appender.err.type=Console",
+            "appender.err.name=err",
+            "appender.err.target=SYSTEM_ERR",
+            "appender.err.layout.type=PatternLayout",
+            "appender.err.layout.pattern=[%d] %p %m (%c)%n",
+            "rootLogger.level=WARN",
+            "rootLogger.appenderRef.err.ref=err"));
+    writeScripts("");
+  }
+
+  /** Makes every later start quicker, by an archive of the classes that one call loads. */
+  void archiveClasses() throws IOException, InterruptedException {
+    Path archive = directory.resolve("classes.jsa");
+    writeScripts("-Xlog:disable '-XX:ArchiveClassesAtExit=" + archive + "'");
+    run("kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe");
+    writeScripts("-Xlog:disable '-XX:SharedArchiveFile=" + archive + "'");
+  }
+
+  private void writeScripts(String options) throws IOException {
+    String jars =
+        Stream.of(release.classPath().split(File.pathSeparator))
+            .filter(entry -> entry.endsWith(".jar"))
+            .collect(Collectors.joining(File.pathSeparator));
     for (Map.Entry<String, String> tool : MAIN_CLASSES.entrySet()) {
-      Path script = directory.resolve(tool.getKey());
-      Files.writeString(
-          script,
-          "#!/bin/sh\nexec '%s' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
-              .formatted(java, System.getProperty("java.class.path"), tool.getValue()));
-      if (!script.toFile().setExecutable(true)) {
-        throw new IOException(script + " cannot be made executable");
-      }
+      writeScript(
+          directory.resolve(tool.getKey()),
+          """
+          exec '%s' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s \\
+            '-Dlog4j2.configurationFile=%s' -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
+            -cp '%s' %s "$@"
+          """
+              .formatted(
+                  Path.of(System.getProperty("java.home"), "bin", "java"),
+                  options,
+                  directory.resolve(Cluster.LOG4J_FILE),
+                  jars,
+                  release.needsZooKeeper()
+                      ? MAIN_CLASSES_BEFORE_4.getOrDefault(tool.getKey(), tool.getValue())
+                      : tool.getValue()));
+    }
+  }
+
+  private static void writeScript(Path script, String commands) throws IOException {
+    Files.createDirectories(script.getParent());
+    Files.writeString(script, "#!/usr/bin/env bash\n" + commands);
+    if (!script.toFile().setExecutable(true)) {
+      throw new IOException(script + " cannot be made executable");
     }
   }
 
   /**
-   * Runs a command as it is printed by logdiff, with {@code HOST:PORT} filled in.
+   * A directory to put before these tools on the PATH, with a console producer that first runs a
+   * command, unless it is only asked for its version.
+   */
+  Path withProducerAfter(String command) throws IOException {
+    Path before = directory.resolve("producer-after");
+    writeScript(
+        before.resolve("kafka-console-producer.sh"),
+        """
+        PATH=${PATH#*:}
+        [ "$1" = --version ] || { %s; } </dev/null
+        exec kafka-console-producer.sh "$@"
+        """
+            .formatted(command));
+    return before;
+  }
+
+  /**
+   * A directory to put before these tools on the PATH, with tools that append each call to a file:
+   * {@code $ TOOL ARGUMENTS}, standard output after {@code >}, standard error after {@code !}, and
+   * the exit status after {@code =}.
+   */
+  Path recordingTo(Path file) throws IOException {
+    Path before = directory.resolve("recording");
+    for (String tool : MAIN_CLASSES.keySet()) {
+      writeScript(
+          before.resolve(tool),
+          """
+          PATH=${PATH#*:}
+          call=$(mktemp -d)
+          trap : TERM
+          %1$s "$@" 2>"$call/err" | tee "$call/out"
+          status=${PIPESTATUS[0]}
+          cat "$call/err" >&2
+          {
+            echo "\\$ %1$s $*"
+            awk '{ print "> " $0 }' "$call/out"
+            awk '!/^\\tat / { print "! " $0 }' "$call/err"
+            echo "= $status"
+          } >>'%2$s'
+          rm -r "$call"
+          exit "$status"
+          """
+              .formatted(tool, file));
+    }
+    return before;
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  /**
+   * Starts a command in a shell that has these tools, and the cluster in {@code BOOTSTRAP_SERVER}.
+   *
+   * @param before directories that come first on the PATH
+   */
+  Running start(String command, Path... before) throws IOException {
+    ProcessBuilder shell = new ProcessBuilder("bash", "-euc", command);
+    String path =
+        Stream.concat(Stream.of(before), Stream.of(directory))
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    shell.environment().merge("PATH", path, (old, own) -> own + File.pathSeparator + old);
+    shell.environment().put("BOOTSTRAP_SERVER", bootstrapServers);
+    // Brokers and tools share one machine, where a consumer can take long to start.
+    shell.environment().put("READ_TIMEOUT_MS", "60000");
+    Path config = Files.writeString(directory.resolve("client.properties"), "client.id=repair\n");
+    shell.environment().put("COMMAND_CONFIG", config.toString());
+    return new Running(command, shell.directory(directory.getParent().toFile()));
+  }
+
+  /**
+   * Runs a command as it is printed by logdiff.
    *
    * @return what it said
-   * @throws IOException if its exit status is not 0
+   * @throws IllegalStateException if its exit status is not 0
    */
   String run(String command) throws IOException, InterruptedException {
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", command.replace("HOST:PORT", bootstrapServers));
-    shell.environment().merge("PATH", directory.toString(), (path, own) -> own + ":" + path);
-    Path output = directory.resolve("output");
-    Process process = shell.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      throw new IOException("no end within " + TIMEOUT_SECONDS + " s: " + command);
-    }
-    String said = Files.readString(output, StandardCharsets.UTF_8);
-    if (process.exitValue() != 0) {
-      throw new IOException(command + " exited with " + process.exitValue() + ": " + said);
-    }
-    return said;
+    return start(command).ends(0, "");
   }
 }

@@ -128,6 +128,11 @@ final class Stage implements AutoCloseable {
     truth.event("topic " + topic + ": " + name + " set to " + value);
   }
 
+  /** For what is no part of a scenario's truth. */
+  Control control() {
+    return control;
+  }
+
   // Producers
 
   /** A producer by name; the same name gives the same producer. Idempotent unless changed. */
@@ -264,7 +269,8 @@ final class Stage implements AutoCloseable {
 
   /** Runs a command of Kafka's tools as logdiff prints it, and tells what it said. */
   String run(String command) throws IOException, InterruptedException {
-    String said = new KafkaTools(cluster.aside().resolve("bin"), bootstrapServers()).run(command);
+    String said =
+        new KafkaTools(cluster.aside().resolve("bin"), release(), bootstrapServers()).run(command);
     // The truth is kept, and tells nothing of this machine.
     String told = command.replace(cluster.aside() + "/", "");
     truth.event(told + ": " + said.strip().replaceAll("\\s*\\n\\s*", " / "));
@@ -617,6 +623,11 @@ final class Stage implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** What a consumer of committed records gets from a broker that is the leader. */
+  ReplicaView readCommitted(TopicPartition partition, int leader) throws Exception {
+    return new Viewer(bootstrapServers(), control).view(partition, leader, "read_committed");
   }
 
   void closeWriters() {

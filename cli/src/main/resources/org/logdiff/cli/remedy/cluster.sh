@@ -1,0 +1,195 @@
+# shellcheck shell=bash disable=SC2034
+# ---- Asking the cluster. Every start of one of Kafka's tools takes seconds, so each question is
+# asked once for all partitions. What the tools print is read as Kafka 3.2 to 4.4 print it.
+
+set -euo pipefail
+umask 077
+
+acts=true
+has_new_options=false
+left_out=0
+
+say() { printf '%s\n' "$*"; }
+
+stop() {
+  if "$acts"; then say "Stopped: $*" >&2; else say "As the cluster is now, it would stop here: $*" >&2; fi
+  exit 1
+}
+
+# For what the script cannot do: it goes on, and ends with status 1.
+leave_out() {
+  say "Left out: $*" >&2
+  left_out=1
+}
+
+# For what the script cannot check. Steps read their rows from standard input, so the script's own
+# is kept as descriptor 3.
+confirm() {
+  local answer=
+  if ! "$acts"; then
+    say "It would ask: $*"
+    return
+  fi
+  say "$*"
+  say 'Type yes to go on:'
+  read -r answer <&3 || true
+  [ "$answer" = yes ] || stop 'this was not confirmed.'
+}
+
+# has LIST ID: whether a list of broker ids such as 1,2,3 has this one.
+has() { [[ ",$1," == *",$2,"* ]]; }
+
+# Some distributions leave out the .sh.
+tool() {
+  command -v "$1.sh" || command -v "$1" ||
+    stop "$1.sh is not on the PATH. Add the bin directory of Kafka to it."
+}
+
+# option OLD NEW: Kafka 4.2 renamed options (KIP-1147), and 5.0 is to remove the old names.
+option() { if "$has_new_options"; then say "$2"; else say "$1"; fi; }
+
+# Sets the array "call" to a tool, the cluster's address and the client's properties.
+prepare_call() {
+  local path config=--command-config
+  path=$(tool "$1")
+  call=("$path")
+  case $1 in
+    kafka-cluster)
+      call+=(cluster-id)
+      config=$(option --config "$config")
+      ;;
+    kafka-leader-election) config=$(option --admin.config "$config") ;;
+    kafka-console-producer) config=$(option --producer.config "$config") ;;
+    kafka-console-consumer) config=$(option --consumer.config "$config") ;;
+  esac
+  call+=(--bootstrap-server "$BOOTSTRAP_SERVER")
+  [ -z "$COMMAND_CONFIG" ] || call+=("$config" "$COMMAND_CONFIG")
+}
+
+# What a tool has said, without stack traces.
+show_failure() { awk '!/^[ \t]+(at |\.\.\. )/ && NF && ++n <= 12 { print "  " $0 }' "$@" >&2; }
+
+# kafka TOOL ARGUMENT...: runs it, and leaves what it prints in $work/out.
+kafka() {
+  local name=$1
+  shift
+  prepare_call "$name"
+  if ! "${call[@]}" "$@" </dev/null >"$work/out" 2>"$work/err"; then
+    show_failure "$work/out" "$work/err"
+    stop "$name.sh failed."
+  fi
+}
+
+# Before 3.2 the console producer ignores null.marker (KIP-810), and writes the marker as a value.
+check_version() {
+  local path major minor pattern=$'(^|\n)([0-9]+)\\.([0-9]+)\\.[0-9]+(-ccs|-ce)?'
+  path=$(tool kafka-console-producer)
+  if ! "$path" --version </dev/null >"$work/out" 2>"$work/err" ||
+    ! [[ $(<"$work/out") =~ $pattern ]]; then
+    show_failure "$work/out" "$work/err"
+    stop "$path --version does not tell a version. Kafka's tools 3.2 or later are needed."
+  fi
+  major=${BASH_REMATCH[2]} minor=${BASH_REMATCH[3]}
+  # Confluent Platform 7.2 is Kafka 3.2, and 8.0 is 4.0.
+  [ -z "${BASH_REMATCH[4]}" ] || major=$((major - 4))
+  ((major * 100 + minor >= 302)) ||
+    stop "$path is older than Kafka 3.2. Put newer tools on the PATH; they work with older brokers."
+  ((major * 100 + minor < 402)) || has_new_options=true
+}
+
+check_cluster() {
+  kafka kafka-cluster
+  cluster=$(awk '/^Cluster ID: / { print $3 }' "$work/out")
+  [ -n "$cluster" ] || stop 'kafka-cluster.sh tells no cluster id.'
+  [ "$CLUSTER_ID" = - ] || [ "$CLUSTER_ID" = "$cluster" ] ||
+    stop "$BOOTSTRAP_SERVER is of cluster $cluster, but the replicas were of cluster $CLUSTER_ID."
+}
+
+# The topics in the first column of a file, as the regular expression that Kafka's tools take.
+topic_pattern() {
+  awk '!seen[$1]++ { gsub(/\./, "[.]", $1); printf "%s%s", (n++ ? "|" : ""), $1 }' "$1"
+}
+
+# Checks the id of each topic in $work/expected, and writes down the present, with - for nothing:
+#   $work/topics      TOPIC ID PARTITIONS CONFIGS
+#   $work/partitions  TOPIC PARTITION LEADER REPLICAS ISR MIN_ISR IS_BEING_REASSIGNED ELR
+describe() {
+  local problem
+  kafka kafka-topics --describe --topic "$(topic_pattern "$work/expected")"
+  : >"$work/topics"
+  topics=$work/topics awk -F '\t' '
+    function field(name) { return value[name] == "" ? "-" : value[name] }
+    {
+      split("", value)
+      for (i = 1; i <= NF; i++) {
+        if (colon = index($i, ": ")) value[substr($i, 1, colon - 1)] = substr($i, colon + 2)
+      }
+    }
+    "PartitionCount" in value {
+      # Configs has all that differs from the default, also what is set for the brokers.
+      configs = "," field("Configs") ","
+      min_isr = 1
+      if (match(configs, /,min\.insync\.replicas=[0-9]+/)) {
+        min_isr = substr(configs, RSTART + 21, RLENGTH - 21)
+      }
+      print field("Topic"), field("TopicId"), field("PartitionCount"), configs >ENVIRON["topics"]
+    }
+    "Partition" in value && "Isr" in value {
+      print field("Topic"), field("Partition"), field("Leader"), field("Replicas"), field("Isr"),
+        min_isr, ("Adding Replicas" in value ? "true" : "false"),
+        ("Elr" in value ? field("Elr") "," field("LastKnownElr") : "unknown")
+    }' "$work/out" >"$work/partitions"
+  problem=$(awk '
+    FILENAME == ARGV[1] { id[$1] = $2; next }
+    !($1 in id) { print "the cluster has no topic " $1 ", or this client may not see it."; exit }
+    $2 != "-" && $2 != id[$1] {
+      print "the id of topic " $1 " is " id[$1] ", but the replicas were of topic id " $2 "."
+      exit
+    }' "$work/topics" "$work/expected")
+  [ -z "$problem" ] || stop "$problem"
+}
+
+# Each row of a file that begins with TOPIC PARTITION, with the present put in behind these two.
+with_present() {
+  awk '
+    FILENAME == ARGV[1] { present[$1 " " $2] = $3 " " $4 " " $5 " " $6 " " $7 " " $8; next }
+    !(($1 " " $2) in present) { print $1 "-" $2; exit 1 }
+    { $2 = $2 " " present[$1 " " $2]; print }' "$work/partitions" "$1" >"$work/present" ||
+    stop "the cluster has no partition $(tail -n 1 "$work/present")."
+}
+
+# A replica that is out of the ISR can miss what is written now, and copies the faults of whoever
+# is the leader when it catches up.
+check_all_in_sync() {
+  local topic partition replicas isr is_moving broker
+  with_present "$1"
+  while read -r topic partition _ replicas isr _ is_moving _; do
+    ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
+    for broker in ${replicas//,/ }; do
+      has "$isr" "$broker" ||
+        stop "broker $broker is not in the ISR of $topic-$partition. Run this again when it is."
+    done
+  done <"$work/present"
+}
+
+# Checks that the tools will do, and that this is the cluster whose replicas were compared.
+connect() {
+  local unknown
+  [ -z "$COMMAND_CONFIG" ] || [ -r "$COMMAND_CONFIG" ] || stop "$COMMAND_CONFIG cannot be read."
+  check_version
+  check_cluster
+  [ -s "$work/expected" ] || return 0
+  describe
+  unknown=$(awk '$2 == "-" && !seen[$1]++ { printf "%s%s", (n++ ? ", " : ""), $1 }' "$work/expected")
+  [ -z "$unknown" ] ||
+    confirm "The replicas had no topic id of $unknown. Were they of cluster $cluster, and has no such topic been deleted and created again since?"
+}
+
+begin() {
+  exec 3<&0
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM HUP
+  topic_ids >"$work/expected"
+}

@@ -1,0 +1,231 @@
+# shellcheck shell=bash disable=SC2154
+# ---- Writing tombstones. Kafka has no conditional write, so the log is read before and after.
+
+# How long a consumer waits for the next record.
+READ_TIMEOUT_MS=${READ_TIMEOUT_MS:-15000}
+
+# Stands for the null value, to the console producer and from the console consumer.
+null=null-$$-$RANDOM$RANDOM
+
+# Parts $work/rows into the keys that the console producer sends to their own partition, and the
+# others. Kafka's partitioner takes the key's murmur2 hash modulo the number of partitions.
+select_keys() {
+  local message
+  : >"$work/keys"
+  keys=$work/keys LC_ALL=C awk -F '\t' '
+    FILENAME == ARGV[1] { split($0, topic, " "); count[topic[1]] = topic[3]; next }
+    $4 % count[$1] == $2 { print >ENVIRON["keys"]; next }
+    { elsewhere[$1 "-" $2]++ }
+    END {
+      for (partition in elsewhere) {
+        print elsewhere[partition], (elsewhere[partition] == 1 ? "key" : "keys"), "of", partition
+      }
+    }' "$work/topics" "$work/rows" >"$work/elsewhere"
+  while read -r message; do
+    leave_out "$message, which the console producer would send to another partition. Another partitioner has placed them, or partitions were added. Rebuild the replica, or delete them with the application's own producer."
+  done <"$work/elsewhere"
+  LC_ALL=C awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2, $3 }' "$work/keys" >"$work/since"
+}
+
+# ranges FROM TO: gives each row TOPIC PARTITION OFFSET of a file the leader's high watermark.
+ranges() {
+  kafka kafka-get-offsets --topic "$(topic_pattern "$1")"
+  awk '
+    FILENAME == ARGV[1] { if (split($0, part, ":") == 3) end[part[1] " " part[2]] = part[3]; next }
+    !(($1 " " $2) in end) { print $1 "-" $2; exit 1 }
+    { print $1, $2, $3, end[$1 " " $2] }' "$work/out" "$1" >"$2" || {
+    show_failure "$work/err"
+    stop "kafka-get-offsets.sh does not tell where $(tail -n 1 "$2") ends."
+  }
+}
+
+# read_range TOPIC PARTITION FROM END: writes down the records of listed keys, and how far it came:
+#   $work/TOPIC-PARTITION.records  OFFSET value|tombstone KEY VALUE, parted by tabs
+#   $work/TOPIC-PARTITION.next     the offset after the last record that was read, or -1
+# The console consumer cannot be told where to end, and ends with status 0 whatever goes wrong. It
+# starts some offsets early, so that it shows a record even if only transaction markers follow.
+read_range() {
+  local file=$work/$1-$2 property setting consumer unbuffered=()
+  local bytes=org.apache.kafka.common.serialization.BytesDeserializer
+  prepare_call kafka-console-consumer
+  property=$(option --property --formatter-property)
+  for setting in print.offset=true print.key=true "null.literal=$null" \
+    "key.deserializer=$bytes" "value.deserializer=$bytes"; do
+    call+=("$property" "$setting")
+  done
+  call+=("$(option --consumer-property --command-property)" auto.offset.reset=earliest)
+  [[ $(awk -W version 2>&1 </dev/null) != mawk* ]] || unbuffered=(-W interactive)
+  rm -f "$file.pipe"
+  mkfifo "$file.pipe"
+  "${call[@]}" --topic "$1" --partition "$2" --offset $(($3 > 100 ? $3 - 100 : 0)) \
+    --isolation-level read_uncommitted --timeout-ms "$READ_TIMEOUT_MS" \
+    </dev/null >"$file.pipe" 2>"$file.err" &
+  consumer=$!
+  # shellcheck disable=SC2016
+  next=$file.next LC_ALL=C awk ${unbuffered[@]+"${unbuffered[@]}"} -F '\t' \
+    -v topic="$1" -v partition="$2" -v from="$3" -v end="$4" -v null="$null" '
+    # As Bytes.toString of Kafka prints them.
+    function escaped(key,  text, i, c) {
+      for (i = 1; i <= length(key); i++) {
+        c = substr(key, i, 1)
+        text = text (c in hex ? hex[c] : c)
+      }
+      return text
+    }
+    BEGIN { for (i = 127; i < 256; i++) hex[sprintf("%c", i)] = sprintf("\\x%02X", i); last = -2 }
+    FILENAME == ARGV[1] { if ($1 "" == topic && $2 == partition) listed[escaped($5)] = $5; next }
+    /^Offset:[0-9]+\t/ && NF == 3 {
+      last = substr($1, 8)
+      if (last + 0 >= from + 0 && $2 in listed) {
+        print last "\t" ($3 == null ? "tombstone" : "value") "\t" listed[$2] "\t" $3
+      }
+      if (last + 1 >= end + 0) exit
+    }
+    END { printf "%.0f\n", last + 1 >ENVIRON["next"] }' \
+    "$work/keys" "$file.pipe" >"$file.records"
+  kill "$consumer" 2>/dev/null || true
+  wait "$consumer" || true
+}
+
+# Reads each range TOPIC PARTITION FROM END of a file. One consumer can seek in one partition only,
+# so four run at a time.
+read_ranges() {
+  local topic partition from end running=0
+  tool kafka-console-consumer >/dev/null
+  while read -r topic partition from end; do
+    : >"$work/$topic-$partition.records"
+    : >"$work/$topic-$partition.err"
+    if ((end > from)); then
+      say -1 >"$work/$topic-$partition.next"
+      read_range "$topic" "$partition" "$from" "$end" &
+      ((++running % 4)) || wait
+    else
+      say "$end" >"$work/$topic-$partition.next"
+    fi
+  done <"$1"
+  wait
+}
+
+# No consumer shows transaction markers. The last offsets are taken for markers only if the
+# consumer worked, then got nothing more, and the leader knows a transactional producer for each.
+check_read_to_end() {
+  local file=$work/$1-$2 next producers
+  next=$(<"$file.next")
+  ((next < $4)) || return 0
+  if ((next >= 0)) && grep -q TimeoutException "$file.err"; then
+    ((next >= $3)) || next=$3
+    kafka kafka-transactions describe-producers --topic "$1" --partition "$2"
+    producers=$(awk '$1 ~ /^[0-9]+$/ && $3 >= 0 { n++ } END { print n + 0 }' "$work/out")
+    (($4 - next > producers)) || return 0
+  fi
+  show_failure "$file.err"
+  stop "$1-$2 could not be read up to offset $(($4 - 1)), so a key may have been written since the comparison. No tombstone was written. If the cluster is slow, set READ_TIMEOUT_MS above $READ_TIMEOUT_MS; else compare again for a new script."
+}
+
+# A tombstone since the comparison is no obstacle, and may be of an earlier run. Nor is it enough:
+# its transaction may have been aborted.
+check_not_written_since() {
+  local topic partition from end
+  ranges "$work/since" "$work/before"
+  while read -r topic partition from end; do
+    ((end >= from)) ||
+      stop "$topic-$partition ends at offset $end, but the replicas reached $from. Compare again for a new script."
+  done <"$work/before"
+  read_ranges "$work/before"
+  while read -r topic partition from end; do
+    LC_ALL=C awk -F '\t' -v name="$topic-$partition" '
+      $2 == "value" { at[$3] = $1; note[$3] = "" }
+      $2 == "tombstone" && $3 in at { note[$3] = ", and deleted at offset " $1 }
+      END { for (key in at) print "  " name ": " key " was written at offset " at[key] note[key] }
+    ' "$work/$topic-$partition.records"
+  done <"$work/before" >"$work/written"
+  if [ -s "$work/written" ]; then
+    cat "$work/written" >&2
+    stop 'these keys were written since the comparison. No tombstone was written. Compare again for a new script.'
+  fi
+  while read -r topic partition from end; do
+    check_read_to_end "$topic" "$partition" "$from" "$end"
+  done <"$work/before"
+}
+
+produce() {
+  local property
+  prepare_call kafka-console-producer
+  property=$(option --property --reader-property)
+  LC_ALL=C awk -F '\t' -v topic="$1" -v null="$null" '$1 "" == topic { print $5 "\t" null }' \
+    "$work/keys" >"$work/lines"
+  # With --sync it ends at the first record that fails.
+  if ! "${call[@]}" --topic "$1" --sync --request-required-acks all \
+    "$property" parse.key=true "$property" "null.marker=$null" \
+    <"$work/lines" >"$work/out" 2>"$work/err"; then
+    show_failure "$work/out" "$work/err"
+    return 1
+  fi
+}
+
+# Says what has become of each key since the check. A value that a tombstone has deleted is saved,
+# because compaction will remove it.
+read_back() {
+  local topic partition saved=$0.overwritten
+  awk '{ print $1, $2, $4 }' "$work/before" >"$work/checked"
+  ranges "$work/checked" "$work/after"
+  read_ranges "$work/after"
+  : >"$work/problems"
+  : >"$work/overwritten"
+  while read -r topic partition _; do
+    into=$work LC_ALL=C awk -F '\t' -v topic="$topic" -v partition="$partition" '
+      function problem(text) { print "  " name ": " text >>(ENVIRON["into"] "/problems") }
+      BEGIN { name = topic "-" partition }
+      FILENAME == ARGV[1] && $2 == "value" { at[$3] = $1; value[$3] = $4 }
+      FILENAME == ARGV[1] && $2 == "tombstone" {
+        deleted[$3]
+        if ($3 in at) {
+          problem($3 " was written at offset " at[$3] ", and the tombstone at offset " $1 " deleted that value")
+          print name "\t" at[$3] "\t" $3 "\t" value[$3] >>(ENVIRON["into"] "/overwritten")
+          delete at[$3]
+        }
+      }
+      FILENAME == ARGV[2] && $1 "" == topic && $2 == partition {
+        if (!($5 in deleted)) problem("no tombstone of " $5 " was read back")
+        else written++
+        if ($5 in at) problem($5 " was written at offset " at[$5] ", and has that value now")
+      }
+      END { print written + 0, (written == 1 ? "deletion" : "deletions"), "written to", name, "and read back." }
+    ' "$work/$topic-$partition.records" "$work/keys"
+  done <"$work/after"
+  [ -s "$work/problems" ] || return 0
+  cat "$work/problems" >&2
+  if [ -s "$work/overwritten" ]; then
+    cat "$work/overwritten" 2>/dev/null >>"$saved" || {
+      saved=$(mktemp)
+      cat "$work/overwritten" >"$saved"
+    }
+    stop "a producer wrote between the check and the tombstones. Write these values again: they are in $saved, with \\xNN for bytes that are not printable ASCII."
+  fi
+  stop 'the log does not end with a tombstone for each key. Compare again.'
+}
+
+# Rows: TOPIC PARTITION LOG_END_OFFSET HASH KEY, parted by tabs.
+write_tombstones() {
+  local topic failed=
+  if [ -n "$COMMAND_CONFIG" ] &&
+    grep -Eq '^[[:space:]]*(partitioner\.(class|ignore\.keys)|group\.id)' "$COMMAND_CONFIG"; then
+    stop "$COMMAND_CONFIG sets a partitioner or a group.id. Give a copy without these."
+  fi
+  select_keys
+  [ -s "$work/keys" ] || return 0
+  check_all_in_sync "$work/since"
+  check_not_written_since
+  if ! "$acts"; then
+    say 'None of these keys was written since the comparison.'
+    return
+  fi
+  awk '!seen[$1]++ { print $1 }' "$work/since" >"$work/names"
+  while read -r topic; do
+    produce "$topic" || failed=$topic
+    [ -z "$failed" ] || break
+  done <"$work/names"
+  [ -z "$failed" ] || say "kafka-console-producer.sh failed for $failed." >&2
+  read_back
+  [ -z "$failed" ] || stop 'the producer failed. Run this again.'
+}
