@@ -141,6 +141,8 @@ class RunningClusterIT {
     assertTrue(down.text.contains("broker 2 "), down.text);
     Answer beside = fetch(folder.resolve("kafka2").toString(), "--topic", "foo");
     assertEquals(0, beside.status, beside.text);
+    Answer start = fetch("start", folder.resolve("kafka2").toString());
+    assertEquals(0, start.status, start.text);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.LogDirectory;
@@ -32,7 +33,8 @@ final class QuorumNodes {
     List<QuorumNode> nodes = new ArrayList<>();
     for (BrokerLogDirs node : all) {
       Path logDir = node.withMetadata().map(LogDirectory::path).orElse(node.first());
-      if (metadata.isOnZooKeeper(node.meta(logDir))) {
+      // What was fetched says nothing of a node's own metadata log.
+      if (metadata.isOnZooKeeper(node.meta(logDir)) || FetchManifest.isIn(logDir)) {
         continue;
       }
       Optional<RaftLog> log = Optional.of(RaftLog.EMPTY);
