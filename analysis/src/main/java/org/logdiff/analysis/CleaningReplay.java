@@ -22,8 +22,10 @@ import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.obstacle.CleanerObstacles;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.ReplicaChoice;
@@ -101,6 +103,15 @@ public final class CleaningReplay {
     ReplicaConfig settings = settings(choice, replica);
     values = settings.values();
     CleanerConfig config = CleanerConfig.of(settings);
+    if (settings.mayBeCompacted()) {
+      UnknownEvidence.note(
+              replica,
+              "the broker's own pass may remove other records",
+              EvidenceKind.CLEANER_CHECKPOINT,
+              EvidenceKind.TRANSACTION_INDEXES,
+              EvidenceKind.PRODUCER_SNAPSHOTS)
+          .ifPresent(notes::add);
+    }
     LogState log = LogStateReader.read(replica, config, request.atMs());
     found = Optional.of(described(replica, log, config));
     List<Closeable> reopened = new ArrayList<>();
@@ -175,7 +186,8 @@ public final class CleaningReplay {
             : Optional.empty(),
         replica.segments().size(),
         replica.sizeBytes(),
-        log.producers().active(request.atMs(), config.producerIdExpirationMs()).size());
+        log.producers().active(request.atMs(), config.producerIdExpirationMs()).size(),
+        replica.remoteStartOffset());
   }
 
   /** The dirty part is read twice: for the map and to be cleaned. */

@@ -46,7 +46,7 @@ final class MetadataWord implements ClusterWord {
       return Policy.COMPACTED;
     }
     // A snapshot does not show what the policy was before.
-    return topic.created().isSnapshot() ? Policy.UNKNOWN : Policy.NEVER_COMPACTED;
+    return configuration.isKnownSinceCreation() ? Policy.NEVER_COMPACTED : Policy.UNKNOWN;
   }
 
   @Override

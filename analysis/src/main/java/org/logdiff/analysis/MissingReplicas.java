@@ -67,6 +67,11 @@ final class MissingReplicas {
   }
 
   Optional<NotExamined> note() {
+    if (!placement.isKnown() && !given.areAllRead()) {
+      return Optional.of(
+          new NotExamined(
+              null, "a broker that could not be read", "it may have a replica too", true));
+    }
     if (count == 0) {
       return Optional.empty();
     }
@@ -89,7 +94,7 @@ final class MissingReplicas {
         isLeftOut
             ? " should exist according to the metadata: give all log dirs of each broker, and"
                 + " check whether the directory was left out of the copy"
-            : given.areNamedOneByOne()
+            : given.areNamedOneByOne() || !given.areAllRead()
                 ? " may still have records that are missing here, or lack some"
                 : " should be in this folder too; to compare only some brokers, name their directories one by one";
     return Optional.of(
@@ -97,6 +102,6 @@ final class MissingReplicas {
             null,
             (assigned - count) + " of " + assigned + " replicas given",
             which + why,
-            isLeftOut || !given.areNamedOneByOne()));
+            isLeftOut || !given.areNamedOneByOne() || !given.areAllRead()));
   }
 }

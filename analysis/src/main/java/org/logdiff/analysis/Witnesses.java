@@ -93,6 +93,7 @@ final class Witnesses {
     if (topic.isEmpty()) {
       return ClusterWord.silent(
           configuration,
+          given.described(partition),
           sources.stream().anyMatch(source -> metadata().isOnZooKeeper(source.logDir().meta())));
     }
     PartitionHistory history = topic.get().partitions().get(partition.partition());

@@ -193,6 +193,53 @@ class CoverageTest {
         readers.findValues("standing"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "__.*"})
+  void noPartitionIsConsistentBesideARefusedArchive(String without) throws IOException {
+    Path archive = Files.write(folder.resolve("kafka2.tar.gz"), new byte[] {0x1f, (byte) 0x8b, 8});
+    JsonNode compared =
+        JsonRun.of(
+            copy("kafka1", "a", without), archive, copy("kafka3", "a", without), "-p", "foo-0");
+    assertEquals("undetermined", compared.at("/partitions/0/verdict").asText());
+  }
+
+  @Test
+  void indexesThatWereNotCopiedBlameNobodyAndServeNoAbortedRecords() throws IOException {
+    Path broker = Samples.named("healthy-transactions-tv2").copyTo(folder).broker("kafka2");
+    JsonNode whole = JsonRun.of("txns", broker, "-p", "foo-0");
+    try (Stream<Path> files = Files.list(broker.resolve("foo-0"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith("index")).toList()) {
+        Files.delete(file);
+      }
+    }
+    assertFalse(whole.path("transactions").isEmpty());
+    assertEquals(
+        whole.path("transactions"), JsonRun.of("txns", broker, "-p", "foo-0").path("transactions"));
+    for (String command : List.of("check", "txns", "clean")) {
+      assertRun(0, "transaction indexes: not in this copy", run(command, broker, "-p", "foo-0"));
+    }
+  }
+
+  @Test
+  void onZooKeeperADescriptionTellsWhetherAShortLogCanLead() throws IOException {
+    Sample sample = Samples.named("lost-tombstone-magic1-gzip").copyTo(folder);
+    Path broker = sample.broker("kafka1");
+    try (Stream<Path> files = Files.list(broker.resolve("foo-0"))) {
+      for (Path log : files.filter(each -> each.toString().endsWith(".log")).toList()) {
+        Files.write(log, new byte[0]);
+      }
+    }
+    assertEquals("not-safe", startWithIsr(broker, "1,3"));
+    assertEquals("safe", startWithIsr(broker, "2,3"));
+  }
+
+  private String startWithIsr(Path broker, String isr) throws IOException {
+    Path described =
+        Files.writeString(
+            folder.resolve("topics.txt"), DESCRIPTION.replace("Isr: 1,3", "Isr: " + isr));
+    return JsonRun.of("start", broker, "--config", described).path("answer").asText();
+  }
+
   /** One active segment is preallocated. */
   private Path withLargeGroups(String name) throws IOException {
     Sample sample = Samples.named(name).copyTo(folder.resolve(name));
@@ -212,5 +259,9 @@ class CoverageTest {
     Files.writeString(one.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 0\n");
     assertRun(0, "tiered storage, log start offset 0, local log start offset", run("txns", one));
     assertRun(0, "serves them from remote storage", run("txns", one));
+    assertRun(0, "tiered storage, local log start offset", run("clean", one));
+    assertRun(0, "It is in tiered storage", run("clean", one, "--explain", "0"));
+    assertRun(0, "local offsets", run("check", one));
+    assertRun(0, "local log start", run("shell", one, "-c", "cd foo-0; ls"));
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -33,6 +35,7 @@ import org.logdiff.samples.Samples;
  */
 class LessEvidenceLawTest {
   private static final int FIRST_LINES = 5;
+  private static final int SCREEN_LINES = 24;
 
   /** What has failed stays, to be looked at. */
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -68,6 +71,104 @@ class LessEvidenceLawTest {
       broken.add("turns green without a word");
     }
     assertEquals(List.of(), broken, sample.directory() + " " + selection + ", " + omissions);
+  }
+
+  static Stream<Arguments> commandsAndSeeds() {
+    List<String> commands = List.of("risk", "check", "start");
+    return seeds()
+        .mapToObj(seed -> Arguments.of(commands.get((int) (seed % commands.size())), seed));
+  }
+
+  /** These name no replica wrong, so each error counts as blame. */
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("commandsAndSeeds")
+  void soDoTheAnswersOfTheOtherCommands(String command, long seed) throws IOException {
+    Random random = new Random(new SplittableRandom(~seed).nextLong());
+    List<Sample> samples = Samples.all().stream().filter(s -> s.brokers().size() > 1).toList();
+    Sample sample = samples.get(random.nextInt(samples.size())).copyTo(folder.resolve("copy"));
+    List<String> partitions = partitionsOfUsers(sample.brokers().get(0));
+    String partition = partitions.get(random.nextInt(partitions.size()));
+    Path started = sample.brokers().get(random.nextInt(sample.brokers().size()));
+    Set<String> notRight = new HashSet<>();
+    for (JsonNode report : answer(sample.brokers(), List.of()).partitions) {
+      Set<String> names = new HashSet<>(report.get("replicas").findValuesAsText("name"));
+      report.get("right").forEach(name -> names.remove(name.asText()));
+      if (command.equals("start") || report.get("partition").asText().equals(partition)) {
+        notRight.addAll(report.get("verdict").asText().equals("consistent") ? Set.of() : names);
+      }
+    }
+    Answer whole = answerOf(command, sample.brokers(), started, partition);
+    Omissions omissions = new Omissions(sample.brokers(), partition, random);
+    Answer less = answerOf(command, omissions.make(), started, partition);
+
+    Set<String> broken = blame(less.partitions, notRight, omissions.ownErrors());
+    broken.removeAll(blame(whole.partitions, notRight, Set.of()));
+    String screen = less.text.lines().limit(SCREEN_LINES).collect(Collectors.joining(" "));
+    // One that checks single replicas says nothing of a broker that it was not given.
+    boolean isAskedLess =
+        command.equals("check")
+            && less.partitions.findValues("partition").size()
+                < whole.partitions.findValues("partition").size();
+    if (less.status == 0
+        && whole.status != 0
+        && !isAskedLess
+        && !Pattern.compile(omissions.words()).matcher(screen.replaceAll("\\s+", " ")).find()) {
+      broken.add("turns green without a word");
+    }
+    assertEquals(
+        Set.of(),
+        broken,
+        command
+            + " "
+            + sample.directory()
+            + " "
+            + partition
+            + " "
+            + started.getFileName()
+            + ", "
+            + omissions);
+  }
+
+  /** On the screen that users get. Its partitions are the whole document. */
+  private Answer answerOf(String command, List<Path> brokers, Path started, String partition)
+      throws IOException {
+    Path json = Files.createTempDirectory(folder, "answer").resolve("answer.json");
+    List<String> words = new ArrayList<>(List.of(command, "--json", json.toString()));
+    if (command.equals("start")) {
+      words.add((brokers.contains(started) ? started : brokers.get(0)).toString());
+      brokers.stream()
+          .filter(broker -> !words.contains(broker.toString()))
+          .toList()
+          .forEach(broker -> words.addAll(List.of("--beside", broker.toString())));
+    } else {
+      brokers.forEach(broker -> words.add(broker.toString()));
+      words.addAll(List.of("-p", partition));
+    }
+    TestConsole test = TestConsole.screen();
+    int status = Program.run(test.console, words.toArray(String[]::new));
+    return new Answer(status, test.out(), new ObjectMapper().readTree(json.toFile()));
+  }
+
+  private static Set<String> blame(JsonNode document, Set<String> notRight, Set<String> allowed) {
+    Set<String> blame = new TreeSet<>();
+    for (JsonNode finding : document.findParents("severity")) {
+      String replica = finding.path("replica").asText();
+      if (isBlame(finding)
+          && !notRight.contains(replica)
+          && !allowed.contains(finding.get("id").asText())) {
+        blame.add(finding.get("id").asText() + " on " + replica);
+      }
+    }
+    return blame;
+  }
+
+  private static boolean isBlame(JsonNode finding) {
+    String replica = finding.path("replica").asText();
+    return finding.get("severity").asText().equals("error")
+        && finding.hasNonNull("replica")
+        && !finding.at("/readings/0/id").asText().equals("missing-segment")
+        && finding.path("readings").findValuesAsText("replica").stream()
+            .allMatch(other -> other.equals("null") || other.equals(replica));
   }
 
   private static List<String> partitionsOfUsers(Path broker) throws IOException {
@@ -106,11 +207,7 @@ class LessEvidenceLawTest {
     }
     for (JsonNode finding : report.get("findings")) {
       String replica = finding.path("replica").asText();
-      if (right.contains(replica)
-          && finding.get("severity").asText().equals("error")
-          && !finding.at("/readings/0/id").asText().equals("missing-segment")
-          && finding.get("readings").findValuesAsText("replica").stream()
-              .allMatch(other -> other.equals("null") || other.equals(replica))) {
+      if (right.contains(replica) && isBlame(finding)) {
         blamed.add(finding.get("id").asText() + " on " + replica);
       }
     }

@@ -54,6 +54,16 @@ class LostMetadataTest {
   }
 
   @Test
+  void theComparisonTellsWhoseLogIsTheLatestAndWhoCanBeElected() throws IOException {
+    Path state = STATES.resolve("4.4/controller-formatted");
+    JsonNode quorum =
+        JsonRun.of(state.resolve("kafka1"), state.resolve("controller100")).findValue("quorum");
+    assertEquals(List.of("kafka1", "controller100"), quorum.findValuesAsText("name"));
+    assertEquals(List.of("true", "false"), quorum.findValuesAsText("latest"));
+    assertEquals(List.of("false", "true"), quorum.findValuesAsText("electable"));
+  }
+
+  @Test
   void slimCopiesTellOfItToo() throws IOException {
     Path state = STATES.resolve("4.4/controller-formatted");
     List<Path> slim =

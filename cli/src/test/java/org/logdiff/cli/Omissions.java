@@ -9,8 +9,10 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -29,33 +31,45 @@ final class Omissions {
   /**
    * @param paths of what belongs to it, below a log dir
    * @param words by which a report names it
+   * @param ownErrors of a broker that lacks it
    */
-  private record Kind(String paths, String words) {}
+  private record Kind(String paths, String words, List<String> ownErrors) {
+    Kind(String paths, String words, String... ownErrors) {
+      this(paths, words, List.of(ownErrors));
+    }
+  }
 
   private static final List<Kind> KINDS =
       List.of(
           new Kind(".*\\.(index|timeindex)", "indexes"),
-          new Kind(".*\\.txnindex", "indexes"),
+          new Kind(".*\\.txnindex", "indexes", "transaction-index-missing-entry"),
           new Kind(".*index", "indexes"),
           new Kind(".*\\.snapshot", "snapshots"),
-          new Kind(".*/leader-epoch-checkpoint", "leader-epoch-checkpoint"),
-          new Kind(".*/partition.metadata", "partition.metadata|topic id"),
-          new Kind(".*/[^/]*(?<!\\.log)", "indexes|snapshots|leader-epoch-checkpoint"),
+          new Kind(
+              ".*/leader-epoch-checkpoint",
+              "leader-epoch-checkpoint",
+              "leader-epoch-checkpoint-mismatch"),
+          new Kind(".*/partition.metadata", "partition.metadata|topic id", "start-loses-records"),
+          new Kind(
+              ".*/[^/]*(?<!\\.log)",
+              "indexes|snapshots|leader-epoch-checkpoint",
+              "start-loses-records"),
           new Kind("[^/]*-checkpoint", "checkpoint"),
           new Kind("cleaner-offset-checkpoint", "cleaner-offset-checkpoint"),
           new Kind("replication-offset-checkpoint", "replication-offset-checkpoint"),
           new Kind("\\.kafka_cleanshutdown", "clean shutdown"),
-          new Kind("meta.properties", "meta.properties|" + FEWER_REPLICAS),
+          new Kind("meta.properties", "meta.properties|" + FEWER_REPLICAS, "broker-does-not-start"),
           new Kind("__cluster_metadata-0", "__cluster_metadata"),
-          new Kind("__transaction_state-\\d+", "__transaction_state"),
-          new Kind("__consumer_offsets-\\d+", "__consumer_offsets"),
-          new Kind("__[^/]*", "__[a-z]"));
+          new Kind("__transaction_state-\\d+", "__transaction_state", "start-loses-records"),
+          new Kind("__consumer_offsets-\\d+", "__consumer_offsets", "start-loses-records"),
+          new Kind("__[^/]*", "__[a-z]", "start-loses-records"));
 
   private final Random random;
   private final String partition;
   private final List<Path> brokers;
   private final List<String> done = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
+  private final Set<String> ownErrors = new HashSet<>();
 
   /**
    * @param brokers are changed
@@ -90,6 +104,14 @@ final class Omissions {
     return String.join("|", words);
   }
 
+  /**
+   * The errors that would be right if the broker itself lacked what was left out. No file tells a
+   * broker that has lost them from such a copy.
+   */
+  Set<String> ownErrors() {
+    return ownErrors;
+  }
+
   @Override
   public String toString() {
     return String.join("; ", done);
@@ -111,6 +133,7 @@ final class Omissions {
       did("without " + broker.getFileName(), FEWER_REPLICAS);
     } else if (remove(broker, partition.replace(".", "\\."))) {
       did("without " + broker.getFileName() + "/" + partition, FEWER_REPLICAS);
+      ownErrors.add("start-loses-records");
     }
   }
 
@@ -133,6 +156,7 @@ final class Omissions {
     }
     if (isAny) {
       did("without " + kind.paths + where, kind.words);
+      ownErrors.addAll(kind.ownErrors);
     }
   }
 
@@ -160,6 +184,7 @@ final class Omissions {
       String files = base + (isWhole ? ".(log|.*index)" : ".log");
       remove(directory, files);
       did("without " + broker.getFileName() + "/" + partition + "/" + files, "missing|behind");
+      ownErrors.addAll(List.of("missing-segment", "damaged-batch", "start-loses-records"));
     }
   }
 

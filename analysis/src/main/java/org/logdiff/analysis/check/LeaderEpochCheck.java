@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import java.util.OptionalInt;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
@@ -38,8 +39,17 @@ final class LeaderEpochCheck implements BatchCheck {
     this.findings = findings;
     checkpoint = replica.leaderEpochs();
     knowsCheckpoint =
-        !findings.context().isDamaged(replica.directory().resolve(LeaderEpochCheckpoint.FILE_NAME));
+        isChecked(replica)
+            && !findings
+                .context()
+                .isDamaged(replica.directory().resolve(LeaderEpochCheckpoint.FILE_NAME));
     logStartOffset = replica.logStartOffset();
+  }
+
+  /** Where the indexes are there and this file is not, the broker most likely lacks it too. */
+  static boolean isChecked(Replica replica) {
+    return replica.inventory().knows(EvidenceKind.LEADER_EPOCHS)
+        || replica.inventory().has(EvidenceKind.OFFSET_INDEXES);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.SpareThreads;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
@@ -14,9 +15,11 @@ import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.MissingSegment;
 import org.logdiff.analysis.finding.MissingSegmentFinding;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -98,6 +101,9 @@ final class PartitionCheckup {
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());
+      if (target.isWhole()) {
+        UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
+      }
       if (target.isWhole() && bytes.total == 0) {
         addMissingSegments(findings);
       }
@@ -129,6 +135,17 @@ final class PartitionCheckup {
                         configuration.given(),
                         isIntact && findings.listed().isEmpty()),
                     notes));
+  }
+
+  /** The kinds of evidence whose checks are left out without them. */
+  private static EvidenceKind[] checked(Replica replica) {
+    return Stream.of(
+            EvidenceKind.TRANSACTION_INDEXES,
+            EvidenceKind.PRODUCER_SNAPSHOTS,
+            EvidenceKind.LEADER_EPOCHS,
+            EvidenceKind.HIGH_WATERMARK)
+        .filter(kind -> kind != EvidenceKind.LEADER_EPOCHS || !LeaderEpochCheck.isChecked(replica))
+        .toArray(EvidenceKind[]::new);
   }
 
   private void addMissingSegments(ReplicaFindings findings) throws IOException {
@@ -233,7 +250,8 @@ final class PartitionCheckup {
         replica.segments().size(),
         replica.sizeBytes(),
         damagedBytes,
-        null);
+        null,
+        boxed(replica.remoteStartOffset()));
   }
 
   private static Long boxed(OptionalLong value) {

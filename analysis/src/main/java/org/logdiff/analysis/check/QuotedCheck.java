@@ -88,7 +88,8 @@ public record QuotedCheck(
             replica.segments(),
             replica.bytes(),
             replica.damagedBytes(),
-            replica.beyondStable()),
+            replica.beyondStable(),
+            replica.remoteStartOffset()),
         named(there.findings(), name).stream().filter(target::isAsked).toList(),
         there.findingsNotListed(),
         there.notExamined());

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -98,7 +99,9 @@ final class TransactionIndexCheck implements BatchCheck {
     open.clear();
     missing.clear();
     Path file = SegmentPath.of(replica.segments().get(segment), LogFileName.Kind.TRANSACTION_INDEX);
-    isReadable = !findings.context().isDamaged(file);
+    isReadable =
+        replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
+            && !findings.context().isDamaged(file);
     if (isReadable) {
       int number = 0;
       for (Replica.AbortedIn in : entriesByFile.getOrDefault(file, List.of())) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.cleaner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.report.NotExamined;
 
@@ -87,6 +88,8 @@ public record CleaningReport(
    *
    * @param checkpoint first dirty offset as stored; empty without an entry
    * @param activeProducers at the time of the first pass
+   * @param remoteStartOffset where the log starts if tiered storage has offsets below {@code
+   *     logStartOffset}, which is then the local one
    */
   public record CleanedReplica(
       String name,
@@ -98,7 +101,34 @@ public record CleaningReport(
       Optional<Long> checkpoint,
       int segments,
       long bytes,
-      int activeProducers) {}
+      int activeProducers,
+      OptionalLong remoteStartOffset) {
+    /** Without tiered storage. */
+    public CleanedReplica(
+        String name,
+        Path directory,
+        Optional<Integer> nodeId,
+        long logStartOffset,
+        long logEndOffset,
+        long lastStableOffset,
+        Optional<Long> checkpoint,
+        int segments,
+        long bytes,
+        int activeProducers) {
+      this(
+          name,
+          directory,
+          nodeId,
+          logStartOffset,
+          logEndOffset,
+          lastStableOffset,
+          checkpoint,
+          segments,
+          bytes,
+          activeProducers,
+          OptionalLong.empty());
+    }
+  }
 
   /** Whether anything that was asked for is missing. */
   public boolean isIncomplete() {

@@ -1,16 +1,24 @@
 package org.logdiff.analysis.evidence;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.TopicPartition;
 
 /** What the cluster's metadata says of a partition. */
 public interface ClusterWord {
-  /** No metadata was given. */
-  static ClusterWord silent(TopicConfiguration given, boolean isOnZooKeeper) {
+  /**
+   * No metadata was given.
+   *
+   * @param described by {@code kafka-topics.sh}, if that was given
+   */
+  static ClusterWord silent(
+      TopicConfiguration given, Optional<DescribedPartition> described, boolean isOnZooKeeper) {
+    Leadership leadership = Leadership.without(described);
     return new ClusterWord() {
       @Override
       public boolean isOnZooKeeper() {
@@ -29,7 +37,12 @@ public interface ClusterWord {
 
       @Override
       public List<Integer> assignedNodes() {
-        return List.of();
+        return described.map(DescribedPartition::replicas).orElse(List.of());
+      }
+
+      @Override
+      public Leadership leadership() {
+        return leadership;
       }
 
       @Override
@@ -104,9 +117,7 @@ public interface ClusterWord {
   }
 
   /** Elections and the ISR. */
-  default Leadership leadership() {
-    return Leadership.UNKNOWN;
-  }
+  Leadership leadership();
 
   /** What the brokers go by for the topic. */
   TopicConfiguration configuration();

@@ -9,6 +9,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -42,6 +44,9 @@ public final class Leadership {
   private final Function<Replica, OptionalLong> metadataEnds;
   private final Map<Integer, String> names;
 
+  /** By the last event, else by a description; empty if neither tells. */
+  private final Optional<List<Integer>> isr;
+
   /**
    * @param events of the partition, in order
    * @param metadataEnds where a broker's own copy of the metadata log ends; empty without one
@@ -53,7 +58,24 @@ public final class Leadership {
       List<PartitionEvent> events,
       Function<Replica, OptionalLong> metadataEnds,
       Map<Integer, String> names) {
+    this(
+        metadata,
+        topic,
+        events,
+        metadataEnds,
+        names,
+        events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).isr()));
+  }
+
+  private Leadership(
+      ClusterMetadataLog metadata,
+      String topic,
+      List<PartitionEvent> events,
+      Function<Replica, OptionalLong> metadataEnds,
+      Map<Integer, String> names,
+      Optional<List<Integer>> isr) {
     this.names = names;
+    this.isr = isr;
     this.metadata = metadata;
     this.topic = topic;
     this.events = events;
@@ -63,6 +85,17 @@ public final class Leadership {
   /** A broker has one name in a report: that of its directory, if one was given. */
   public String nameOf(int nodeId) {
     return names.getOrDefault(nodeId, "broker " + nodeId);
+  }
+
+  /** Without metadata: a description has the ISR of one moment, and no elections. */
+  static Leadership without(Optional<DescribedPartition> described) {
+    return new Leadership(
+        UNKNOWN.metadata,
+        "",
+        List.of(),
+        UNKNOWN.metadataEnds,
+        UNKNOWN.names,
+        described.map(DescribedPartition::isr));
   }
 
   public List<PartitionEvent> events() {
@@ -106,7 +139,12 @@ public final class Leadership {
 
   /** Whether the last state that is known has a replica in the ISR. */
   public boolean isInSync(Replica replica) {
-    return !events.isEmpty() && replica.nodeId().filter(last().isr()::contains).isPresent();
+    return isr.isPresent() && replica.nodeId().filter(isr.get()::contains).isPresent();
+  }
+
+  /** Whether it is known to be out of the ISR in that state. */
+  public boolean isOutOfSync(Replica replica) {
+    return isr.isPresent() && replica.nodeId().isPresent() && !isInSync(replica);
   }
 
   /**
@@ -123,10 +161,9 @@ public final class Leadership {
       return replica.fetched().get().wasInIsr();
     }
     if (events.isEmpty()) {
-      return replica.lastStop().wasClean().equals(Optional.of(false))
-          && longer.stream()
-              .allMatch(
-                  other -> other.highWatermark().orElse(Long.MAX_VALUE) <= replica.logEndOffset());
+      return replica.inventory().lacks(EvidenceKind.CLEAN_SHUTDOWN_MARKER)
+          && !isOutOfSync(replica)
+          && longer.stream().allMatch(other -> mayHaveKeptUp(replica, other));
     }
     // A dead broker's own copy of the metadata has it in the ISR for ever.
     if (!isInSync(replica)
@@ -139,6 +176,18 @@ public final class Leadership {
     return IntStream.range(1, events.size())
         .filter(i -> events.get(i).at().offset() >= copiedAt)
         .allMatch(i -> events.get(i - 1).isr().contains(node));
+  }
+
+  /**
+   * A description can be older than the copies. But on ZooKeeper the leader epoch rises when the
+   * controller takes a dead broker out of the ISR ({@code ZkReplicaStateMachine}, Kafka 3.9.1).
+   */
+  private boolean mayHaveKeptUp(Replica replica, Replica longer) {
+    return longer.highWatermark().orElse(Long.MAX_VALUE) <= replica.logEndOffset()
+        || (isInSync(replica)
+            && replica.inventory().has(EvidenceKind.LEADER_EPOCHS)
+            && replica.leaderEpochs().latest().equals(longer.leaderEpochs().latest())
+            && longer.cleanedTo().orElse(0) <= replica.logEndOffset());
   }
 
   /**

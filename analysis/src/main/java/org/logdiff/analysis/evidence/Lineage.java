@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.scan.Conflicts;
@@ -51,6 +52,8 @@ public final class Lineage {
   /** For each pair of replicas, the first offset at which they part. */
   private final long[][] partedAt;
 
+  private final int[] latestEpochs;
+
   /** The replica with the latest leader epoch; of several, the longest. */
   private final int newest;
 
@@ -60,6 +63,10 @@ public final class Lineage {
     this.leadership = leadership;
     replicas = survey.replicas;
     int count = replicas.size();
+    latestEpochs = new int[count];
+    for (int r = 0; r < count; r++) {
+      latestEpochs[r] = latestEpochOf(replicas.get(r));
+    }
     newest =
         IntStream.range(0, count)
             .boxed()
@@ -163,8 +170,8 @@ public final class Lineage {
                     .get(other)
                     .leaderEpochs()
                     .firstAfter(latestEpoch(r))
-                    .orElseThrow()
-                    .epoch());
+                    .map(LeaderEpochs.Entry::epoch)
+                    .orElse(latestEpoch(other)));
     return new Parting(r, other, true, offset, fate);
   }
 
@@ -231,6 +238,16 @@ public final class Lineage {
   }
 
   private int latestEpoch(int r) {
-    return replicas.get(r).leaderEpochs().latest().orElse(-1);
+    return latestEpochs[r];
+  }
+
+  /** Where the checkpoint was not copied, that of the last batch. */
+  private static int latestEpochOf(Replica replica) throws IOException {
+    return replica.inventory().knows(EvidenceKind.LEADER_EPOCHS)
+        ? replica.leaderEpochs().latest().orElse(-1)
+        : new BatchLocator()
+            .holding(replica, replica.logEndOffset() - 1)
+            .map(batch -> batch.header().partitionLeaderEpoch())
+            .orElse(-1);
   }
 }

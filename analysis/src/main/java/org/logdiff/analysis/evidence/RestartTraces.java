@@ -2,6 +2,7 @@ package org.logdiff.analysis.evidence;
 
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.scan.RecordGaps;
@@ -51,7 +52,7 @@ final class RestartTraces {
   }
 
   private boolean isLateFor(LeaderEpochs.Entry entry) {
-    return !replica.leaderEpochs().entries().isEmpty()
+    return replica.inventory().has(EvidenceKind.LEADER_EPOCHS)
         && replica.leaderEpochs().epochAt(entry.startOffset()).orElse(-1) < entry.epoch();
   }
 
@@ -63,7 +64,7 @@ final class RestartTraces {
     if (lastStop.isPresent()) {
       return lastStop.getAsLong() <= offset ? Presence.RUNNING : Presence.UNKNOWN;
     }
-    return lateEpochOffset < 0 && !replica.snapshots().isEmpty()
+    return lateEpochOffset < 0 && replica.inventory().has(EvidenceKind.PRODUCER_SNAPSHOTS)
         ? Presence.NO_TRACE
         : Presence.UNKNOWN;
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -181,11 +182,12 @@ public final class TailJudge {
         .findFirst();
   }
 
-  /** File times count only where copying has kept them: the log's is that of its last batch. */
   private static boolean isStoredLater(Replica holder) throws IOException {
     Optional<BatchLocator.Located> last =
         new BatchLocator().holding(holder, holder.logEndOffset() - 1);
-    if (last.isEmpty() || holder.highWatermark().isEmpty()) {
+    if (last.isEmpty()
+        || !holder.inventory().has(EvidenceKind.HIGH_WATERMARK)
+        || !holder.inventory().has(EvidenceKind.FILE_TIMES)) {
       return false;
     }
     DirectoryEntry log = ReadOnlyFile.describe(last.get().segment().log().path());
@@ -194,7 +196,6 @@ public final class TailJudge {
             holder.directory().resolveSibling(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()));
     return log != null
         && checkpoint != null
-        && Math.abs(log.lastModifiedMs() - last.get().header().maxTimestamp()) < CLEARLY_LATER_MS
         && checkpoint.lastModifiedMs() - log.lastModifiedMs() >= CLEARLY_LATER_MS;
   }
 }

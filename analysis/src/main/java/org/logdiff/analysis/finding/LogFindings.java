@@ -9,6 +9,7 @@ import java.util.Set;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.evidence.Offsets;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -229,7 +230,8 @@ public final class LogFindings {
                     null,
                     "consumers never get " + Offsets.text(range) + " from it")))
         .readings(
-            replica.isSegmentBase(range.last() + 1)
+            replica.inventory().has(EvidenceKind.SEGMENT_BORDERS)
+                    && replica.isSegmentBase(range.last() + 1)
                 ? List.of(
                     new Reading(
                         FindingKind.MISSING_SEGMENT, List.of("a segment was left out of the copy")),

@@ -53,7 +53,7 @@ public final class OnlyCopyFindings {
   private boolean isAway(Replica replica) {
     Leadership leadership = context.cluster().leadership();
     return leadership.events().isEmpty()
-        ? replica.logEndOffset() <= highestStart()
+        ? leadership.isOutOfSync(replica) || replica.logEndOffset() <= highestStart()
         : !leadership.isInSync(replica);
   }
 

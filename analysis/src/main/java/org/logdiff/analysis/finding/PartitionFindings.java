@@ -296,6 +296,7 @@ public final class PartitionFindings {
         survey.damagedBytes[r],
         context.lastStableOffsets()[r] < replica.logEndOffset()
             ? context.beyondStable().get(r)
-            : null);
+            : null,
+        replica.remoteStartOffset().isPresent() ? replica.remoteStartOffset().getAsLong() : null);
   }
 }

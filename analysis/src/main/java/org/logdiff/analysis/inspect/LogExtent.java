@@ -39,6 +39,16 @@ public record LogExtent(long startOffset, long endOffset) {
             Math.max(first, storedLogStart.orElse(first)), end(segments.get(segments.size() - 1))));
   }
 
+  /**
+   * Whether the log has offsets below its first segment, as with tiered storage. Retention would
+   * have raised the checkpoint, or removed the entry.
+   *
+   * @param storedLogStart of the checkpoint, if there is an entry
+   */
+  public boolean isLocal(OptionalLong storedLogStart) {
+    return storedLogStart.orElse(startOffset) < startOffset;
+  }
+
   private static long end(SegmentFiles last) throws IOException {
     try (ReadOnlyFile log = ReadOnlyFile.open(last.log().path())) {
       if (last.offsetIndex().isEmpty()) {

@@ -12,6 +12,8 @@ public enum EvidenceKind {
   HIGH_WATERMARK("replication-offset-checkpoint"),
   LOG_START_CHECKPOINT("log-start-offset-checkpoint"),
   CLEAN_SHUTDOWN_MARKER("the clean shutdown marker"),
+  /** Times of modification that are the broker's, and not those of the copying. */
+  FILE_TIMES("file times"),
 
   /** Offsets below the first local segment that tiered storage holds. */
   REMOTE_SEGMENTS("remote segments"),

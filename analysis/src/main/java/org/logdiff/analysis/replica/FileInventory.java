@@ -1,8 +1,11 @@
 package org.logdiff.analysis.replica;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.SegmentFiles;
 
 /**
@@ -11,6 +14,8 @@ import org.logdiff.format.layout.SegmentFiles;
  * Kafka 4.2.1.
  */
 final class FileInventory {
+  private static final long SAME_TIME_MS = 10_000;
+
   private FileInventory() {}
 
   static Inventory of(
@@ -47,6 +52,23 @@ final class FileInventory {
         .with(EvidenceKind.CLEANER_CHECKPOINT, entry(logDir.cleanerOffsets(), source))
         .with(EvidenceKind.HIGH_WATERMARK, entry(logDir.highWatermarks(), source))
         .with(EvidenceKind.LOG_START_CHECKPOINT, entry(logDir.logStartOffsets(), source));
+  }
+
+  /**
+   * Copying has kept them if the file with the last batch is as old as that batch. An earlier
+   * segment is asked only if its index leads to its end.
+   *
+   * @param last of the active segment
+   */
+  static boolean hasFileTimes(List<Segment> segments, LogEnd.Last last) throws IOException {
+    Segment written = segments.get(segments.size() - 1);
+    long writtenMs = last.timestampMs();
+    if (writtenMs < 0 && segments.size() > 1) {
+      written = segments.get(segments.size() - 2);
+      writtenMs = written.index().isPresent() ? LogEnd.lastOf(written).timestampMs() : -1;
+    }
+    DirectoryEntry file = writtenMs < 0 ? null : ReadOnlyFile.describe(written.log().path());
+    return file != null && Math.abs(file.lastModifiedMs() - writtenMs) < SAME_TIME_MS;
   }
 
   private static Availability entry(Optional<OffsetCheckpoint> checkpoint, ReplicaSource source) {

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.replica;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -17,8 +16,14 @@ import org.logdiff.format.index.OffsetIndexLookup;
 public final class LogEnd {
   private LogEnd() {}
 
-  static long find(List<Segment> segments) throws IOException {
-    return of(segments.get(segments.size() - 1));
+  /**
+   * @param offset after the last batch
+   * @param timestampMs of the last batch; -1 without one
+   */
+  record Last(long offset, long timestampMs) {}
+
+  static Last lastOf(Segment segment) throws IOException {
+    return last(segment.log(), segment.baseOffset(), segment.index());
   }
 
   /**
@@ -38,24 +43,31 @@ public final class LogEnd {
    */
   public static long of(ReadOnlyFile log, long baseOffset, Optional<OffsetIndexLookup> index)
       throws IOException {
+    return last(log, baseOffset, index).offset();
+  }
+
+  private static Last last(ReadOnlyFile log, long baseOffset, Optional<OffsetIndexLookup> index)
+      throws IOException {
     SegmentCursor cursor = new SegmentCursor();
     long from = lastIndexedPosition(log, index);
     if (from > 0) {
       cursor.open(log, baseOffset, from, log.sizeBytes(), baseOffset);
       if (cursor.next() == SpanKind.BATCH) {
-        return drain(cursor, cursor.nextOffset());
+        return drain(cursor, cursor.nextOffset(), cursor.maxTimestamp());
       }
     }
     cursor.open(log, baseOffset);
-    return drain(cursor, baseOffset);
+    return drain(cursor, baseOffset, -1);
   }
 
-  private static long drain(SegmentCursor cursor, long end) throws IOException {
+  private static Last drain(SegmentCursor cursor, long end, long timestampMs) throws IOException {
     long last = end;
-    while (cursor.next() != null) {
+    long lastMs = timestampMs;
+    for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
       last = Math.max(last, cursor.expectedOffset());
+      lastMs = kind == SpanKind.BATCH ? cursor.maxTimestamp() : lastMs;
     }
-    return last;
+    return new Last(last, lastMs);
   }
 
   private static long lastIndexedPosition(ReadOnlyFile log, Optional<OffsetIndexLookup> index)

@@ -136,7 +136,8 @@ public final class ReplicaOpener {
     SmallFiles files = new SmallFiles(source.name(), notes, failures);
     LogDir logDir = source.logDir();
     long firstOffset = segments.get(0).baseOffset();
-    long logEnd = LogEnd.find(segments);
+    LogEnd.Last last = LogEnd.lastOf(segments.get(segments.size() - 1));
+    long logEnd = last.offset();
     Optional<FetchedReplica> fetched = FetchedReplica.in(directory);
     if (fetched.isPresent() || logDir.fetched().isPresent()) {
       return describeFetched(
@@ -158,6 +159,7 @@ public final class ReplicaOpener {
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files);
     Inventory inventory =
         FileInventory.of(source, atStart.segments(), !snapshots.isEmpty(), epochs)
+            .with(EvidenceKind.FILE_TIMES, FileInventory.hasFileTimes(segments, last), false)
             .with(
                 EvidenceKind.REMOTE_SEGMENTS,
                 earlier.map(EarlierOffsets::remote).orElse(Availability.ABSENT));

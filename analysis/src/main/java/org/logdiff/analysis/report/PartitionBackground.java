@@ -20,6 +20,7 @@ import org.logdiff.analysis.assess.Placement;
  * @param coverage what there was to be compared
  * @param premises what the answer takes from the operator, and what it would still need
  * @param placement for logdiff's own planning; its type is not exported
+ * @param quorum of {@code __cluster_metadata-0}, each node's part in it; else empty
  */
 @SuppressWarnings("exports")
 public record PartitionBackground(
@@ -30,7 +31,8 @@ public record PartitionBackground(
     List<Impact> impacts,
     Coverage coverage,
     Premises premises,
-    Placement placement) {
+    Placement placement,
+    List<MetadataCopy> quorum) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
@@ -49,7 +51,15 @@ public record PartitionBackground(
       Coverage coverage,
       Premises premises) {
     this(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, Placement.UNKNOWN);
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        Placement.UNKNOWN,
+        List.of());
   }
 
   /** Without impacts and coverage. */
@@ -63,22 +73,35 @@ public record PartitionBackground(
 
   public PartitionBackground withImpacts(List<Impact> others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, others, coverage, premises, placement);
+        knownFindings, readers, clusterId, leaders, others, coverage, premises, placement, quorum);
   }
 
   public PartitionBackground withCoverage(Coverage other) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, other, premises, placement);
+        knownFindings, readers, clusterId, leaders, impacts, other, premises, placement, quorum);
   }
 
   public PartitionBackground withPlacement(Placement other) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, other);
+        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, other, quorum);
   }
 
   public PartitionBackground withPremises(Premises others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, others, placement);
+        knownFindings, readers, clusterId, leaders, impacts, coverage, others, placement, quorum);
+  }
+
+  public PartitionBackground withQuorum(List<MetadataCopy> copies) {
+    return new PartitionBackground(
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        placement,
+        List.copyOf(copies));
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
@@ -90,12 +113,21 @@ public record PartitionBackground(
         impacts,
         coverage,
         premises,
-        placement);
+        placement,
+        quorum);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
     return new PartitionBackground(
-        knownFindings, readers, id, List.copyOf(reigns), impacts, coverage, premises, placement);
+        knownFindings,
+        readers,
+        id,
+        List.copyOf(reigns),
+        impacts,
+        coverage,
+        premises,
+        placement,
+        quorum);
   }
 
   /** Readers and impacts of nothing but known findings are left out with them. */
@@ -116,6 +148,7 @@ public record PartitionBackground(
             .toList(),
         coverage,
         premises,
-        placement);
+        placement,
+        quorum);
   }
 }

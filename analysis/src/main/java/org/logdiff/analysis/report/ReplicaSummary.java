@@ -15,6 +15,8 @@ import java.nio.file.Path;
  * @param cleanedTo first dirty offset of cleaner-offset-checkpoint
  * @param bytes of the {@code .log} files
  * @param beyondStable what lies at or above the last stable offset; null where that is the log end
+ * @param remoteStartOffset where the log starts if tiered storage has offsets below {@code
+ *     logStartOffset}, which is then the local one
  */
 public record ReplicaSummary(
     String name,
@@ -28,4 +30,35 @@ public record ReplicaSummary(
     int segments,
     long bytes,
     long damagedBytes,
-    BeyondStable beyondStable) {}
+    BeyondStable beyondStable,
+    Long remoteStartOffset) {
+  /** Without tiered storage. */
+  public ReplicaSummary(
+      String name,
+      Path directory,
+      Integer nodeId,
+      Long logStartOffset,
+      Long logEndOffset,
+      Long highWatermark,
+      Long lastStableOffset,
+      Long cleanedTo,
+      int segments,
+      long bytes,
+      long damagedBytes,
+      BeyondStable beyondStable) {
+    this(
+        name,
+        directory,
+        nodeId,
+        logStartOffset,
+        logEndOffset,
+        highWatermark,
+        lastStableOffset,
+        cleanedTo,
+        segments,
+        bytes,
+        damagedBytes,
+        beyondStable,
+        null);
+  }
+}

@@ -57,6 +57,7 @@ public final class RequestResolver {
   private final Map<Integer, String> namesByNodeId = new HashMap<>();
   private final Set<TopicPartition> unread = new TreeSet<>();
   private FetchedCluster fetched = new FetchedCluster(List.of());
+  private boolean areAllRead;
 
   /** Of all partitions. */
   public RequestResolver(List<List<Path>> given) {
@@ -77,6 +78,7 @@ public final class RequestResolver {
     areNamedOneByOne = directories.size() <= given.size();
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
+    areAllRead = failures.isEmpty();
   }
 
   /** What cannot be done, each with what, where and what to do. */
@@ -102,7 +104,8 @@ public final class RequestResolver {
   }
 
   public GivenBrokers given() {
-    return new GivenBrokers(Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne, fetched);
+    return new GivenBrokers(
+        Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne, fetched, areAllRead);
   }
 
   /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
@@ -219,6 +222,7 @@ public final class RequestResolver {
                 .flatMap(Broker::files)
                 .flatMap(own -> own.fetched().stream())
                 .toList());
+    areAllRead &= brokers.size() == directories.size() || failures.isEmpty();
     return brokers;
   }
 

@@ -22,6 +22,7 @@ import org.logdiff.analysis.key.HashRange;
 import org.logdiff.analysis.key.KeyTable;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -178,6 +179,9 @@ public final class PartitionRiskAssessment {
               "unknown without __cluster_metadata or kafka-topics.sh --describe output (--config);"
                   + " other replicas may need more than these",
               false));
+    }
+    if (isCleaned()) {
+      UnknownEvidence.note(Stream.of(report.background().coverage())).ifPresent(notes::add);
     }
     boolean isMissing = assigned != null && assigned > bounds.size();
     PartitionReport news = report.without(options.known());

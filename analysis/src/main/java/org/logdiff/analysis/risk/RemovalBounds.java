@@ -13,6 +13,7 @@ import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.key.HashRange;
 import org.logdiff.analysis.key.KeyTable;
 import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaBounds;
@@ -113,13 +114,13 @@ final class RemovalBounds {
   }
 
   /**
-   * Whether a transaction is open whose data lies below the log start: a snapshot still has it, and
-   * no marker has ended it since.
+   * Whether a transaction may be open whose data lies below the log start: a snapshot still has it,
+   * and no marker has ended it since.
    */
   private boolean hasOlderOpen(int replica) {
     Replica log = partition.replicas().get(replica);
-    if (log.snapshots().isEmpty()) {
-      return false;
+    if (!log.inventory().has(EvidenceKind.PRODUCER_SNAPSHOTS)) {
+      return log.logStartOffset() > 0 && !log.inventory().lacks(EvidenceKind.PRODUCER_SNAPSHOTS);
     }
     Replica.SnapshotAt last = log.snapshots().get(log.snapshots().size() - 1);
     Set<Long> open = new HashSet<>();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -125,6 +126,23 @@ final class BrokerLogDirs {
     all.addAll(highWatermarks.keySet());
     all.addAll(recoveryPoints.keySet());
     return all;
+  }
+
+  /** Without the high watermarks, a log that has lost its end can look whole. */
+  Optional<NotExamined> unknownEnds() {
+    String file = OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName();
+    return listings.stream()
+        .filter(BrokerLogDirs::hasData)
+        .filter(
+            listing -> listing.brokerFiles().stream().noneMatch(entry -> entry.name().equals(file)))
+        .findFirst()
+        .map(
+            listing ->
+                new NotExamined(
+                    name,
+                    "whether its logs have lost committed records",
+                    "there is no " + file + " in " + listing.path(),
+                    false));
   }
 
   /** 0 if none is stored. */

@@ -88,6 +88,7 @@ final class BrokerStart {
             .ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
       }
     }
+    own.unknownEnds().ifPresent(notes::add);
     inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
@@ -267,7 +268,11 @@ final class BrokerStart {
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
     ShortLogs rule =
-        new ShortLogs(own, cluster.nodes().stream().filter(node -> node != own).toList(), metadata);
+        new ShortLogs(
+            own,
+            cluster.nodes().stream().filter(node -> node != own).toList(),
+            metadata,
+            request.config());
     Set<TopicPartition> partitions = new TreeSet<>();
     cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
@@ -278,7 +283,7 @@ final class BrokerStart {
     List<String> ofUnknownIsr =
         shortLogs.entrySet().stream()
             .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
-            .filter(entry -> state(entry.getKey()).isEmpty())
+            .filter(entry -> rule.roles(entry.getKey()).isEmpty())
             .map(entry -> entry.getKey().toString())
             .toList();
     if (!ofUnknownIsr.isEmpty()) {
@@ -287,7 +292,7 @@ final class BrokerStart {
               name,
               "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
               "there is no metadata that shows the ISR. Start it only if kafka-topics.sh"
-                  + " --describe shows another leader",
+                  + " --describe shows another leader; on ZooKeeper, give that output with --config",
               true));
     }
     boolean mayStartUnclean =

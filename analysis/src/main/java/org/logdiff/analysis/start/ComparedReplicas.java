@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.UnknownEvidence;
+import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -18,7 +22,8 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 
 /** Sorts what the comparison has found by whose start it concerns. No error is left out. */
-record ComparedReplicas(List<PartitionReport> partitions, ClusterMetadataLog metadata) {
+record ComparedReplicas(
+    List<PartitionReport> partitions, ClusterMetadataLog metadata, GivenConfig given) {
   private static final int PARTITIONS_NAMED = 3;
 
   /** What a broker loses, or never gets, when it returns. */
@@ -57,8 +62,36 @@ record ComparedReplicas(List<PartitionReport> partitions, ClusterMetadataLog met
                 && started.stream().noneMatch(nodeId -> concerns(partition, finding, nodeId)));
   }
 
+  /** What the comparison has left open, or had to do without. */
+  List<NotExamined> notes() {
+    return Stream.of(undetermined(), notGiven(), UnknownEvidence.note(coverage()))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Stream<Coverage> coverage() {
+    return partitions.stream()
+        .filter(partition -> !partition.topic().equals(PartitionStart.METADATA_TOPIC))
+        .map(partition -> partition.background().coverage());
+  }
+
+  private Optional<NotExamined> notGiven() {
+    long count = coverage().mapToLong(Coverage::replicasNotCompared).sum();
+    if (count == 0 && coverage().allMatch(Coverage::hasAllReplicas)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NotExamined(
+            null,
+            "the replicas on other brokers",
+            count == 0
+                ? "it is not known whether there are more replicas than these"
+                : count + " not compared; give every broker with --beside",
+            false));
+  }
+
   /** The partitions in which an error could hide. */
-  Optional<NotExamined> undetermined() {
+  private Optional<NotExamined> undetermined() {
     List<String> open =
         partitions.stream()
             .filter(partition -> partition.verdict() == Verdict.UNDETERMINED)
@@ -92,8 +125,11 @@ record ComparedReplicas(List<PartitionReport> partitions, ClusterMetadataLog met
   private List<StartReport.ReplicaError> select(BiPredicate<PartitionReport, Finding> isWanted) {
     List<StartReport.ReplicaError> selected = new ArrayList<>();
     for (PartitionReport partition : partitions) {
+      TopicPartition name = new TopicPartition(partition.topic(), partition.number());
       Optional<Integer> preferred =
-          metadata.replicas(new TopicPartition(partition.topic(), partition.number())).stream()
+          Stream.concat(
+                  metadata.replicas(name).stream(),
+                  given.described(name).stream().flatMap(now -> now.replicas().stream()))
               .findFirst();
       for (Finding finding : partition.findings()) {
         if (isWanted.test(partition, finding)) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 
@@ -73,7 +74,7 @@ final class Quorum {
             node ->
                 node.name().equals(name)
                     && hazard().isPresent()
-                    && joining(node) == StartReport.Joining.FAILS);
+                    && joining(node) == MetadataCopy.Joining.FAILS);
   }
 
   /** The log dir whose metadata the cluster will go by; empty if what is given does not tell. */
@@ -128,11 +129,11 @@ final class Quorum {
     return doubts;
   }
 
-  List<StartReport.MetadataCopy> copies() {
+  List<MetadataCopy> copies() {
     return nodes.stream()
         .map(
             node ->
-                new StartReport.MetadataCopy(
+                new MetadataCopy(
                     node.name(),
                     node.id(),
                     view(node).isEmpty() ? null : node.isIn(view(node)),
@@ -159,25 +160,33 @@ final class Quorum {
   }
 
   /** Under the worst leader that can be elected, if there is one; else under the best. */
-  private StartReport.Joining joining(QuorumNode node) {
+  private MetadataCopy.Joining joining(QuorumNode node) {
     QuorumNode leader = wrongLeader().or(this::leader).orElse(null);
     if (leader == null) {
-      return StartReport.Joining.UNKNOWN;
+      return MetadataCopy.Joining.UNKNOWN;
     }
     long kept = leader.log().divergenceOf(node.log());
     if (node == leader) {
-      return StartReport.Joining.LEADS;
+      return MetadataCopy.Joining.LEADS;
+    }
+    // The election raises the epoch by one. A broker ignores a leader of an earlier epoch than its
+    // own, and cannot call an election.
+    if (node.isOfClusterOf(leader)
+        && !node.isIn(view(leader))
+        && node.log().knownEpoch() > leader.log().knownEpoch() + 1
+        && wrongLeader().isPresent()) {
+      return MetadataCopy.Joining.HANGS;
     }
     // A node's high watermark begins at its log start, and it ends rather than truncate below.
     if (!node.isOfClusterOf(leader) || kept < node.log().startOffset()) {
-      return StartReport.Joining.FAILS;
+      return MetadataCopy.Joining.FAILS;
     }
     if (leader.log().wasBegunAfter(node.log())) {
-      return StartReport.Joining.MIXES_HISTORIES;
+      return MetadataCopy.Joining.MIXES_HISTORIES;
     }
     return kept < node.log().endOffset()
-        ? StartReport.Joining.TRUNCATES
-        : StartReport.Joining.FOLLOWS;
+        ? MetadataCopy.Joining.TRUNCATES
+        : MetadataCopy.Joining.FOLLOWS;
   }
 
   private Optional<QuorumNode> leader() {
@@ -254,7 +263,7 @@ final class Quorum {
             .filter(node -> node == leader || (voters().contains(node) && isEmptied(node)))
             .toList();
     List<String> details = new ArrayList<>();
-    for (StartReport.MetadataCopy copy : copies()) {
+    for (MetadataCopy copy : copies()) {
       QuorumNode node = nodes.get(details.size());
       details.add(copy.name() + ": " + extent(node) + "; " + copy.joining().words());
     }

@@ -25,12 +25,19 @@ final class QuorumStateFile {
     this.file = file;
   }
 
-  /** The node ids of a static quorum; none for a dynamic one, or if the file is not there. */
-  static List<Integer> voters(Path file) throws IOException, LoadFailure {
-    return ReadOnlyFile.describe(file) == null ? List.of() : new QuorumStateFile(file).read();
+  /**
+   * @param voters the node ids of a static quorum; none for a dynamic one
+   */
+  record State(int leaderEpoch, List<Integer> voters) {}
+
+  /** Of epoch 0 if the file is not there. */
+  static State read(Path file) throws IOException, LoadFailure {
+    return ReadOnlyFile.describe(file) == null
+        ? new State(0, List.of())
+        : new QuorumStateFile(file).read();
   }
 
-  private List<Integer> read() throws IOException, LoadFailure {
+  private State read() throws IOException, LoadFailure {
     List<String> lines = BrokerTexts.lines(file, Hazard.Cause.QUORUM_STATE);
     require(!lines.isEmpty(), "it is empty");
     JsonNode state;
@@ -45,11 +52,12 @@ final class QuorumStateFile {
     for (String name : List.of("leaderId", "leaderEpoch", "votedId")) {
       number(state, name);
     }
+    int epoch = (int) number(state, "leaderEpoch");
     if (version == 1) {
       require(
           KafkaUuid.parse(state.path("votedDirectoryId").asText()).isPresent(),
           "it has no valid votedDirectoryId");
-      return List.of();
+      return new State(epoch, List.of());
     }
     number(state, "appliedOffset");
     require(state.path("clusterId").isTextual(), "it has no clusterId");
@@ -58,7 +66,7 @@ final class QuorumStateFile {
     for (JsonNode voter : state.get("currentVoters")) {
       voters.add((int) number(voter, "voterId"));
     }
-    return voters;
+    return new State(epoch, voters);
   }
 
   private long number(JsonNode object, String name) throws LoadFailure {

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param voters directory ids by node id; empty ids in a static quorum, no voters if nothing says
  * @param metadataVersion the feature level; 0 if nothing says
  * @param firstMetadataVersion the one that a start loads first, from the snapshot if there is one
+ * @param storedEpoch by {@code quorum-state}; 0 without it
  */
 public record RaftLog(
     long startOffset,
@@ -31,8 +32,9 @@ public record RaftLog(
     Map<Integer, Long> epochStarts,
     Map<Integer, String> voters,
     int metadataVersion,
-    int firstMetadataVersion) {
-  static final RaftLog EMPTY = new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0);
+    int firstMetadataVersion,
+    int storedEpoch) {
+  static final RaftLog EMPTY = new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0);
 
   /** The order by which votes are granted. */
   static final Comparator<RaftLog> LATEST_LAST =
@@ -61,11 +63,17 @@ public record RaftLog(
             epochStarts,
             nodeIds.stream().collect(Collectors.toMap(id -> id, id -> "")),
             metadataVersion,
-            firstMetadataVersion);
+            firstMetadataVersion,
+            storedEpoch);
   }
 
   boolean isEmpty() {
     return endOffset == 0;
+  }
+
+  /** The latest that the node knows of. */
+  int knownEpoch() {
+    return Math.max(lastEpoch, storedEpoch);
   }
 
   boolean isDynamic() {

@@ -83,7 +83,8 @@ final class RaftStart {
     }
     readLog(snapshotOffset, end);
     Map<Integer, String> voters = new TreeMap<>(records.voters());
-    for (int voter : QuorumStateFile.voters(directory.resolve(QuorumStateFile.NAME))) {
+    QuorumStateFile.State state = QuorumStateFile.read(directory.resolve(QuorumStateFile.NAME));
+    for (int voter : state.voters()) {
       if (records.voters().isEmpty()) {
         voters.put(voter, "");
       }
@@ -102,7 +103,8 @@ final class RaftStart {
         epochStarts,
         voters,
         records.metadataVersion(),
-        records.firstMetadataVersion());
+        records.firstMetadataVersion(),
+        state.leaderEpoch());
   }
 
   /** Those that are kept, the latest last. {@code Snapshots.parse} goes by places in the name. */

@@ -52,6 +52,7 @@ public record ReplicaStarts(
           StartFindings.ofKnownFormats(
               log.map(LoadedLog::hazards).orElse(List.of()), compared.notExamined()));
       log.map(LoadedLog::raft)
+          .map(raft -> raft.orStaticVoters(given.quorumVoters()))
           .flatMap(
               raft ->
                   QuorumNode.of(
@@ -70,8 +71,8 @@ public record ReplicaStarts(
                         ofReplica ->
                             ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
     // Records of two histories differ, and the raft layer has no unclean election to blame.
-    List<Finding> findings =
-        StartFindings.of(new Quorum(nodes)).map(List::of).orElse(compared.findings());
+    Quorum quorum = new Quorum(nodes);
+    List<Finding> findings = StartFindings.of(quorum).map(List::of).orElse(compared.findings());
     List<NotExamined> notes = new ArrayList<>();
     for (int r = 0; r < hazards.size(); r++) {
       ReplicaSummary replica = compared.replicas().get(r);
@@ -96,7 +97,8 @@ public record ReplicaStarts(
                         + " brokers' own files are like that, see logdiff start before they start",
                     false))
         .forEach(notes::add);
-    return compared.judgedBy(findings, notes);
+    PartitionReport judged = compared.judgedBy(findings, notes);
+    return judged.withBackground(judged.background().withQuorum(quorum.copies()));
   }
 
   private ReplicaSource sourceOf(ReplicaSummary replica) {

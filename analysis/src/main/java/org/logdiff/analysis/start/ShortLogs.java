@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -29,9 +32,18 @@ final class ShortLogs {
   private final BrokerLogDirs own;
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
+  private final GivenConfig given;
   private final int node;
 
-  ShortLogs(BrokerLogDirs own, List<BrokerLogDirs> others, ClusterMetadataLog metadata) {
+  /** Who holds a partition and who can be elected. */
+  record Roles(List<Integer> replicas, List<Integer> isr, List<Integer> eligibleLeaderReplicas) {}
+
+  ShortLogs(
+      BrokerLogDirs own,
+      List<BrokerLogDirs> others,
+      ClusterMetadataLog metadata,
+      GivenConfig given) {
+    this.given = given;
     this.own = own;
     this.others = others;
     this.metadata = metadata;
@@ -47,11 +59,23 @@ final class ShortLogs {
         .map(PartitionHistory::last);
   }
 
+  /** A description counts only on ZooKeeper, which has no eligible leader replicas. */
+  Optional<Roles> roles(TopicPartition partition) {
+    return state(metadata, partition)
+        .map(last -> new Roles(last.replicas(), last.isr(), last.eligibleLeaderReplicas()))
+        .or(
+            () ->
+                given
+                    .described(partition)
+                    .filter(described -> metadata.isOnZooKeeper(own.meta(own.first())))
+                    .map(described -> new Roles(described.replicas(), described.isr(), List.of())));
+  }
+
   /**
    * @param log empty if the broker has no directory in use for it
    */
   Optional<Hazard> of(TopicPartition partition, Optional<LoadedLog> log) {
-    Optional<PartitionEvent> state = state(metadata, partition);
+    Optional<Roles> state = roles(partition);
     long end = log.map(LoadedLog::logEndOffset).orElse(0L);
     Path path =
         log.map(LoadedLog::directory).orElseGet(() -> own.first().resolve(partition.toString()));
@@ -104,7 +128,7 @@ final class ShortLogs {
    * The checkpoint of high watermarks can name a partition long after it has left; that of recovery
    * points is written anew when it leaves.
    */
-  private boolean isExpectedHere(TopicPartition partition, Optional<PartitionEvent> state) {
+  private boolean isExpectedHere(TopicPartition partition, Optional<Roles> state) {
     return state
         .map(last -> last.replicas().contains(node))
         .orElseGet(
@@ -118,29 +142,31 @@ final class ShortLogs {
    * Without the clean shutdown file, the controller takes a broker out of the ELR when it
    * registers.
    */
-  private boolean isElectedFirst(PartitionEvent last) {
+  private boolean isElectedFirst(Roles last) {
     return last.isr().equals(List.of(node))
         || (last.eligibleLeaderReplicas().contains(node) && own.wasClean());
   }
 
-  private Optional<String> whyItCanLead(TopicPartition partition, PartitionEvent last) {
+  private Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
     if (last.isr().contains(node) || isElectedFirst(last) || eligible(last).isEmpty()) {
       return Optional.of("by the metadata this broker can be elected");
     }
-    return metadata
-        .config(partition.topic(), "unclean.leader.election.enable", node)
-        .filter(setting -> setting.value().filter("true"::equalsIgnoreCase).isPresent())
-        .map(setting -> "unclean.leader.election.enable lets this broker be elected");
+    String topic = partition.topic();
+    return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), false)
+            .last(own.nodeId())
+            .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
+            .asBoolean()
+        ? Optional.of("unclean.leader.election.enable lets this broker be elected")
+        : Optional.empty();
   }
 
-  private List<Integer> eligible(PartitionEvent last) {
+  private List<Integer> eligible(Roles last) {
     return Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
         .filter(other -> other != node)
         .toList();
   }
 
-  private Optional<String> witness(
-      TopicPartition partition, long offset, Optional<PartitionEvent> state) {
+  private Optional<String> witness(TopicPartition partition, long offset, Optional<Roles> state) {
     for (BrokerLogDirs other : others) {
       if (other
           .inUse(partition)

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
@@ -70,44 +71,6 @@ public record StartReport(
 
   /** An error of the comparison. */
   public record ReplicaError(String partition, Finding finding, boolean isOfPreferredLeader) {}
-
-  /**
-   * One node's metadata log.
-   *
-   * @param isVoter null if nothing says
-   * @param isLatest by epoch, then log end; a log that was begun anew never is
-   * @param canBeElected null if that turns on voters that were not given
-   */
-  public record MetadataCopy(
-      String name,
-      int nodeId,
-      Boolean isVoter,
-      int lastEpoch,
-      long logStartOffset,
-      long logEndOffset,
-      boolean isLatest,
-      Boolean canBeElected,
-      Joining joining) {}
-
-  /** What becomes of a node's metadata log once the quorum has a leader. */
-  public enum Joining {
-    LEADS("can be elected"),
-    FOLLOWS("follows the leader"),
-    TRUNCATES("truncates its metadata log to follow the leader"),
-    MIXES_HISTORIES("keeps a part of its metadata log, and appends the leader's other history"),
-    FAILS("exits when it joins the leader"),
-    UNKNOWN("no leader can be elected among these");
-
-    private final String words;
-
-    Joining(String words) {
-      this.words = words;
-    }
-
-    public String words() {
-      return words;
-    }
-  }
 
   /** One of its log dirs. */
   public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}

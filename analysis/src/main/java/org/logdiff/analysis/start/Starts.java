@@ -16,6 +16,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.request.DirectoryNames;
@@ -43,7 +44,7 @@ public final class Starts {
    */
   public StartReport replay(Supplier<ComparisonReport> comparison) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
-    List<StartReport.MetadataCopy> copies = List.of();
+    List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
     List<Assessment> assessed = List.of();
     try {
@@ -57,7 +58,7 @@ public final class Starts {
       BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
       copies = cluster.quorum().copies();
       ComparedReplicas compared =
-          new ComparedReplicas(compare(cluster, comparison), cluster.metadata());
+          new ComparedReplicas(compare(cluster, comparison), cluster.metadata(), request.config());
       StartAssessments assessments =
           new StartAssessments(
               compared,
@@ -70,7 +71,7 @@ public final class Starts {
       }
       assessed = assessments.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
-      compared.undetermined().ifPresent(notes::add);
+      notes.addAll(compared.notes());
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
     }

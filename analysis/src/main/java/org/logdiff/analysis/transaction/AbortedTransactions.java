@@ -20,8 +20,15 @@ final class AbortedTransactions {
   private int currentSegment = -1;
   private int behind;
 
-  AbortedTransactions(Replica replica) {
+  /**
+   * @param ofMarkers stand in for indexes that were not copied
+   */
+  AbortedTransactions(Replica replica, List<AbortedTxn> ofMarkers) {
     Map<Long, List<AbortedTxn>> byBaseOffset = new HashMap<>();
+    for (AbortedTxn entry : ofMarkers) {
+      long base = replica.segments().get(replica.segmentOf(entry.lastOffset())).baseOffset();
+      byBaseOffset.computeIfAbsent(base, none -> new ArrayList<>()).add(entry);
+    }
     for (Replica.AbortedIn aborted : replica.abortedTransactions()) {
       LogFileName name = LogFileName.parse(aborted.file().getFileName().toString());
       byBaseOffset

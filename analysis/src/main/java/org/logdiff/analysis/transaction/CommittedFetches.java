@@ -1,10 +1,12 @@
 package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
 
@@ -25,9 +27,13 @@ final class CommittedFetches {
   /**
    * @param stable where the log stops being stable; empty if nowhere
    */
-  CommittedFetches(Replica replica, Optional<StableOffset.Place> stable, int fetchBytes) {
+  CommittedFetches(
+      Replica replica,
+      List<AbortedTxn> ofMarkers,
+      Optional<StableOffset.Place> stable,
+      int fetchBytes) {
     this.replica = replica;
-    this.aborted = new AbortedTransactions(replica);
+    this.aborted = new AbortedTransactions(replica, ofMarkers);
     this.stable = stable;
     this.fetchBytes = fetchBytes;
   }

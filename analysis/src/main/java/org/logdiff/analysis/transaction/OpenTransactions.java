@@ -46,6 +46,12 @@ final class OpenTransactions {
     }
   }
 
+  /** Where a producer's open transaction has its first data in the log; empty for none. */
+  OptionalLong firstOffsetOf(long producerId) {
+    Long first = firstOffsets.get(producerId);
+    return first == null ? OptionalLong.empty() : OptionalLong.of(first);
+  }
+
   /** First offset of the one that began first; empty if none is open. */
   OptionalLong oldest() {
     return LongStream.concat(

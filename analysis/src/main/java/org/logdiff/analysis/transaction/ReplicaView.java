@@ -1,20 +1,25 @@
 package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.index.AbortedTxn;
 
 /**
  * What consumers get from one replica as if its broker led alone, from its log and its own
  * transaction indexes (docs/semantics.md, 4). Streams; the state kept is one entry for each
- * producer with an open transaction and for each aborted transaction.
+ * producer with an open transaction and for each aborted transaction. Indexes that were not copied
+ * are taken as recovery would build them from the markers.
  *
  * <p>Where log and indexes agree, the way in which a consumer cuts the log into fetches makes no
  * difference. Where they do not, it does: what a consumer knows of aborted transactions ends with a
@@ -27,15 +32,21 @@ public final class ReplicaView {
 
   private final Replica replica;
   private final Map<Long, Long> openTransactions;
+  private final List<AbortedTxn> ofMarkers;
   private final long lastStableOffset;
   private final Optional<StableOffset.Place> stable;
   private final int fetchBytes;
   private final LongConsumer bytesRead;
 
   private ReplicaView(
-      Replica replica, OpenTransactions open, int fetchBytes, LongConsumer bytesRead)
+      Replica replica,
+      OpenTransactions open,
+      List<AbortedTxn> ofMarkers,
+      int fetchBytes,
+      LongConsumer bytesRead)
       throws IOException {
     this.replica = replica;
+    this.ofMarkers = ofMarkers;
     this.fetchBytes = fetchBytes;
     this.bytesRead = bytesRead;
     openTransactions = Map.copyOf(open.firstOffsets());
@@ -70,17 +81,33 @@ public final class ReplicaView {
   private static ReplicaView of(Replica replica, int fetchBytes, LongConsumer bytesRead)
       throws IOException {
     OpenTransactions open = new OpenTransactions(replica);
+    boolean hasIndexes = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
+    List<AbortedTxn> ofMarkers = new ArrayList<>();
     SegmentCursor batch = new SegmentCursor();
     for (Segment segment : replica.segments()) {
       batch.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
         if (kind == SpanKind.BATCH) {
-          open.add(batch, ProducerEvents.kindOf(batch));
+          ProducerEvent.Kind what = ProducerEvents.kindOf(batch);
+          OptionalLong aborted =
+              !hasIndexes && what == ProducerEvent.Kind.ABORT
+                  ? open.firstOffsetOf(batch.producerId())
+                  : OptionalLong.empty();
+          open.add(batch, what);
+          if (aborted.isPresent()) {
+            ofMarkers.add(
+                new AbortedTxn(
+                    (short) 0,
+                    batch.producerId(),
+                    aborted.getAsLong(),
+                    batch.baseOffset(),
+                    open.oldest().orElse(batch.nextOffset())));
+          }
         }
       }
       bytesRead.accept(segment.sizeBytes());
     }
-    return new ReplicaView(replica, open, fetchBytes, bytesRead);
+    return new ReplicaView(replica, open, ofMarkers, fetchBytes, bytesRead);
   }
 
   /** The end of the log: if a broker leads alone, everything it has is replicated. */
@@ -172,7 +199,8 @@ public final class ReplicaView {
 
   /** Works out, in one pass, what consumers of each isolation level would read. */
   private final class Walk {
-    private final CommittedFetches fetches = new CommittedFetches(replica, stable, fetchBytes);
+    private final CommittedFetches fetches =
+        new CommittedFetches(replica, ofMarkers, stable, fetchBytes);
     private final SpanVisitor visitor;
     private final SegmentCursor span = new SegmentCursor();
     private long nextOffset = replica.logStartOffset();
@@ -220,7 +248,8 @@ public final class ReplicaView {
 
   /** One consumer's way through the log. */
   private final class Reading {
-    private final CommittedFetches fetches = new CommittedFetches(replica, stable, fetchBytes);
+    private final CommittedFetches fetches =
+        new CommittedFetches(replica, ofMarkers, stable, fetchBytes);
     private final boolean isCommitted;
     private final Visitor visitor;
     private final long end;

@@ -1,5 +1,6 @@
 package org.logdiff.cli.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,8 @@ import org.logdiff.cli.key.KeyDisclosure;
   "since",
   "now",
   "groups",
-  "impacts"
+  "impacts",
+  "quorum"
 })
 record PartitionJson(
     String partition,
@@ -66,7 +68,8 @@ record PartitionJson(
     String since,
     String now,
     List<GroupJson> groups,
-    List<ImpactJson> impacts) {
+    List<ImpactJson> impacts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum) {
   /**
    * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
    * of that name gets the findings'.
@@ -120,7 +123,8 @@ record PartitionJson(
         since.map(TimelineEntry::statement).orElse(null),
         brief.map(Brief::now).orElse(null),
         FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
-        report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList());
+        report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
+        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList());
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

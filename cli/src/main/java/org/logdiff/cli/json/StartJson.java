@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
@@ -57,7 +58,7 @@ public record StartJson(
       boolean latest,
       Boolean electable,
       String joining) {
-    static MetadataCopyJson of(StartReport.MetadataCopy copy) {
+    static MetadataCopyJson of(MetadataCopy copy) {
       return new MetadataCopyJson(
           copy.name(),
           copy.nodeId(),

@@ -210,7 +210,8 @@ public final class Redaction {
             texts(background.premises().stated()),
             texts(background.premises().contradictions()),
             background.premises().question()),
-        background.placement());
+        background.placement(),
+        background.quorum().stream().map(copy -> copy.named(of(copy.name()))).toList());
   }
 
   /** Its names are hidden as keys are: by the renderers, with the salt. */
@@ -252,7 +253,8 @@ public final class Redaction {
         replica.segments(),
         replica.bytes(),
         replica.damagedBytes(),
-        replica.beyondStable());
+        replica.beyondStable(),
+        replica.remoteStartOffset());
   }
 
   private TouchedTransactions of(TouchedTransactions transactions) {

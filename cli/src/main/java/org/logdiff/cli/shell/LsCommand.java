@@ -88,7 +88,12 @@ final class LsCommand extends SessionCommand {
           List.of(
               replica.broker(),
               extent
-                  .map(e -> "log start " + e.startOffset() + ", log end " + e.endOffset())
+                  .map(
+                      e ->
+                          (e.isLocal(replica.storedLogStart()) ? "local log start " : "log start ")
+                              + e.startOffset()
+                              + ", log end "
+                              + e.endOffset())
                   .orElse("no segment"),
               segments(replica) + " segments"));
     }

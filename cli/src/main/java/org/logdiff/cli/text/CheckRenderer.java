@@ -155,7 +155,10 @@ public final class CheckRenderer {
       return "could not be opened";
     }
     return (replica.logEndOffset() > replica.logStartOffset()
-            ? "offsets " + replica.logStartOffset() + " to " + (replica.logEndOffset() - 1)
+            ? (replica.remoteStartOffset() == null ? "offsets " : "local offsets ")
+                + replica.logStartOffset()
+                + " to "
+                + (replica.logEndOffset() - 1)
             : "empty")
         + ", "
         + Phrases.count(replica.segments(), "segment", "segments")

@@ -106,6 +106,7 @@ public final class CleaningRenderer {
     page.paragraph(
         INDENT,
         replica.nodeId().map(id -> "node.id " + id + ", ").orElse("")
+            + (replica.remoteStartOffset().isPresent() ? "tiered storage, local " : "")
             + "log start offset "
             + replica.logStartOffset()
             + ", last stable offset "

@@ -34,9 +34,16 @@ final class ExplanationSection {
     switch (explanation.where()) {
       case BELOW_LOG_START ->
           say(
-              "It is below the log start offset, "
-                  + report.replica().orElseThrow().logStartOffset()
-                  + ": it was deleted by retention or DeleteRecords, not by compaction.");
+              report.replica().orElseThrow().remoteStartOffset().orElse(Long.MAX_VALUE)
+                      <= explanation.offset()
+                  ? "It is in tiered storage, below the local log start offset."
+                  : "It is below the log start offset, "
+                      + report
+                          .replica()
+                          .orElseThrow()
+                          .remoteStartOffset()
+                          .orElse(report.replica().orElseThrow().logStartOffset())
+                      + ": it was deleted by retention or DeleteRecords, not by compaction.");
       case BEYOND_LOG_END ->
           say(
               "The log end offset is "

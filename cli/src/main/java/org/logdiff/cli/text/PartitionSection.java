@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
@@ -53,6 +54,9 @@ final class PartitionSection {
         page.item(2, "", replica.name() + ": " + replica.directory());
       }
     }
+    for (MetadataCopy copy : partition.background().quorum()) {
+      page.item(2, "- ", QuorumLines.line(copy));
+    }
     new BeyondStableLines(page).render(partition.replicas());
     for (FindingGroup group : FindingGroup.of(partition.findings())) {
       if (group.isMany() && !showsAll) {
@@ -97,7 +101,11 @@ final class PartitionSection {
     page.heading(
         0,
         Phrases.style(partition.verdict()),
-        title(partition) + "; " + extent(partition) + ends(partition));
+        title(partition)
+            + "; "
+            + extent(partition)
+            + ends(partition)
+            + QuorumLines.inShort(partition.background().quorum()));
     new NotExaminedSection(page).renderBelow(partition.notExamined());
   }
 

@@ -71,6 +71,7 @@ final class ReplicaTable {
     if (replicas.stream().anyMatch(replica -> replica.damagedBytes() > 0)) {
       columns.add(DAMAGED);
     }
+    tiered(replicas.stream().anyMatch(replica -> replica.remoteStartOffset() != null));
   }
 
   /** With tiered storage a replica's first offset is not the start of the log. */

@@ -11,6 +11,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
@@ -268,32 +269,10 @@ public final class StartRenderer {
                 : "");
   }
 
-  private static void quorum(List<StartReport.MetadataCopy> copies, Page page) throws IOException {
+  private static void quorum(List<MetadataCopy> copies, Page page) throws IOException {
     if (copies.size() > 1) {
-      list("The metadata logs", copies.stream().map(StartRenderer::line).toList(), page);
+      list("The metadata logs", copies.stream().map(QuorumLines::line).toList(), page);
     }
-  }
-
-  private static String line(StartReport.MetadataCopy copy) {
-    boolean isVoter = Boolean.TRUE.equals(copy.isVoter());
-    String fate =
-        copy.joining() == StartReport.Joining.UNKNOWN ? "" : "; " + copy.joining().words();
-    if (isVoter && copy.joining() != StartReport.Joining.LEADS) {
-      fate =
-          (copy.canBeElected() == null
-                  ? "; whether it can be elected depends on voters that were not given"
-                  : copy.canBeElected() ? "; can be elected too" : "; cannot be elected")
-              + fate;
-    }
-    return "%s (node.id %d%s): leader epoch %d, log end offset %d%s%s"
-        .formatted(
-            copy.name(),
-            copy.nodeId(),
-            isVoter ? ", a voter" : "",
-            copy.lastEpoch(),
-            copy.logEndOffset(),
-            copy.isLatest() ? ", the latest" : "",
-            fate);
   }
 
   private static void list(String title, List<String> lines, Page page) throws IOException {

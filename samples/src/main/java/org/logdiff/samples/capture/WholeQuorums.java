@@ -131,6 +131,11 @@ public final class WholeQuorums {
     KraftNode broker = node(1, "broker");
     KraftNode controller = node(100, "controller");
     begin(List.of(broker, controller), List.of(controller), false);
+    if (latestSnapshot(broker) == null) {
+      cluster.start();
+      Waiting.until("there is a snapshot", KraftNode.WAIT_MS, () -> latestSnapshot(broker) != null);
+      stop();
+    }
 
     broker.setIdentity("cluster.id", OTHER_CLUSTER);
     expect("other-cluster-id", broker, DOES_NOT_START);
@@ -165,7 +170,8 @@ public final class WholeQuorums {
     seeTheMetadataGo(broker);
     copyMetadata(broker, controller);
     SampleStore.delete(broker.metadata()); // a broker fetches it anew
-    seeAllRecords();
+    // No quorum-state is left to name the voters.
+    seeAllRecords("--config", controller.settingsFile());
   }
 
   private void dynamicQuorum() throws Exception {
@@ -471,7 +477,22 @@ public final class WholeQuorums {
     cluster.keep();
     Path log = last(broker.metadata(), ".log");
     byte[] before = Files.readAllBytes(log);
+    boolean isSaidToHang = cluster.ask(broker).contains("\"hangs\"");
     cluster.start();
+    if (isSaidToHang) {
+      // A leader writes two records a second, and a broker that follows it has acted long before.
+      Path led = cluster.nodes.get(1).metadata().resolve("0".repeat(20) + ".log");
+      Waiting.until(
+          "the controller has led for a while",
+          KraftNode.WAIT_MS,
+          () -> Files.exists(led) && Files.size(led) > 6000);
+      if (!broker.isRunning() || !beginsWith(log, before)) {
+        throw new IllegalStateException("the broker does not hang");
+      }
+      seen("begins a new metadata log, and the broker hangs");
+      cluster.putBack();
+      return;
+    }
     Waiting.until(
         "the broker has ended, or lost its metadata log",
         KraftNode.WAIT_MS,
@@ -488,9 +509,9 @@ public final class WholeQuorums {
     }
   }
 
-  private void seeAllRecords() throws Exception {
+  private void seeAllRecords(String... options) throws Exception {
     for (KraftNode node : cluster.nodes) {
-      expect(null, node, "safe");
+      expect(null, node, "safe", options);
     }
     cluster.start();
     cluster.read();

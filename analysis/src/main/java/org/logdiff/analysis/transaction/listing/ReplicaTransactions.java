@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ReplicaView;
 
@@ -44,6 +46,12 @@ public record ReplicaTransactions(
     Recent recent = new Recent(filter, listed);
     TransactionWalk walk = new TransactionWalk(replica, view, recent::add, notes);
     Optional<Standstill> standstill = walk.run();
+    UnknownEvidence.note(
+            replica,
+            "transactions are taken from the markers alone",
+            EvidenceKind.TRANSACTION_INDEXES,
+            EvidenceKind.PRODUCER_SNAPSHOTS)
+        .ifPresent(notes::add);
     return new ReplicaTransactions(
         new ListedReplica(
             replica.name(),
