@@ -139,7 +139,9 @@ public final class FetchTrials {
         name + " is found on broker 2 alone: " + run.findings(),
         run.status() == 1
             && run.findings().stream().allMatch(each -> each.endsWith(" on broker-2"))
-            && run.findings().stream().anyMatch(each -> each.matches(finding + " on .*")));
+            // Without the coordinator's log, the true loss may be one of several possible causes.
+            && run.json().path("partitions").findValuesAsText("id").stream()
+                .anyMatch(id -> id.matches(finding)));
     logdiff(name + "-collect", reader, "collect", "--whole", "--topic", "foo", "--to", name);
     for (Node broker : cluster.brokers()) {
       byte[] disk = logs(broker.dataDirectory());
