@@ -46,6 +46,8 @@ final class CommandTree {
     add("key", "What does each replica have for this key?", KeyCommand::new);
     add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);
     add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
+    add("export", "How do I get the records out, with no broker?", ExportCommand::new);
+    add("salvage", "How do I bring a damaged or deleted partition back?", SalvageCommand::new);
     add("shell", "Can I browse the logs interactively?", ShellCommand::new);
     add("explain", "What does this finding mean?", ExplainCommand::new);
     add(

@@ -30,7 +30,8 @@ final class CommandsForShell implements CommandLineCommands {
   public Collection<String> names() {
     List<String> names = new ArrayList<>(CommandTree.names());
     names.add(1, CommandTree.COMPARISON.get(1));
-    names.removeAll(List.of(shell.name(), "collect", "fleet"));
+    // The shell has an export of its own, of the session.
+    names.removeAll(List.of(shell.name(), "collect", "fleet", "export", "salvage"));
     return names;
   }
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.batch.SpanKind;
@@ -22,7 +23,8 @@ abstract class DamageCheck implements ReplicaCheck {
   abstract boolean isOfKind(WalkedSpan span);
 
   /** Says what is wrong; file, position and fields are added. */
-  abstract FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd);
+  abstract FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd)
+      throws IOException;
 
   FindingDraft draft(FindingKind kind, String summary) {
     return findings.draft(kind, summary);
@@ -33,12 +35,12 @@ abstract class DamageCheck implements ReplicaCheck {
   }
 
   @Override
-  public final void segment(int segment) {
+  public final void segment(int segment) throws IOException {
     flush();
   }
 
   @Override
-  public final void span(WalkedSpan span) {
+  public final void span(WalkedSpan span) throws IOException {
     if (span.kind() != SpanKind.DAMAGED || !isOfKind(span)) {
       if (span.kind() == SpanKind.DAMAGED) {
         flush();
@@ -63,11 +65,11 @@ abstract class DamageCheck implements ReplicaCheck {
   }
 
   @Override
-  public final void end(ProducerReplay state) {
+  public final void end(ProducerReplay state) throws IOException {
     flush();
   }
 
-  private void flush() {
+  private void flush() throws IOException {
     if (first == null) {
       return;
     }

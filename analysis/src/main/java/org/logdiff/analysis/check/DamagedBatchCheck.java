@@ -1,5 +1,6 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.scan.TailCase;
@@ -20,7 +21,7 @@ final class DamagedBatchCheck extends DamageCheck {
   }
 
   @Override
-  FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd) {
+  FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd) throws IOException {
     String name = context().name();
     boolean isTorn =
         reachesLogEnd
@@ -32,13 +33,12 @@ final class DamagedBatchCheck extends DamageCheck {
       return draft(FindingKind.TORN_TAIL, "the last batch of " + name + " is incomplete")
           .effect("none: " + AtStart.CUTS_TORN_BATCH.words());
     }
-    FindingDraft draft =
-        draft(
-                FindingKind.DAMAGED_BATCH,
-                lengthBytes > 0
-                    ? lengthBytes + " bytes of " + name + " are damaged"
-                    : "a segment of " + name + " is truncated between two batches")
-            .effect("reads that reach the damage fail, and followers cannot copy it");
-    return draft;
+    DamagedOffsets offsets = DamagedOffsets.of(context().replica(), first, lengthBytes);
+    String summary =
+        lengthBytes > 0
+            ? lengthBytes + " bytes of " + name + " are damaged"
+            : "a segment of " + name + " is truncated between two batches";
+    return draft(FindingKind.DAMAGED_BATCH, summary + offsets.place())
+        .effect("reads that reach the damage fail, and followers cannot copy it" + offsets.wayOn());
   }
 }

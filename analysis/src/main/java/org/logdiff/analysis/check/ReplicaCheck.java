@@ -16,7 +16,7 @@ interface ReplicaCheck {
   default void undecodable(WalkedBatch batch, String trouble) {}
 
   /** A stretch that is no intact batch. */
-  default void span(WalkedSpan span) {}
+  default void span(WalkedSpan span) throws IOException {}
 
   /** The segment told last ends. */
   default void endOfSegment(ProducerReplay state) throws IOException {}

@@ -138,7 +138,9 @@ final class ReplicaWalk {
             hasHeader ? spans.baseOffset() : ProducerReplay.NONE,
             due,
             spans.position() + spans.length() == spans.file().sizeBytes());
-    checks.forEach(check -> check.span(span));
+    for (ReplicaCheck check : checks) {
+      check.span(span);
+    }
   }
 
   private void batch(int number) throws IOException {

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.cleaner.RecordCase.TombstoneRule;
 import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.segment.SegmentWriter;
 import org.logdiff.format.batch.BatchRewriter;
 import org.logdiff.format.batch.MessageSetRewriter;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -31,7 +32,8 @@ final class GroupCleaning {
   private final BatchRewriter rewriter = new BatchRewriter();
   private final MessageSetRewriter legacyRewriter = new MessageSetRewriter();
 
-  private CleanedSegmentWriter writer;
+  private SegmentWriter writer;
+  private long baseOffset;
   private SegmentTotals.Counter counter;
   private LogSegment segment;
 
@@ -51,8 +53,9 @@ final class GroupCleaning {
   }
 
   PassResult.Group clean(List<LogSegment> group) throws IOException, UncleanableLog {
-    long baseOffset = group.get(0).baseOffset();
-    writer = new CleanedSegmentWriter(output, baseOffset, rules.config().indexIntervalBytes());
+    baseOffset = group.get(0).baseOffset();
+    output.begin(baseOffset);
+    writer = new SegmentWriter(output::write, baseOffset, rules.config().indexIntervalBytes());
     List<SegmentTotals> totals = new ArrayList<>();
     for (int i = 0; i < group.size(); i++) {
       segment = group.get(i);
@@ -66,7 +69,8 @@ final class GroupCleaning {
       totals.add(counter.totals());
     }
     long lastModifiedMs = group.get(group.size() - 1).lastModifiedMs();
-    writer.end(lastModifiedMs);
+    writer.end();
+    output.end(lastModifiedMs);
     return new PassResult.Group(
         totals,
         new PassResult.WrittenSegment(
@@ -178,13 +182,7 @@ final class GroupCleaning {
         return 0;
       }
       case UNCHANGED -> {
-        writer.append(
-            batches.array(),
-            batches.at(),
-            (int) batches.length(),
-            header.lastOffset(),
-            header.maxTimestamp());
-        return batches.length();
+        return append(batches.array(), batches.at(), (int) batches.length(), header);
       }
       case EMPTIED -> {
         if (header.isLegacy()) {
@@ -192,7 +190,7 @@ final class GroupCleaning {
               batches, "a message of magic " + header.magic() + " cannot be kept without records");
         }
         rewriter.empty(header);
-        return append(rewriter.array(), rewriter.sizeBytes(), rewriter.written());
+        return append(rewriter.array(), 0, rewriter.sizeBytes(), rewriter.written());
       }
       case REWRITTEN -> {
         return header.isLegacy() && !rules.convertsLegacy()
@@ -208,7 +206,7 @@ final class GroupCleaning {
     rewriter.begin(header, horizonMs);
     forEachKept(row, rewriter::add);
     rewriter.finish();
-    return append(rewriter.array(), rewriter.sizeBytes(), rewriter.written());
+    return append(rewriter.array(), 0, rewriter.sizeBytes(), rewriter.written());
   }
 
   private long rewriteLegacy(RecordBatchHeader header, BatchCase row)
@@ -216,7 +214,7 @@ final class GroupCleaning {
     legacyRewriter.begin(header);
     forEachKept(row, legacyRewriter::add);
     legacyRewriter.finish();
-    return append(legacyRewriter.array(), legacyRewriter.sizeBytes(), legacyRewriter.written());
+    return append(legacyRewriter.array(), 0, legacyRewriter.sizeBytes(), legacyRewriter.written());
   }
 
   private void forEachKept(BatchCase row, Consumer<RecordCursor> rewriting) {
@@ -228,9 +226,16 @@ final class GroupCleaning {
     }
   }
 
-  private long append(byte[] array, int sizeBytes, RecordBatchHeader written)
+  private long append(byte[] array, int at, int sizeBytes, RecordBatchHeader written)
       throws IOException, UncleanableLog {
-    writer.append(array, 0, sizeBytes, written.lastOffset(), written.maxTimestamp());
+    if (!writer.fits(sizeBytes, written.lastOffset())) {
+      throw new UncleanableLog(
+          "the segment that begins at "
+              + baseOffset
+              + " would overflow at offset "
+              + written.lastOffset());
+    }
+    writer.append(array, at, sizeBytes, written.lastOffset(), written.maxTimestamp());
     return sizeBytes;
   }
 

@@ -69,7 +69,7 @@ public final class KeyFilter {
             || pattern.matcher(MessageText.of(reading.key().orElseThrow(), true)).find();
   }
 
-  boolean matches(byte[] array, int at, int length) {
+  public boolean matches(byte[] array, int at, int length) {
     return length >= 0 && test.test(Bytes.copyOf(array, at, length));
   }
 }

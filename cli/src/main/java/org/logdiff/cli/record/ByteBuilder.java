@@ -55,6 +55,10 @@ public final class ByteBuilder {
     return this;
   }
 
+  byte[] toArray() {
+    return Arrays.copyOf(bytes, length);
+  }
+
   /** Writes all, and is empty afterwards. */
   public void moveTo(OutputStream out) throws IOException {
     out.write(bytes, 0, length);

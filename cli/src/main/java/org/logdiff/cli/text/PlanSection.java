@@ -59,6 +59,23 @@ final class PlanSection {
     page.blank();
   }
 
+  /** Steps that belong to no plan, in full. */
+  void render(List<Advice> steps) throws IOException {
+    if (steps.isEmpty()) {
+      return;
+    }
+    page.blank();
+    page.heading(INDENT, Style.STRONG, "What to do");
+    variables(PlanWords.variables(steps));
+    int number = 1;
+    for (Advice step : steps) {
+      String lead = number++ + ". ";
+      page.blank();
+      page.item(INDENT, lead, step.title() + ".");
+      instructions(step, INDENT + lead.length());
+    }
+  }
+
   /** Minor steps come last. They are shown only for warnings that have no others. */
   private static List<Plan.Step> onScreen(Plan plan) {
     List<Plan.Step> main =

@@ -33,7 +33,13 @@ public enum PublishedSchema {
   FLEET("logdiff-fleet-1.schema.json"),
   KEY("logdiff-key-1.schema.json"),
   PAGES("logdiff-pages-1.schema.json"),
-  VERIFICATION("logdiff-verification-1.schema.json");
+  VERIFICATION("logdiff-verification-1.schema.json"),
+  /** A line of what {@code export} writes. */
+  RECORD("logdiff-record-1.schema.json"),
+  /** What {@code export} reports. */
+  EXPORT("logdiff-export-1.schema.json"),
+  /** What {@code salvage} reports. */
+  SALVAGE("logdiff-salvage-1.schema.json");
 
   private final String fileName;
 

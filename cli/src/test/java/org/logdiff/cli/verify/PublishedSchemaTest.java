@@ -251,6 +251,35 @@ class PublishedSchemaTest {
   }
 
   @Test
+  void whatExportAndSalvageWriteFollowsItsSchema() throws IOException {
+    Path logDir =
+        Samples.named("stuck-lso-tv2-killed").copyTo(temporary.resolve("copy")).broker("kafka2");
+    new Mutation.AppendCopy("foo-0/" + "0".repeat(20) + ".log", 0, 30).apply(logDir);
+    Path records = temporary.resolve("records");
+    run("export", logDir.toString(), "-p", "foo-0", "--skip-open", "--out", records.toString());
+    assertEquals(
+        List.of(),
+        closed(PublishedSchema.RECORD)
+            .validate(MAPPER.readTree(Files.readAllLines(records).get(0))));
+    for (PublishedSchema schema : List.of(PublishedSchema.EXPORT, PublishedSchema.SALVAGE)) {
+      String command = schema == PublishedSchema.EXPORT ? "export" : "salvage";
+      JsonNode report =
+          MAPPER.readTree(
+              run(
+                  command,
+                  logDir.toString(),
+                  "-p",
+                  "foo-0",
+                  "--out",
+                  temporary + "/" + command,
+                  "--json",
+                  "-"));
+      assertEquals(1, report.required("holes").size());
+      assertEquals(List.of(), closed(schema).validate(report));
+    }
+  }
+
+  @Test
   void rowsOfAFleetFollowTheirSchema() throws IOException {
     Samples.named("lost-tombstone").copyTo(temporary.resolve("fleet"));
     Files.createDirectory(temporary.resolve("fleet/empty"));

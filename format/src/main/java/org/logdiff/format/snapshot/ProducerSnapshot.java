@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.logdiff.format.DamageKind;
@@ -84,6 +85,25 @@ public record ProducerSnapshot(short version, long crc, List<ProducerEntry> prod
    */
   public static Decoded<ProducerSnapshot> read(Path path) throws IOException {
     return WholeFile.decode(path, LIMIT_BYTES, ProducerSnapshot::decode);
+  }
+
+  /** The bytes of a file with these entries. */
+  public static byte[] encode(Collection<ProducerEntry> entries) {
+    ByteBuffer file = ByteBuffer.allocate(Math.toIntExact(sizeBytes(entries.size())));
+    file.putShort(VERSION).putInt(0).putInt(entries.size());
+    for (ProducerEntry entry : entries) {
+      file.putLong(entry.producerId())
+          .putShort(entry.epoch())
+          .putInt(entry.lastSequence())
+          .putLong(entry.lastOffset())
+          .putInt(entry.offsetDelta())
+          .putLong(entry.timestamp())
+          .putInt(entry.coordinatorEpoch())
+          .putLong(entry.currentTxnFirstOffset());
+    }
+    CRC32C crc = new CRC32C();
+    crc.update(file.array(), ENTRY_COUNT_POSITION, file.capacity() - ENTRY_COUNT_POSITION);
+    return file.putInt(CRC_POSITION, (int) crc.getValue()).array();
   }
 
   /** Bytes of a file with so many entries. */

@@ -28,6 +28,8 @@ final class Programs {
   /** Of one segment. */
   static final String INSPECT = "logdiff inspect --json";
 
+  static final String EXPORT = "logdiff export";
+
   static final String INSPECT_DUMP = "Kafka's dump --print-data-log";
 
   private final Path root;
@@ -76,6 +78,7 @@ final class Programs {
     return List.of(
         logdiff(INSPECT, "inspect", "--json", "-", "--show-keys", "--show-values", log.toString()),
         logdiff("logdiff inspect --tail 1", "inspect", "--tail", "1", log.toString()),
+        logdiff(EXPORT, "export", "--isolation", "read_uncommitted", log.toString()),
         dump(INSPECT_DUMP, List.of(log), "--print-data-log"));
   }
 

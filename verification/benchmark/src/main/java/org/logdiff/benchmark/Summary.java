@@ -37,7 +37,14 @@ final class Summary {
         "cores' gain",
         "dump to check",
         "peak MiB");
-    header(shown, "shape", "GiB", "inspect --json, s", "dump to inspect", "peak MiB");
+    header(
+        shown,
+        "shape",
+        "GiB",
+        "inspect --json, s",
+        "dump to inspect",
+        "dump to export",
+        "peak MiB");
   }
 
   private static void header(StringBuilder table, String... columns) {
@@ -95,6 +102,7 @@ final class Summary {
         bytes / GIB,
         wall,
         wall(results, Programs.INSPECT_DUMP) / wall,
+        wall(results, Programs.INSPECT_DUMP) / wall(results, Programs.EXPORT),
         peakMib(results, Programs.INSPECT));
   }
 

@@ -44,6 +44,15 @@ public final class KafkaTools {
     return tool("kafka-topics").and("--describe", "--topic " + Shell.word(pattern(topics)));
   }
 
+  Command create(String topic) {
+    return tool("kafka-topics").and("--create", "--topic " + Shell.word(topic));
+  }
+
+  /** Up to Kafka 4.1 this tool knows its properties as --producer.config only. */
+  Command consoleProducer() {
+    return tool("kafka-console-producer", "--producer.config");
+  }
+
   private static String pattern(Collection<String> names) {
     return names.stream()
         .map(name -> name.replaceAll("[^\\w-]", "\\\\$0"))

@@ -65,9 +65,14 @@ public final class PlanWords {
 
   /** By name, what the shell variables in a plan's commands stand for. */
   public static Map<String, String> variables(Plan plan) {
+    return variables(plan.actionsAndAlternatives().stream().map(action -> of(action)).toList());
+  }
+
+  /** The same for any advice. */
+  public static Map<String, String> variables(List<Advice> steps) {
     List<String> commands =
-        plan.actionsAndAlternatives().stream()
-            .flatMap(action -> of(action).instructions().stream())
+        steps.stream()
+            .flatMap(advice -> advice.instructions().stream())
             .flatMap(instruction -> instruction.commands().stream())
             .map(Command::text)
             .toList();

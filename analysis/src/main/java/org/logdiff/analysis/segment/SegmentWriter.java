@@ -1,4 +1,4 @@
-package org.logdiff.analysis.cleaner;
+package org.logdiff.analysis.segment;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,17 +9,17 @@ import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogFileName;
 
 /**
- * Writes one cleaned segment with its indexes: an entry in both once more than {@code
- * index.interval.bytes} have been written since the last, before the batch that comes then; the
- * time index has the largest timestamp so far, if it has grown, and once more at the end.
+ * Writes one segment with its indexes: an entry in both once more than {@code index.interval.bytes}
+ * have been written since the last, before the batch that comes then; the time index has the
+ * largest timestamp so far, if it has grown, and once more at the end.
  *
  * <p>Source: {@code LogSegment.append}, {@code onBecomeInactiveSegment}, {@code
  * TimeIndex.maybeAppend}, Kafka 4.4.0; the same in 4.2.1 and 3.9.1.
  */
-final class CleanedSegmentWriter {
+public final class SegmentWriter {
   private static final long NO_TIMESTAMP = -1;
 
-  private final CleanedOutput out;
+  private final Output out;
   private final long baseOffset;
   private final int indexIntervalBytes;
   private long position;
@@ -31,20 +31,26 @@ final class CleanedSegmentWriter {
   private int timeEntries;
   private int transactionEntries;
 
-  CleanedSegmentWriter(CleanedOutput out, long baseOffset, int indexIntervalBytes)
-      throws IOException {
+  /** Appends to one of the segment's files. */
+  public interface Output {
+    void write(LogFileName.Kind file, byte[] bytes, int at, int length) throws IOException;
+  }
+
+  public SegmentWriter(Output out, long baseOffset, int indexIntervalBytes) {
     this.out = out;
     this.baseOffset = baseOffset;
     this.indexIntervalBytes = indexIntervalBytes;
-    out.begin(baseOffset);
   }
 
-  void append(byte[] batch, int at, int sizeBytes, long lastOffset, long maxTimestamp)
-      throws IOException, UncleanableLog {
-    if (lastOffset - baseOffset > Integer.MAX_VALUE || position + sizeBytes > Integer.MAX_VALUE) {
-      throw new UncleanableLog(
-          "the segment that begins at " + baseOffset + " would overflow at offset " + lastOffset);
-    }
+  /** Whether the indexes can hold the offset and the position of a further batch. */
+  public boolean fits(int sizeBytes, long lastOffset) {
+    return lastOffset - baseOffset <= Integer.MAX_VALUE
+        && position + sizeBytes <= Integer.MAX_VALUE;
+  }
+
+  /** Of a batch that {@link #fits}. */
+  public void append(byte[] batch, int at, int sizeBytes, long lastOffset, long maxTimestamp)
+      throws IOException {
     if (maxTimestamp > largestTimestamp) {
       largestTimestamp = maxTimestamp;
       offsetOfLargest = lastOffset;
@@ -62,7 +68,7 @@ final class CleanedSegmentWriter {
     bytesSinceEntry += sizeBytes;
   }
 
-  void append(AbortedTxn aborted) throws IOException {
+  public void append(AbortedTxn aborted) throws IOException {
     ByteBuffer entry = ByteBuffer.allocate(TransactionIndex.ENTRY_SIZE_BYTES);
     entry
         .putShort(TransactionIndex.VERSION)
@@ -74,9 +80,8 @@ final class CleanedSegmentWriter {
     transactionEntries++;
   }
 
-  void end(long lastModifiedMs) throws IOException {
+  public void end() throws IOException {
     timeEntry();
-    out.end(lastModifiedMs);
   }
 
   private void timeEntry() throws IOException {
@@ -89,19 +94,19 @@ final class CleanedSegmentWriter {
     }
   }
 
-  long sizeBytes() {
+  public long sizeBytes() {
     return position;
   }
 
-  int offsetEntries() {
+  public int offsetEntries() {
     return offsetEntries;
   }
 
-  int timeEntries() {
+  public int timeEntries() {
     return timeEntries;
   }
 
-  int transactionEntries() {
+  public int transactionEntries() {
     return transactionEntries;
   }
 }

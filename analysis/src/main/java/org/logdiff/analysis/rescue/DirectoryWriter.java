@@ -1,0 +1,309 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.cleaner.CleanedOutput;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.segment.SegmentWriter;
+import org.logdiff.analysis.segment.StateFiles;
+import org.logdiff.analysis.segment.WrittenBatches;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.index.TransactionIndex;
+import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.snapshot.ProducerEntry;
+import org.logdiff.format.snapshot.ProducerSnapshot;
+
+/** Writes a draft as a partition directory, with segments that begin where the old ones did. */
+final class DirectoryWriter {
+
+  /** So many producers are kept before those go that a broker would have let expire. */
+  private static final int KEPT_PRODUCERS = 100_000;
+
+  private final Draft draft;
+  private final Replica replica;
+  private final boolean resetsEpochs;
+  private final CleanedOutput files;
+  private final long nowMs;
+  private final int indexIntervalBytes;
+  private final long producerExpirationMs;
+  private final RecordCursor records = new RecordCursor();
+  private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>(16, 0.75f, true);
+  private final NavigableSet<Long> openFirstOffsets = new TreeSet<>();
+  private final List<LeaderEpochs.Entry> epochs = new ArrayList<>();
+  private SegmentWriter segment;
+  private long segmentBaseOffset;
+  private boolean fitsCheckpoint = true;
+
+  /** Whether the last piece was a batch of the replica's own, so that its range goes on. */
+  private boolean isKeeping;
+
+  final OffsetRanges kept = OffsetRanges.firstOf(Integer.MAX_VALUE);
+  final Map<String, OffsetRanges> filled = new LinkedHashMap<>();
+  final List<Long> repairedMarkers = new ArrayList<>();
+  long keptBatches;
+  long keptRecords;
+  long filledRecords;
+  long resetEpochs;
+  long endOffset;
+
+  /**
+   * @param resetsEpochs whether it is for a topic that was created again, whose epochs begin at 0
+   * @param nowMs the files' time, by which retention goes where records have no timestamps
+   */
+  DirectoryWriter(Draft draft, boolean resetsEpochs, CleanedOutput files, long nowMs) {
+    this.draft = draft;
+    this.resetsEpochs = resetsEpochs;
+    this.files = files;
+    this.nowMs = nowMs;
+    replica = draft.given.replica();
+    indexIntervalBytes = (int) draft.given.config().longValue(ConfigKey.INDEX_INTERVAL_BYTES);
+    producerExpirationMs = draft.given.config().longValue(ConfigKey.PRODUCER_ID_EXPIRATION_MS);
+  }
+
+  void write(SalvageOutput output, Optional<KafkaUuid> topicId) throws IOException {
+    roll(replica.segments().get(0).baseOffset());
+    endOffset = segmentBaseOffset;
+    Deque<RestoredMarker> markers = new ArrayDeque<>(draft.markers.restored().values());
+    Piece.Source log = draft.walk();
+    for (Piece piece = log.next(); piece != null; piece = log.next()) {
+      if (piece instanceof Batch batch) {
+        while (!markers.isEmpty() && markers.peek().offset() < batch.firstOffset()) {
+          append(markers.poll());
+        }
+        count(batch);
+        append(batch, draft.epochs.repaired().get(batch.firstOffset()));
+      } else {
+        isKeeping &= piece.lastOffset() < piece.firstOffset();
+      }
+    }
+    for (RestoredMarker marker : markers) {
+      append(marker);
+    }
+    endLog();
+    output.write(LeaderEpochCheckpoint.FILE_NAME, StateFiles.leaderEpochs(leaderEpochs()));
+    // Without a snapshot, a broker that was shut down cleanly takes no transaction for open
+    // (UnifiedLog.rebuildProducerState).
+    output.write(
+        LogFileName.of(LogFileName.Kind.PRODUCER_SNAPSHOT, endOffset).toString(),
+        ProducerSnapshot.encode(producers.values()));
+    if (topicId.isPresent()) {
+      output.write(PartitionMetadata.FILE_NAME, StateFiles.partitionMetadata(topicId.get()));
+    }
+  }
+
+  /**
+   * Lost offsets at the end must not be given out again. An empty batch takes up the last of them,
+   * since consumers and followers get to the log end only by a batch.
+   */
+  private void endLog() throws IOException {
+    if (endOffset < draft.endOffset) {
+      appendMade(WrittenBatches.empty(draft.endOffset - 1));
+    }
+    long activeBase = replica.segments().get(replica.segments().size() - 1).baseOffset();
+    if (activeBase >= endOffset && activeBase > segmentBaseOffset) {
+      roll(activeBase);
+      endOffset = activeBase;
+    }
+    endSegment();
+  }
+
+  boolean isOpen(long producerId) {
+    ProducerEntry entry = producers.get(producerId);
+    return entry != null && entry.hasOpenTransaction();
+  }
+
+  private void count(Batch batch) {
+    boolean wasKeeping = isKeeping;
+    isKeeping = batch.filledFrom == null && !batch.isRepaired;
+    long data = batch.header.isControl() ? 0 : batch.header.recordsCount();
+    if (batch.filledFrom != null) {
+      filled
+          .computeIfAbsent(batch.filledFrom, name -> OffsetRanges.firstOf(Integer.MAX_VALUE))
+          .add(batch.firstOffset(), batch.lastOffset());
+      filledRecords += data;
+    } else if (batch.isRepaired) {
+      repairedMarkers.add(batch.firstOffset());
+    } else {
+      kept.add(wasKeeping ? kept.last(kept.count() - 1) : batch.firstOffset(), batch.lastOffset());
+      keptBatches++;
+      keptRecords += data;
+    }
+  }
+
+  private void append(RestoredMarker marker) throws IOException {
+    appendMade(
+        WrittenBatches.marker(
+            marker.offset(),
+            marker.producerId(),
+            marker.producerEpoch(),
+            marker.coordinatorEpoch(),
+            marker.timestampMs(),
+            marker.isCommit() ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT));
+  }
+
+  private void appendMade(byte[] bytes) throws IOException {
+    Batch batch = Batch.of(bytes, false);
+    int before = epochs.isEmpty() ? 0 : epochs.get(epochs.size() - 1).epoch();
+    OptionalInt stored = replica.leaderEpochs().epochAt(batch.firstOffset());
+    append(batch, fitsCheckpoint ? stored.orElse(before) : before);
+  }
+
+  /**
+   * @param rightEpoch null if the batch has it
+   */
+  private void append(Batch batch, Integer rightEpoch) throws IOException {
+    RecordBatchHeader header = batch.header;
+    long oldBase = replica.segments().get(replica.segmentOf(header.baseOffset())).baseOffset();
+    if (oldBase > segmentBaseOffset && oldBase >= endOffset) {
+      roll(oldBase);
+    }
+    if (!segment.fits(header.sizeBytes(), header.lastOffset())) {
+      roll(header.baseOffset());
+    }
+    byte[] array = batch.array;
+    int at = batch.at;
+    if (!header.isLegacy()) {
+      int epoch = rightEpoch == null ? header.partitionLeaderEpoch() : rightEpoch;
+      if (resetsEpochs && epoch > 0) {
+        epoch = 0;
+        resetEpochs++;
+      }
+      if (epoch != header.partitionLeaderEpoch()) {
+        array = Arrays.copyOfRange(array, at, at + header.sizeBytes());
+        at = 0;
+        ByteBuffer.wrap(array).putInt(RecordBatchHeader.PARTITION_LEADER_EPOCH_POSITION, epoch);
+      }
+      noteEpoch(epoch, header.baseOffset());
+    }
+    segment.append(array, at, header.sizeBytes(), header.lastOffset(), header.maxTimestamp());
+    endOffset = header.nextOffset();
+    if (header.hasProducerId()) {
+      noteProducer(batch);
+    }
+  }
+
+  private void roll(long baseOffset) throws IOException {
+    if (segment != null) {
+      endSegment();
+    }
+    files.begin(baseOffset);
+    segment = new SegmentWriter(files::write, baseOffset, indexIntervalBytes);
+    segmentBaseOffset = baseOffset;
+  }
+
+  private void endSegment() throws IOException {
+    segment.end();
+    files.end(nowMs);
+  }
+
+  /** As {@code LeaderEpochFileCache.assign}: an epoch drops those that are not below it. */
+  private void noteEpoch(int epoch, long offset) {
+    if (epoch < 0) {
+      return;
+    }
+    fitsCheckpoint &= replica.leaderEpochs().allows(epoch, offset);
+    if (epochs.isEmpty() || epochs.get(epochs.size() - 1).epoch() != epoch) {
+      epochs.removeIf(entry -> entry.epoch() >= epoch);
+      epochs.add(new LeaderEpochs.Entry(epoch, offset));
+    }
+  }
+
+  /**
+   * The old checkpoint knows epochs whose first batches are compacted away, or in remote storage.
+   */
+  private List<LeaderEpochs.Entry> leaderEpochs() {
+    return resetsEpochs || !fitsCheckpoint
+        ? epochs
+        : replica.leaderEpochs().entries().stream()
+            .filter(entry -> entry.startOffset() <= endOffset)
+            .toList();
+  }
+
+  /** Source: {@code ProducerAppendInfo}, {@code ProducerStateManager.lastStableOffset}, 4.4.0. */
+  private void noteProducer(Batch batch) throws IOException {
+    RecordBatchHeader header = batch.header;
+    long id = header.producerId();
+    ProducerEntry old =
+        producers.getOrDefault(id, new ProducerEntry(id, (short) -1, -1, -1, 0, -1, -1, -1));
+    if (!header.isControl()) {
+      long first = old.currentTxnFirstOffset();
+      if (first < 0 && header.isTransactional()) {
+        first = header.baseOffset();
+        openFirstOffsets.add(first);
+      }
+      producers.put(
+          id,
+          new ProducerEntry(
+              id,
+              header.producerEpoch(),
+              header.lastSequence(),
+              header.lastOffset(),
+              header.lastOffsetDelta(),
+              header.maxTimestamp(),
+              old.coordinatorEpoch(),
+              first));
+      expireProducers(header.maxTimestamp());
+      return;
+    }
+    Optional<ControlRecord> marker = batch.marker(records);
+    if (marker.isEmpty()) {
+      return;
+    }
+    if (openFirstOffsets.remove(old.currentTxnFirstOffset())
+        && marker.get().type() == ControlRecord.Type.ABORT) {
+      segment.append(
+          new AbortedTxn(
+              TransactionIndex.VERSION,
+              id,
+              old.currentTxnFirstOffset(),
+              header.baseOffset(),
+              openFirstOffsets.isEmpty() ? header.nextOffset() : openFirstOffsets.first()));
+    }
+    boolean isSameEpoch = header.producerEpoch() == old.epoch();
+    producers.put(
+        id,
+        new ProducerEntry(
+            id,
+            header.producerEpoch(),
+            isSameEpoch ? old.lastSequence() : -1,
+            isSameEpoch ? old.lastOffset() : -1,
+            isSameEpoch ? old.offsetDelta() : 0,
+            header.maxTimestamp(),
+            marker.get().coordinatorEpoch().orElse(-1),
+            -1));
+  }
+
+  private void expireProducers(long atMs) {
+    Iterator<ProducerEntry> oldestFirst = producers.values().iterator();
+    while (producers.size() > KEPT_PRODUCERS && oldestFirst.hasNext()) {
+      ProducerEntry entry = oldestFirst.next();
+      if (atMs - entry.timestamp() < producerExpirationMs) {
+        return;
+      }
+      if (!entry.hasOpenTransaction()) {
+        oldestFirst.remove();
+      }
+    }
+  }
+}

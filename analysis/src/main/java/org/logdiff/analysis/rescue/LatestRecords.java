@@ -1,0 +1,69 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import org.logdiff.analysis.key.LatestOffsets;
+import org.logdiff.analysis.key.PagePool;
+import org.logdiff.format.batch.RecordCursor;
+
+/** The latest record of each key, off the heap as in {@link LatestOffsets}. */
+final class LatestRecords implements AutoCloseable {
+  static final long NONE = LatestOffsets.NONE;
+
+  private final LatestOffsets table = new LatestOffsets(new PagePool(Long.MAX_VALUE));
+
+  /** Told records that have a key. */
+  interface Visitor {
+    void record(RecordCursor record) throws IOException;
+  }
+
+  /** Of the committed records of a log. */
+  static LatestRecords of(Piece.Source log, Outcomes outcomes, long logStartOffset)
+      throws IOException {
+    LatestRecords latest = new LatestRecords();
+    eachCommitted(log, outcomes, logStartOffset, latest::put);
+    return latest;
+  }
+
+  static void eachCommitted(
+      Piece.Source log, Outcomes outcomes, long logStartOffset, Visitor visitor)
+      throws IOException {
+    RecordCursor records = new RecordCursor();
+    for (Piece piece = log.next(); piece != null; piece = log.next()) {
+      if (piece instanceof Batch batch
+          && !batch.header.isControl()
+          && outcomes.of(batch.header) == Outcome.COMMITTED
+          && records.open(batch.array, batch.at)) {
+        while (records.next()) {
+          if (records.hasKey() && records.offset() >= logStartOffset) {
+            visitor.record(records);
+          }
+        }
+      }
+    }
+  }
+
+  void put(RecordCursor record) {
+    long packed = record.offset() << 1 | (record.hasValue() ? 1 : 0);
+    table.put(record.array(), record.keyAt(), record.keyLength(), packed);
+  }
+
+  /** Of the latest record with the same key; {@link #NONE} without one. */
+  long offsetOf(RecordCursor record) {
+    return packed(record) >> 1;
+  }
+
+  /** Whether the latest record with the same key is there, and is no tombstone. */
+  boolean hasValue(RecordCursor record) {
+    long packed = packed(record);
+    return packed != NONE && (packed & 1) == 1;
+  }
+
+  private long packed(RecordCursor record) {
+    return table.latest(record.array(), record.keyAt(), record.keyLength());
+  }
+
+  @Override
+  public void close() {
+    table.close();
+  }
+}

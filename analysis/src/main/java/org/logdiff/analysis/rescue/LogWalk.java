@@ -1,0 +1,297 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.Damage;
+import org.logdiff.format.FormatLimits;
+import org.logdiff.format.batch.Compression;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+
+/**
+ * Walks one replica from batch to batch, also past damage, and gives what lies between two of them
+ * as one {@link Hole}. Offsets that compaction can have removed are no hole.
+ */
+final class LogWalk implements Piece.Source {
+  private static final int NAMED_GAPS = 3;
+  private static final long PROGRESS_BYTES = 8 << 20;
+
+  private final GivenReplica given;
+  private final List<Segment> segments;
+  private final boolean decodesRecords;
+  private final SegmentCursor spans = new SegmentCursor();
+  private final RecordCursor records = new RecordCursor();
+  private final List<OffsetRange> gapsBetweenSegments = new ArrayList<>();
+  private int segment = -1;
+  private boolean isOpen;
+  private long dueOffset;
+  private long bytesBefore;
+  private long toldBytes;
+  private Piece pending;
+  private Trouble trouble;
+
+  /** The spans since the last batch. */
+  private static final class Trouble {
+    Hole.Kind kind;
+    Segment segment;
+    long position;
+    long lengthBytes;
+    String why;
+    int spans;
+    boolean mayHoldMarker;
+    DamagedBytes first;
+  }
+
+  /**
+   * @param decodesRecords whether a batch whose records cannot be decoded is a hole too
+   */
+  LogWalk(GivenReplica given, boolean decodesRecords) {
+    this.given = given;
+    this.decodesRecords = decodesRecords;
+    segments = given.replica().segments();
+    dueOffset = segments.get(0).baseOffset();
+  }
+
+  /** Leaves out the segments before that of an offset, unless it has reached them. */
+  LogWalk skipTo(long offset) {
+    int wanted = given.replica().segmentOf(offset);
+    if (wanted > segment + 1) {
+      segment = wanted - 1;
+      isOpen = false;
+      pending = null;
+      trouble = null;
+      dueOffset = segments.get(wanted).baseOffset();
+      bytesBefore = segments.subList(0, segment).stream().mapToLong(Segment::sizeBytes).sum();
+    }
+    return this;
+  }
+
+  /** Of the last batch, in its file. */
+  long position() {
+    return spans.position();
+  }
+
+  /** Of the gaps passed so far, if nothing says whether compaction or a lost segment made them. */
+  Optional<NotExamined> doubtAboutGaps() {
+    if (gapsBetweenSegments.isEmpty()
+        || given.replica().cleanedTo().isPresent()
+        || given.config().isCompacted()) {
+      return Optional.empty();
+    }
+    List<String> gaps =
+        gapsBetweenSegments.stream().map(gap -> gap.first() + "-" + gap.last()).toList();
+    return Optional.of(
+        new NotExamined(
+            null,
+            "offsets " + Words.some(gaps, NAMED_GAPS),
+            "no segment has them. That is normal in a compacted topic; in any other, segments are"
+                + " missing",
+            false));
+  }
+
+  @Override
+  public Piece next() throws IOException {
+    if (pending != null) {
+      Piece next = pending;
+      pending = null;
+      return next;
+    }
+    while (isOpen || openNext()) {
+      SpanKind kind = spans.next();
+      if (kind == null) {
+        isOpen = false;
+      } else if (kind != SpanKind.BATCH) {
+        take(kind);
+      } else if (isSound()) {
+        return batch();
+      }
+    }
+    return end();
+  }
+
+  private boolean openNext() {
+    if (segment + 1 == segments.size()) {
+      return false;
+    }
+    bytesBefore += segment < 0 ? 0 : segments.get(segment).sizeBytes();
+    Segment next = segments.get(++segment);
+    if (next.baseOffset() > dueOffset) {
+      gapBefore(next);
+    }
+    spans.open(
+        next.log(),
+        next.baseOffset(),
+        0,
+        next.sizeBytes(),
+        Math.max(dueOffset, next.baseOffset()),
+        next.extent());
+    isOpen = true;
+    return true;
+  }
+
+  private void gapBefore(Segment next) {
+    if (trouble != null) {
+      trouble.mayHoldMarker |=
+          !given.mayBeCompacted()
+              && (trouble.spans > 1
+                  || trouble.first.claimedEnd(dueOffset).orElse(-1) != next.baseOffset());
+    } else if (given.mayBeCompacted()) {
+      gapsBetweenSegments.add(new OffsetRange(dueOffset, next.baseOffset() - 1));
+    } else {
+      Segment before = segments.get(segment - 1);
+      begin(Hole.Kind.MISSING, before, before.sizeBytes(), "no segment has them");
+      trouble.mayHoldMarker = true;
+    }
+  }
+
+  private boolean isSound() throws IOException {
+    if (isMovedBeyondEnd()) {
+      add(Hole.Kind.DAMAGED, "the batch's offset lies beyond the log end that the broker stored");
+      return false;
+    }
+    if (!decodesRecords || records.isReadable(spans.array(), spans.at(), false)) {
+      return true;
+    }
+    if (!isDamage(spans.header(), records.trouble())) {
+      return true;
+    }
+    add(Hole.Kind.DAMAGED, "its records cannot be decoded: " + records.trouble());
+    trouble.mayHoldMarker = trouble.spans > 1 ? trouble.mayHoldMarker : spans.isControl();
+    return false;
+  }
+
+  /** Records that cannot be read are no damage if they are too many or of a later codec. */
+  static boolean isDamage(RecordBatchHeader header, String trouble) {
+    return Compression.of(header.compressionId()).isPresent()
+        && FormatLimits.excess(trouble).isEmpty();
+  }
+
+  /** No checksum covers a base offset, and no later batch contradicts that of the last one. */
+  private boolean isMovedBeyondEnd() {
+    return spans.baseOffset() > dueOffset
+        && segment + 1 == segments.size()
+        && spans.bytesLeft() == 0
+        && trouble == null
+        && dueOffset + spans.lastOffsetDelta() + 1 == given.storedEndOffset();
+  }
+
+  private void take(SpanKind kind) throws IOException {
+    switch (kind) {
+      case OVERSIZED -> add(Hole.Kind.NOT_READ, "the batch is too large to be taken into memory");
+      case UNRECOGNISED -> add(Hole.Kind.DAMAGED, "the batch has an unknown magic");
+      case PREALLOCATED -> {
+        // A broker trims a segment when it rolls.
+        if (segment + 1 < segments.size()) {
+          add(Hole.Kind.DAMAGED, "the file ends in zeros");
+        }
+      }
+      default -> {
+        Damage damage = spans.damage();
+        if (spans.length() == 0) {
+          add(Hole.Kind.MISSING, "the log lacks " + damage.expected());
+        } else {
+          add(Hole.Kind.DAMAGED, words(damage));
+        }
+      }
+    }
+  }
+
+  private static String words(Damage damage) {
+    return switch (damage.kind()) {
+      case CHECKSUM -> "the checksum is wrong";
+      case TRUNCATED -> "the file ends within a batch";
+      default -> damage.field() + " is " + damage.stored() + ", expected " + damage.expected();
+    };
+  }
+
+  private void add(Hole.Kind kind, String why) throws IOException {
+    DamagedBytes bytes = new DamagedBytes(spans.file(), spans.position(), spans.length());
+    if (trouble == null) {
+      begin(kind, segments.get(segment), spans.position(), why);
+      trouble.first = bytes;
+    }
+    trouble.kind = kind == Hole.Kind.NOT_READ ? kind : trouble.kind;
+    trouble.spans++;
+    trouble.lengthBytes += spans.length();
+    trouble.mayHoldMarker = trouble.mayHoldMarker || !bytes.isOtherThanMarker();
+  }
+
+  private void begin(Hole.Kind kind, Segment in, long position, String why) {
+    trouble = new Trouble();
+    trouble.kind = kind;
+    trouble.segment = in;
+    trouble.position = position;
+    trouble.why = why;
+    trouble.first = DamagedBytes.NONE;
+  }
+
+  private Piece batch() {
+    Batch batch = new Batch(spans.header(), spans.array(), spans.at(), null, false);
+    long done = bytesBefore + spans.position();
+    if (done - toldBytes > PROGRESS_BYTES) {
+      toldBytes = done;
+      given.progress(done);
+    }
+    Piece next = batch;
+    if (trouble != null) {
+      next = close(batch.firstOffset(), true);
+      pending = batch;
+    }
+    dueOffset = batch.lastOffset() + 1;
+    return next;
+  }
+
+  private Piece end() {
+    Segment last = segments.get(segments.size() - 1);
+    long stored = given.storedEndOffset();
+    if (trouble == null) {
+      dueOffset = Math.max(dueOffset, last.baseOffset());
+      if (stored <= dueOffset) {
+        return null;
+      }
+      begin(Hole.Kind.MISSING, last, last.sizeBytes(), "the broker's other files say it had them");
+      trouble.mayHoldMarker = true;
+    }
+    long claimed = trouble.spans == 1 ? trouble.first.claimedEnd(dueOffset).orElse(-1) : -1;
+    long end = Math.max(Math.max(dueOffset, last.baseOffset()), Math.max(stored, claimed));
+    boolean isEndKnown =
+        given.isStoredEndExact()
+            || (claimed == end && trouble.first.isOneBatch())
+            || (trouble.segment != last && last.sizeBytes() == 0);
+    trouble.mayHoldMarker |= claimed != end;
+    Piece next = close(end, isEndKnown);
+    dueOffset = Math.max(end, next.lastOffset() + 1);
+    if (next instanceof Batch && next.lastOffset() + 1 < end) {
+      dueOffset = next.lastOffset() + 1; // the rest is told next time
+    }
+    return next;
+  }
+
+  private Piece close(long endOffset, boolean isEndKnown) {
+    Trouble found = trouble;
+    trouble = null;
+    Hole hole =
+        new Hole(
+            found.kind,
+            dueOffset,
+            endOffset - 1,
+            isEndKnown,
+            found.mayHoldMarker,
+            found.segment.log().path(),
+            found.position,
+            found.lengthBytes,
+            found.why);
+    boolean isOneBatch = found.spans == 1 && (hole.offsetCount() <= 1 || given.mayBeCompacted());
+    Optional<Batch> marker =
+        isOneBatch ? found.first.marker(hole, found.segment.baseOffset()) : Optional.empty();
+    return marker.isPresent() ? marker.get() : hole;
+  }
+}

@@ -1,0 +1,111 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/** A replica that the one being rescued is held against. */
+final class OtherReplica implements Closeable {
+  private final GivenReplica given;
+  private final Outcomes outcomes;
+  private final long sharedEndOffset;
+  private final OffsetRanges holes = OffsetRanges.firstOf(Integer.MAX_VALUE);
+  private LatestRecords latest;
+
+  private OtherReplica(GivenReplica own, GivenReplica given) throws IOException {
+    this.given = given;
+    LogWalk walk = new LogWalk(given, false);
+    outcomes = Outcomes.of(given, walk.notingLosses(holes), new LostMarkers(given), false);
+    sharedEndOffset = SharedHistory.endOffset(own, given);
+  }
+
+  /** Opens the same partition in each of some directories; failures say which cannot be. */
+  static List<OtherReplica> open(
+      GivenReplica own,
+      List<List<Path>> brokers,
+      GivenConfig config,
+      Progress progress,
+      List<NotExamined> notes,
+      List<String> failures)
+      throws IOException {
+    List<OtherReplica> others = new ArrayList<>();
+    for (List<Path> paths : brokers) {
+      List<String> refusals = new ArrayList<>();
+      Optional<GivenReplica> other =
+          GivenReplica.open(
+              paths, own.partition().map(Object::toString), config, progress, notes, refusals);
+      String prefix = paths.get(0).toString();
+      refusals.forEach(why -> failures.add(why.startsWith(prefix) ? why : prefix + ": " + why));
+      if (other.isEmpty()) {
+        continue;
+      }
+      if (ReadOnlyFile.isSame(own.replica().directory(), other.get().replica().directory())) {
+        notes.add(new NotExamined(null, prefix, "this is the replica itself", false));
+        other.get().close();
+      } else {
+        others.add(new OtherReplica(own, other.get()));
+      }
+    }
+    return others;
+  }
+
+  GivenReplica given() {
+    return given;
+  }
+
+  String name() {
+    return given.name();
+  }
+
+  Outcomes outcomes() {
+    return outcomes;
+  }
+
+  /** Below this offset the two are proven to be of one history. */
+  long sharedEndOffset() {
+    return sharedEndOffset;
+  }
+
+  /** Whether it would have a record of the shared history at an offset, but for compaction. */
+  boolean covers(long offset) {
+    return offset >= given.replica().logStartOffset()
+        && offset < sharedEndOffset
+        && !holes.intersects(offset, offset);
+  }
+
+  /** Read when first asked for. */
+  LatestRecords latest() throws IOException {
+    if (latest == null) {
+      latest =
+          LatestRecords.of(new LogWalk(given, false), outcomes, given.replica().logStartOffset());
+    }
+    return latest;
+  }
+
+  /** How it has ended the transaction of a batch, if it has that batch and the marker. */
+  Optional<Outcome> outcomeAt(long offset, long producerId) throws IOException {
+    return covers(offset)
+            && new Seeker(given).reaching(offset) instanceof Batch batch
+            && batch.firstOffset() <= offset
+            && batch.header.producerId() == producerId
+        ? Optional.of(outcomes.of(batch.header))
+            .filter(outcome -> outcome == Outcome.COMMITTED || outcome == Outcome.ABORTED)
+        : Optional.empty();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (latest != null) {
+      latest.close();
+    }
+    given.close();
+  }
+}

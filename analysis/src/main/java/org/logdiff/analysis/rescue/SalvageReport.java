@@ -1,0 +1,52 @@
+package org.logdiff.analysis.rescue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.start.ReplacementStart;
+import org.logdiff.format.KafkaUuid;
+
+/**
+ * What a salvage has written.
+ *
+ * @param kept from the first offset to the last, without those that are lost or filled
+ * @param holes what is cut out and not made good
+ * @param filled offsets by the replica that they are from
+ * @param repairedMarkers offsets of those that their own checksum has put right
+ * @param repairedEpochs base offsets of batches whose damaged leader epoch was put right
+ * @param resetEpochs batches whose leader epoch was set to 0, for a topic that is created again
+ * @param open transactions that were open, and still are
+ * @param unusedReplicas why each has filled nothing, by name
+ * @param errors what {@code check} and {@code start} hold against the new directory, in words
+ */
+public record SalvageReport(
+    Path source,
+    Optional<KafkaUuid> topicId,
+    long logEndOffset,
+    long keptBatches,
+    long keptRecords,
+    List<OffsetRange> kept,
+    List<Hole> holes,
+    boolean mayBeCompacted,
+    boolean hasTransactions,
+    Map<String, List<OffsetRange>> filled,
+    long filledRecords,
+    List<RestoredMarker> restoredMarkers,
+    List<Long> repairedMarkers,
+    List<Long> repairedEpochs,
+    long resetEpochs,
+    List<UnendedTransaction> open,
+    Map<String, String> unusedReplicas,
+    ReplacementStart start,
+    List<String> errors,
+    Replacement replacement,
+    List<NotExamined> notExamined) {
+
+  public boolean hasLoss() {
+    return holes.stream().anyMatch(Hole::isLoss);
+  }
+}

@@ -1,0 +1,35 @@
+package org.logdiff.analysis.rescue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.format.KafkaUuid;
+
+/**
+ * What to salvage.
+ *
+ * @param directories log dirs of one broker, a partition directory or a segment
+ * @param partition as in {@code foo-0}; empty for the only one
+ * @param out where the new directory will be
+ * @param beside other brokers, whose replicas may fill holes
+ * @param topicId of the topic that the new directory is for; empty for the one that there is
+ * @param outcomes what the operator knows, by the first offset of a transaction
+ */
+public record SalvageRequest(
+    List<Path> directories,
+    Optional<String> partition,
+    Path out,
+    List<List<Path>> beside,
+    Optional<KafkaUuid> topicId,
+    Map<Long, Outcome> outcomes,
+    GivenConfig config,
+    long nowMs) {
+
+  public SalvageRequest {
+    directories = List.copyOf(directories);
+    beside = List.copyOf(beside);
+    outcomes = Map.copyOf(outcomes);
+  }
+}

@@ -1,0 +1,122 @@
+package org.logdiff.cli.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import org.logdiff.cli.key.WellFormedText;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.RecordHeader;
+
+/** A line of JSON for each record, in ASCII. What is not UTF-8 is an object with base64. */
+public final class JsonForm implements RecordForm {
+  private static final byte[] TIMESTAMP = ascii(",\"timestamp\":");
+  private static final byte[] CREATE_TIME = ascii(",\"timestampType\":\"CreateTime\",\"key\":");
+  private static final byte[] APPEND_TIME = ascii(",\"timestampType\":\"LogAppendTime\",\"key\":");
+  private static final byte[] NO_TIME = ascii(",\"timestampType\":\"NoTimestampType\",\"key\":");
+  private static final byte[] KEY = ascii("{\"key\":");
+  private static final byte[] VALUE = ascii(",\"value\":");
+  private static final byte[] HEADERS = ascii(",\"headers\":[");
+  private static final byte[] END = ascii("]}\n");
+  private static final byte[] NULL = ascii("null");
+  private static final byte[] BASE64 = ascii("{\"base64\":\"");
+  private static final byte[] HEX = ascii("0123456789abcdef");
+
+  /** By byte: whether it stands for itself in a string. */
+  private static final boolean[] IS_PLAIN = new boolean[256];
+
+  static {
+    Arrays.fill(IS_PLAIN, ' ', 0x7f, true);
+    IS_PLAIN['"'] = false;
+    IS_PLAIN['\\'] = false;
+  }
+
+  private final WellFormedText.Test utf8 = new WellFormedText.Test();
+  private final byte[] start;
+
+  public JsonForm(Optional<TopicPartition> partition) {
+    ByteBuilder text = new ByteBuilder().add(ascii("{\"topic\":"));
+    bytes(partition.map(named -> Bytes.ofUtf8(named.topic())), text);
+    String number = partition.map(named -> Integer.toString(named.partition())).orElse("null");
+    start = text.add(ascii(",\"partition\":" + number + ",\"offset\":")).toArray();
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(UTF_8);
+  }
+
+  @Override
+  public String append(RecordBatchHeader batch, RecordCursor record, ByteBuilder out) {
+    out.add(start).number(record.offset()).add(TIMESTAMP).number(record.timestamp());
+    out.add(record.magic() == 0 ? NO_TIME : batch.isLogAppendTime() ? APPEND_TIME : CREATE_TIME);
+    bytes(record.array(), record.keyAt(), record.keyLength(), out);
+    bytes(record.array(), record.valueAt(), record.valueLength(), out.add(VALUE));
+    out.add(HEADERS);
+    if (record.hasHeaders()) {
+      for (RecordHeader header : record.record().headers()) {
+        bytes(Optional.of(header.key()), out.add(KEY));
+        bytes(header.value(), out.add(VALUE));
+        out.add('}').add(',');
+      }
+      out.cut(out.length() - 1);
+    }
+    out.add(END);
+    return null;
+  }
+
+  private void bytes(Optional<Bytes> bytes, ByteBuilder out) {
+    bytes(bytes.map(Bytes::toArray).orElse(null), 0, bytes.map(Bytes::length).orElse(-1), out);
+  }
+
+  private void bytes(byte[] array, int from, int length, ByteBuilder out) {
+    if (length < 0) {
+      out.add(NULL);
+      return;
+    }
+    int before = out.length();
+    int end = from + length;
+    out.add('"');
+    for (int at = from; at < end; at++) {
+      int plainEnd = plainEnd(array, at, end);
+      out.add(array, at, plainEnd - at);
+      at = plainEnd;
+      if (at < end && array[at] >= 0) {
+        escape((char) array[at], out);
+      } else if (at < end && utf8.isWellFormed(array, at, end - at)) {
+        new String(array, at, end - at, UTF_8).chars().forEach(c -> escape((char) c, out));
+        break;
+      } else if (at < end) {
+        out.cut(before);
+        out.add(BASE64).add(Base64.getEncoder().encode(Arrays.copyOfRange(array, from, end)));
+        out.add('"').add('}');
+        return;
+      }
+    }
+    out.add('"');
+  }
+
+  private static int plainEnd(byte[] array, int from, int end) {
+    int at = from;
+    while (at < end && IS_PLAIN[array[at] & 0xff]) {
+      at++;
+    }
+    return at;
+  }
+
+  private static void escape(char c, ByteBuilder out) {
+    if (c < IS_PLAIN.length && IS_PLAIN[c]) {
+      out.add(c);
+    } else if (c == '"' || c == '\\' || c == '\n') {
+      out.add('\\').add(c == '\n' ? 'n' : c);
+    } else {
+      out.add('\\').add('u');
+      for (int shift = 12; shift >= 0; shift -= 4) {
+        out.add(HEX[c >> shift & 0xf]);
+      }
+    }
+  }
+}
