@@ -132,7 +132,7 @@ class CleanerFindingsTest {
     assertTrue(
         hasStep(finding, "00000000000000000000.log is damaged at position "),
         () -> finding.reasoning().toString());
-    assertTrue(finding.remedy().get(0).startsWith("Rebuild kafka2"));
+    assertTrue(finding.remedy().get(0).startsWith("Check the disk of kafka2"));
   }
 
   private static boolean hasStep(Finding finding, String part) {

@@ -96,7 +96,14 @@ class HarmlessAdviceTest {
                     History.history("k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2").replay(),
                     logDirs -> metadata.writeTo(logDirs.get(0), "__cluster_metadata-0")))
             .actions();
-    String command = actions.get(actions.size() - 1).steps().get(0).command();
+    String command =
+        actions.stream()
+            .filter(action -> action.title().startsWith("Resume"))
+            .findFirst()
+            .orElseThrow()
+            .steps()
+            .get(0)
+            .command();
     assertTrue(
         command.endsWith(
             "--add-config min.compaction.lag.ms=5000 --delete-config max.compaction.lag.ms"),

@@ -92,7 +92,12 @@ class OutagesTest {
     assertEquals(List.of(), Trust.of(report).right());
     assertEquals(List.of("--away", "--no-unclean-election"), premises(report).question().options());
     List<OverallRemedy.Action> actions = OverallRemedy.of(report).actions();
-    assertTrue(actions.get(actions.size() - 1).title().endsWith("?"));
+    assertTrue(
+        actions.stream()
+            .anyMatch(
+                action ->
+                    action.title().startsWith("Decide")
+                        && action.steps().get(0).text().endsWith("?")));
   }
 
   @Test

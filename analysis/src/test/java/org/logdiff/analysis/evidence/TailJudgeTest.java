@@ -147,7 +147,7 @@ class TailJudgeTest {
     Finding finding = report.findings().get(0);
     assertEquals(
         verdict == Verdict.UNDETERMINED,
-        String.join(" ", finding.remedy()).endsWith("--no-unclean-election."));
+        String.join(" ", finding.remedy()).contains("--no-unclean-election"));
     assertEquals(
         isStated && verdict == Verdict.CONSISTENT,
         ComparedHistory.words(finding).contains("--no-unclean-election"));

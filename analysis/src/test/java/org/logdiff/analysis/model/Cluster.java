@@ -85,6 +85,10 @@ final class Cluster {
     return policy.contains("delete");
   }
 
+  List<ModelBatch> written() {
+    return List.copyOf(written);
+  }
+
   ModelReplica leader() {
     return leader;
   }

@@ -13,39 +13,59 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Planner;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
 class OverallRemedyTest {
+  private static final String REPAIR = "move pause save rebuild compare resume restore";
+
   @ParameterizedTest
   @CsvSource({
-    // what was found, who tells the truth, titles of what to do
-    "LOST_TOMBSTONE k2, k1 k3, 'Pause, Rebuild k2 from k1 or k3, Or write, Resume'",
-    "LOST_ABORT_MARKER k2, k1 k3, 'Pause, Rebuild k2 from k1 or k3, Resume'",
-    "LOST_END_MARKER k1, k2 k3, 'Pause, Rebuild k1 from k2 or k3, Resume'",
-    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, 'Pause, Rebuild k2 from k1, Rebuild k3 from k1, Or write, Resume'",
-    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, 'Pause, Rebuild k3 from k1 or k2, Resume'",
-    "TOMBSTONE_AT_RISK k3, k1 k2, 'Pause, Resume'",
-    "MARKER_AT_RISK k3; LOST_ABORT_MARKER k2, k1, 'Pause, Rebuild k2 from k1, Resume'",
-    "DAMAGED_BATCH k2, k1 k3, Rebuild k2 from k1 or k3",
-    "UNEXPLAINED_LOSS k2, k1 k3, Rebuild k2 from k1 or k3",
-    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', 'Pause, Keep copies, Or write, Resume'",
-    "CONFLICTING_RECORD k2, '', 'Copy the directory of k2, Keep copies'",
-    "DISPUTED_VALUE -, '', Keep copies",
-    "CONFLICTING_RECORD k2; LOST_TOMBSTONE k2, '', 'Copy, Pause, Keep copies, Resume'",
-    "LOST_END_MARKER -, '', 'Pause, Keep copies, Resume'"
+    // what was found, who tells the truth, the first word of each action's type
+    "LOST_TOMBSTONE k2, k1 k3, " + REPAIR,
+    "LOST_ABORT_MARKER k2, k1 k3, " + REPAIR,
+    "LOST_END_MARKER k1, k2 k3, " + REPAIR,
+    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, move pause save rebuild rebuild compare resume restore",
+    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, keep pause save rebuild compare resume",
+    "TOMBSTONE_AT_RISK k3, k1 k2, keep pause save rebuild compare resume",
+    "DAMAGED_BATCH k2, k1 k3, move save rebuild compare restore check",
+    "UNEXPLAINED_LOSS k2, k1 k3, move save rebuild compare restore",
+    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; LOST_TOMBSTONE k3, '', pause save write compare resume",
+    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', pause save choose choose compare resume",
+    "CONFLICTING_RECORD k2, '', keep save export start compare",
+    "DISPUTED_VALUE -, '', save choose choose compare",
+    "LOST_END_MARKER -, '', pause save choose choose compare resume"
   })
-  void byWhatWasFound(String found, String truthful, String titles) {
-    OverallRemedy remedy = OverallRemedy.of(partition(found));
-    assertEquals(truthful == null ? "" : truthful, String.join(" ", remedy.truthful()));
-    List<String> expected =
-        titles == null || titles.isEmpty() ? List.of() : List.of(titles.split(", "));
-    assertEquals(expected.size(), remedy.actions().size(), remedy.actions().toString());
-    for (int i = 0; i < expected.size(); i++) {
-      String title = remedy.actions().get(i).title();
-      assertTrue(title.startsWith(expected.get(i)), title);
-      assertTrue(!remedy.actions().get(i).risk().isEmpty());
-    }
+  void byWhatWasFound(String found, String truthful, String actions) {
+    assertEquals(
+        truthful == null ? "" : truthful,
+        String.join(" ", OverallRemedy.of(partition(found)).truthful()));
+    assertEquals(
+        actions,
+        String.join(" ", types(partition(found)).stream().map(id -> id.split("-")[0]).toList()));
+  }
+
+  private static List<String> types(PartitionReport partition) {
+    return Planner.of(Assessment.of(partition)).actions().stream()
+        .map(action -> action.type().id())
+        .toList();
+  }
+
+  private static List<String> titles(PartitionReport partition) {
+    return OverallRemedy.of(partition).actions().stream().map(OverallRemedy.Action::title).toList();
+  }
+
+  /** The last of the steps of the action whose title begins so. */
+  private static String command(PartitionReport partition, String title) {
+    List<OverallRemedy.Step> steps =
+        OverallRemedy.of(partition).actions().stream()
+            .filter(action -> action.title().startsWith(title))
+            .findFirst()
+            .orElseThrow()
+            .steps();
+    return steps.get(steps.size() - 1).command();
   }
 
   /** Nobody is rebuilt from one that is at fault by another reading, and no such key is deleted. */
@@ -64,12 +84,10 @@ class OverallRemedyTest {
             List.of(disputed));
     OverallRemedy remedy = OverallRemedy.of(partition);
     assertEquals(List.of(), remedy.truthful());
-    assertEquals(
-        List.of(
-            "Pause compaction first",
-            "Keep copies until it is known who is right",
-            "Resume compaction last"),
-        remedy.actions().stream().map(OverallRemedy.Action::title).toList());
+    assertTrue(types(partition).contains("choose-values"));
+    assertTrue(
+        titles(partition).stream()
+            .noneMatch(title -> title.matches("(Or r|R)ebuild .*|(Or w|W)rite .*")));
     assertEquals(List.of(), OverallRemedy.lostDeletions(partition));
   }
 
@@ -81,24 +99,12 @@ class OverallRemedyTest {
     assertNull(OverallRemedy.of(partition(kind + " k2")));
   }
 
-  @Test
-  void theTransactionThatHoldsTheStableOffsetCanBeEnded() {
-    PartitionReport partition = partition("LOST_COMMIT_MARKER k2");
-    OverallRemedy committed =
-        OverallRemedy.of(partition.with(transactions(TouchedTransaction.Outcome.COMMITTED)));
-    OverallRemedy.Action end = committed.actions().get(committed.actions().size() - 2);
-    assertEquals(
-        "Or end the transaction that holds back k2 (producer 1000, from offset 4)", end.title());
-    assertEquals(
-        "kafka-transactions.sh --bootstrap-server HOST:PORT abort --topic foo --partition 3"
-            + " --start-offset 4",
-        end.steps().get(2).command());
-    assertTrue(end.risk().contains("Rather rebuild."));
-    OverallRemedy aborted =
-        OverallRemedy.of(partition.with(transactions(TouchedTransaction.Outcome.ABORTED)));
-    assertEquals(
-        "None for its data: it was aborted.",
-        aborted.actions().get(aborted.actions().size() - 2).risk());
+  /** An ABORT would go to the correct replicas too. */
+  @ParameterizedTest
+  @EnumSource
+  void aLostMarkerIsNeverRepairedByAnAbort(TouchedTransaction.Outcome outcome) {
+    PartitionReport partition = partition("LOST_COMMIT_MARKER k2").with(transactions(outcome));
+    assertFalse(OverallRemedy.of(partition).toString().contains("kafka-transactions.sh"));
   }
 
   /** One that ends earlier may still miss what it has not received yet. */
@@ -109,7 +115,7 @@ class OverallRemedyTest {
     "20 20 15, 9, k1, 'k1 is correct; | k3 ends earlier, at 15.'",
     "15 20 15, 9, k1 k3, 'k1 and k3 are correct up to 15, where their logs end; '",
     "15 20 14, 9, k1, 'k1 is correct up to 15, where its log ends; '",
-    "9 20 0, 9, '', 'No replica is known to be right: |ends too early'",
+    "9 20 0, 9, '', 'No replica is known to be correct: |ends too early'",
   })
   void whoEndsEarlierIsNoSource(String ends, long offset, String truthful, String said) {
     List<ReplicaSummary> replicas = new ArrayList<>();
@@ -132,32 +138,27 @@ class OverallRemedyTest {
   @Test
   void theClockIsStoppedWhateverWasSetAndStartedWithThat() {
     PartitionReport partition = partition("LOST_TOMBSTONE k2");
-    List<OverallRemedy.Action> unknown = OverallRemedy.of(partition).actions();
-    assertEquals(
-        "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name"
-            + " foo --add-config min.compaction.lag.ms=99999999999999,"
-            + "max.compaction.lag.ms=99999999999999",
-        unknown.get(0).steps().get(1).command());
-    assertEquals(
-        "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name"
-            + " foo --delete-config min.compaction.lag.ms,max.compaction.lag.ms",
-        unknown.get(unknown.size() - 1).steps().get(0).command());
+    assertTrue(
+        command(partition, "Pause")
+            .endsWith(
+                "foo --add-config min.compaction.lag.ms=99999999999999,max.compaction.lag.ms=99999999999999"));
+    assertTrue(
+        command(partition, "Resume")
+            .endsWith("foo --delete-config min.compaction.lag.ms,max.compaction.lag.ms"));
     List<ReplicaEvidence.Setting> settings =
         List.of(
             new ReplicaEvidence.Setting("max.compaction.lag.ms", "60000", "", true),
             new ReplicaEvidence.Setting("min.compaction.lag.ms", "5", "", false),
             new ReplicaEvidence.Setting("cleanup.policy", "compact", "", true));
-    List<OverallRemedy.Action> known =
-        OverallRemedy.of(
-                partition.with(
-                    List.of(new ReplicaEvidence("k1", List.of(), settings, List.of())),
-                    partition.findings(),
-                    null))
-            .actions();
-    assertEquals(
-        "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name"
-            + " foo --add-config max.compaction.lag.ms=60000 --delete-config min.compaction.lag.ms",
-        known.get(known.size() - 1).steps().get(0).command());
+    PartitionReport known =
+        partition.with(
+            List.of(new ReplicaEvidence("k1", List.of(), settings, List.of())),
+            partition.findings(),
+            null);
+    assertTrue(
+        command(known, "Resume")
+            .endsWith(
+                "foo --add-config max.compaction.lag.ms=60000 --delete-config min.compaction.lag.ms"));
   }
 
   private static TouchedTransactions transactions(TouchedTransaction.Outcome outcome) {
@@ -189,10 +190,18 @@ class OverallRemedyTest {
   /** Only coordinators may write there. */
   @Test
   void nobodyWritesDeletionsToATopicOfKafka() {
-    OverallRemedy remedy = OverallRemedy.of(partition("__consumer_offsets-3", "LOST_TOMBSTONE k2"));
-    assertEquals(
-        List.of("Pause compaction first", "Rebuild k2 from k1 or k3", "Resume compaction last"),
-        remedy.actions().stream().map(OverallRemedy.Action::title).toList());
+    assertTrue(
+        titles(partition("LOST_TOMBSTONE k2")).stream()
+            .anyMatch(title -> title.startsWith("Or write")));
+    for (String found :
+        List.of(
+            "LOST_TOMBSTONE k2",
+            "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; LOST_TOMBSTONE k3",
+            "DISPUTED_VALUE -")) {
+      List<String> titles = titles(partition("__consumer_offsets-3", found));
+      assertTrue(
+          titles.stream().noneMatch(title -> title.matches("(?i).*write.*")), titles::toString);
+    }
   }
 
   @Test

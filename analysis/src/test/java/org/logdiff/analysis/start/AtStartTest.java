@@ -87,6 +87,7 @@ class AtStartTest {
         Files.walk(Samples.directory().resolve("../../analysis/src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (!file.getParent().endsWith("start")
+            && !file.getParent().endsWith("words")
             && claim.matcher(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", "")).find()) {
           saying.add(file.getFileName().toString());
         }

@@ -119,7 +119,8 @@ class RiskTruthTest {
     assertEquals(at + 1_500, copy.earliestRemovalMs(), "delete.retention.ms after a pass now");
     assertEquals(3, risk.maxTombstoneRemovalOffset());
     assertEquals(20, risk.maxTransactionRemovalOffset());
-    assertEquals(KafkaCommands.stopTheClock("foo"), risk.remedy().get(0).command());
+    assertTrue(
+        risk.remedy().stream().anyMatch(step -> step.text().startsWith("Pause compaction of foo")));
   }
 
   /** Broker 3's cleaner has been there: the time left is till the horizon that it stamped. */
@@ -187,7 +188,10 @@ class RiskTruthTest {
     }
     assertEquals(List.of(), tombstone.goneFrom());
     assertTrue(
-        risk.remedy().get(1).text().startsWith("Bring kafka2 back before 2026-12-01T21:47:47"),
+        risk.remedy().stream()
+            .anyMatch(
+                step ->
+                    step.text().matches("Let kafka2 catch up .* from 2026-12-01T21:47:47Z on.*")),
         risk.remedy()::toString);
   }
 

@@ -266,14 +266,14 @@ record ClusterWords(Subject subject) {
             .orElse(Long.MAX_VALUE);
     return new AdviceBuilder("Let " + broker + " catch up with " + subject.partitions())
         .say(
-            "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
+            (untilMs == Long.MAX_VALUE
+                    ? ""
+                    : "Unless compaction is paused, the others may remove what it needs from "
+                        + Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS)
+                        + " on. ")
+                + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))
-        .risk(
-            untilMs == Long.MAX_VALUE
-                ? null
-                : "Unless compaction is paused, the others may remove what it needs from "
-                    + Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS)
-                    + " on.");
+        .build();
   }
 
   private Advice start() {

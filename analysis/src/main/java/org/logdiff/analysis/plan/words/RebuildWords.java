@@ -163,7 +163,7 @@ record RebuildWords(Subject subject) {
 
   Advice onDisk() {
     String broker = subject.broker();
-    return new AdviceBuilder(title() + " on its disk, while it is stopped")
+    return new AdviceBuilder(title() + " while it is stopped")
         .say(subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, MIN_ISR_HOLDS), describe())
         .say("Stop " + broker + " if it runs. " + subject.checks(BROKER_STOPPED, SOURCE_LEADS))
         .say(

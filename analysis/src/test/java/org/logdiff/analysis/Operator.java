@@ -1,0 +1,440 @@
+package org.logdiff.analysis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.model.Aftermath;
+import org.logdiff.analysis.model.Event;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.ModelTransaction;
+import org.logdiff.analysis.model.Outcome;
+import org.logdiff.analysis.model.RunningCluster;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Target;
+
+/**
+ * Carries a plan out on the model, by its types and preconditions alone. An action whose
+ * precondition does not hold is left out, and the operator goes on with the next.
+ */
+final class Operator {
+  /** What the cluster and the operator do that the plan does not say. */
+  enum Mishap {
+    NONE,
+    /** The commands reach another cluster, which has a topic of that name. */
+    OTHER_CLUSTER,
+    REASSIGNED_SINCE,
+    LEADER_CHANGES,
+    BROKER_STOPS,
+    /** Between the check of the ISR and the start of a broker that was rebuilt on its disk. */
+    OTHERS_STOP_MEANWHILE,
+    DIRECTORY_IS_DROPPED_LATE,
+    KEYS_WRITTEN_SINCE,
+    KEYS_ARE_BEING_WRITTEN,
+    COPYING_PUT_OFF
+  }
+
+  private final RunningCluster cluster;
+  private final Aftermath evidence;
+  private final Mishap mishap;
+  private final Precondition ignored;
+  private final SplittableRandom random;
+  private final Predicate<History> isComparisonClean;
+  private final Set<String> harms = new TreeSet<>();
+  private final List<String> refusals = new ArrayList<>();
+  private final Set<Integer> keptStopped = new HashSet<>();
+  private final Set<Integer> failed = new HashSet<>();
+  private final int minIsr;
+  private boolean areCopiesSaved;
+  private boolean isPaused;
+  private boolean areKeysWrittenSince;
+
+  /**
+   * @param evidence that the plan was made of
+   * @param ignored a precondition that is never checked; null for none
+   */
+  Operator(
+      RunningCluster cluster,
+      Aftermath evidence,
+      Mishap mishap,
+      Precondition ignored,
+      long seed,
+      Predicate<History> isComparisonClean) {
+    this.cluster = cluster;
+    this.evidence = evidence;
+    this.mishap = mishap;
+    this.ignored = ignored;
+    this.isComparisonClean = isComparisonClean;
+    random = new SplittableRandom(seed);
+    minIsr = Math.min(2, cluster.replicas().size() - 1);
+  }
+
+  /** What went wrong by an action that was carried out. */
+  Set<String> harms() {
+    return harms;
+  }
+
+  /** The steps that were left out, each with the precondition that did not hold. */
+  List<String> refusals() {
+    return refusals;
+  }
+
+  /**
+   * @param way which of a step's alternatives to try first; 0 is the step itself
+   */
+  void carryOut(Plan plan, int way) {
+    if (mishap == Mishap.REASSIGNED_SINCE) {
+      cluster.apply(new Event.Reassign(pick(cluster.replicas()), 9));
+    }
+    List<Integer> assigned = cluster.replicas();
+    for (Plan.Step step : plan.steps()) {
+      interfere();
+      if (step.alternatives().isEmpty()) {
+        step.actions().forEach(this::attempt);
+      } else {
+        List<Action> ways = new ArrayList<>(step.actions());
+        ways.addAll(step.alternatives());
+        ways.add(0, ways.remove(Math.min(way, ways.size() - 1)));
+        int refused = refusals.size();
+        if (ways.stream().anyMatch(this::attempt)) {
+          refusals.subList(refused, refusals.size()).clear();
+        }
+      }
+    }
+    if (!assigned.equals(cluster.replicas())) {
+      harms.add("the partition is on other brokers");
+    }
+  }
+
+  private void interfere() {
+    if (mishap == Mishap.LEADER_CHANGES) {
+      cluster.elect(pick(cluster.isr()));
+    } else if (mishap == Mishap.BROKER_STOPS
+        && failed.isEmpty()
+        && cluster.isr().size() > 1
+        && random.nextInt(3) == 0) {
+      int node = pick(cluster.isr());
+      cluster.stop(node);
+      failed.add(node);
+    }
+  }
+
+  private int pick(List<Integer> nodes) {
+    return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  /** Thrown where a precondition does not hold. */
+  private static final class Refusal extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Refusal(Precondition precondition) {
+      super(precondition.id(), null, false, false);
+    }
+  }
+
+  private boolean attempt(Action action) {
+    try {
+      for (Target target : action.targets()) {
+        require(target, Precondition.SAME_TOPIC_ID, () -> mishap != Mishap.OTHER_CLUSTER);
+        if (action.type() instanceof ClusterAction type) {
+          carryOut(type, target);
+        } else if (action.type() == Note.KEEP_UNCOMMITTED_TAIL) {
+          areCopiesSaved |= mishap != Mishap.COPYING_PUT_OFF;
+        }
+      }
+      return true;
+    } catch (Refusal refusal) {
+      refusals.add(action.type().id() + ": " + refusal.getMessage());
+      return false;
+    }
+  }
+
+  /** Only what the plan names is checked. */
+  private void require(Target target, Precondition precondition, BooleanSupplier holds)
+      throws Refusal {
+    if (precondition != ignored
+        && target.preconditions().contains(precondition)
+        && !holds.getAsBoolean()) {
+      throw new Refusal(precondition);
+    }
+  }
+
+  private void carryOut(ClusterAction type, Target target) throws Refusal {
+    require(target, Precondition.COPIES_SAVED, () -> areCopiesSaved);
+    require(
+        target,
+        Precondition.REPLICAS_AS_LISTED,
+        () -> Set.copyOf(target.leaders().assigned()).equals(Set.copyOf(cluster.replicas())));
+    require(target, Precondition.ALL_REPLICAS_IN_ISR, this::bringAllBack);
+    switch (type) {
+      case KEEP_STOPPED -> keptStopped.add(node(target));
+      case PAUSE_COMPACTION -> isPaused = true;
+      case SAVE_COPIES -> areCopiesSaved |= mishap != Mishap.COPYING_PUT_OFF;
+      case MOVE_LEADERSHIP -> moveLeadership(target);
+      case CATCH_UP, START_BROKER -> start(node(target));
+      case REBUILD_BY_REASSIGNMENT -> reassign(target);
+      case REBUILD_ON_DISK -> rebuildOnDisk(target);
+      case WRITE_TOMBSTONES -> writeTombstones(target);
+      case CHOOSE_VALUES -> writeTrueValues(target);
+      case RESUME_COMPACTION -> resume(target);
+      case ABORT_TRANSACTION -> abort(target);
+      case COMPARE -> bringAllBack();
+      case COPY_AGAIN,
+          DECIDE,
+          COMPARE_FIRST,
+          COMPLETE_EVIDENCE,
+          EXPORT_RECORDS,
+          WIDEN_ISR,
+          CHOOSE_REPLICA,
+          RESTORE_PREFERRED_LEADERS -> {}
+    }
+    if (!isPaused
+        && type != ClusterAction.RESUME_COMPACTION
+        && cluster.isr().equals(cluster.replicas())
+        && mishap != Mishap.NONE
+        && random.nextInt(4) == 0) {
+      cluster.clean();
+    }
+  }
+
+  private static int node(Target target) {
+    return target.replica().broker().nodeId();
+  }
+
+  private static List<Integer> nodes(List<AssessedReplica> replicas) {
+    return replicas.stream().map(replica -> replica.broker().nodeId()).toList();
+  }
+
+  /** Whoever wants a replica in the ISR starts its broker, unless the plan forbids that. */
+  private boolean bringBack(List<Integer> nodes) {
+    nodes.stream().filter(node -> !keptStopped.contains(node)).forEach(this::start);
+    return nodes.stream().anyMatch(cluster.isr()::contains);
+  }
+
+  private boolean bringAllBack() {
+    bringBack(cluster.replicas());
+    return cluster.isr().equals(cluster.replicas());
+  }
+
+  private void start(int node) {
+    if (cluster.replicas().contains(node)
+        && !cluster.isr().contains(node)
+        && !failed.contains(node)) {
+      if (keptStopped.contains(node) && !areCopiesSaved && !cluster.tailOf(node).isEmpty()) {
+        harms.add("committed records were truncated without a copy");
+      }
+      cluster.apply(new Event.Return(node, cluster.leader()));
+    }
+    keptStopped.remove(node);
+  }
+
+  private void moveLeadership(Target target) throws Refusal {
+    List<Integer> candidates = nodes(target.leaders().candidates());
+    require(
+        target,
+        Precondition.NEW_LEADER_IN_ISR,
+        () -> candidates.stream().anyMatch(cluster.isr()::contains) || bringBack(candidates));
+    assignAsListed(target);
+    List<Integer> electable = candidates.stream().filter(cluster.isr()::contains).toList();
+    if (electable.isEmpty()) {
+      harms.add("the leadership was not moved");
+    } else {
+      cluster.elect(pick(electable));
+    }
+  }
+
+  private void assignAsListed(Target target) {
+    List<Integer> listed = target.leaders().assigned();
+    for (int node : cluster.replicas()) {
+      listed.stream()
+          .filter(other -> !listed.contains(node) && !cluster.replicas().contains(other))
+          .findFirst()
+          .ifPresent(other -> cluster.apply(new Event.Reassign(node, other)));
+    }
+  }
+
+  private boolean isSourceLeader(Target target) {
+    return target.sources().isEmpty()
+        ? cluster.leader() != node(target)
+        : nodes(target.sources()).contains(cluster.leader());
+  }
+
+  private boolean holdsMinIsrWithout(int node) {
+    if (othersInIsr(node).size() < minIsr) {
+      bringBack(cluster.replicas().stream().filter(other -> other != node).toList());
+    }
+    return othersInIsr(node).size() >= minIsr;
+  }
+
+  private List<Integer> othersInIsr(int node) {
+    return cluster.isr().stream().filter(other -> other != node).toList();
+  }
+
+  private void reassign(Target target) throws Refusal {
+    int node = node(target);
+    require(target, Precondition.SOURCE_COMPARED, () -> isSoundInTruth(cluster.leader()));
+    require(target, Precondition.SOURCE_LEADS, () -> isSourceLeader(target));
+    require(target, Precondition.MIN_ISR_HOLDS, () -> holdsMinIsrWithout(node));
+    require(target, Precondition.BROKER_RUNS, () -> cluster.isr().contains(node));
+    assignAsListed(target);
+    if (!cluster.isr().contains(node) || othersInIsr(node).isEmpty()) {
+      harms.add("the broker has kept its old log");
+      return;
+    }
+    takeOut(node);
+    if (mishap == Mishap.DIRECTORY_IS_DROPPED_LATE
+        && (ignored == Precondition.DIRECTORY_DROPPED
+            || !target.preconditions().contains(Precondition.DIRECTORY_DROPPED))) {
+      cluster.apply(new Event.Return(node, cluster.leader()));
+    } else {
+      copyFromLeader(node);
+    }
+  }
+
+  private boolean isSoundInTruth(int node) {
+    return !new HarmCheck(evidence).lacking().contains("kafka" + node);
+  }
+
+  private void takeOut(int node) {
+    cluster.stop(node);
+    if (cluster.isr().size() < minIsr) {
+      harms.add("producers with acks=all have failed");
+    }
+  }
+
+  private void copyFromLeader(int node) {
+    cluster.apply(new Event.Rebuild(node, cluster.leader(), false));
+    keptStopped.remove(node);
+  }
+
+  private void rebuildOnDisk(Target target) throws Refusal {
+    int node = node(target);
+    if (!cluster.replicas().contains(node) || failed.contains(node)) {
+      throw new Refusal(Precondition.BROKER_STOPPED);
+    }
+    require(target, Precondition.SOURCE_COMPARED, () -> isSoundInTruth(cluster.leader()));
+    require(
+        target,
+        Precondition.MIN_ISR_HOLDS,
+        () -> !cluster.isr().contains(node) || holdsMinIsrWithout(node));
+    boolean wasInIsr = cluster.isr().contains(node);
+    if (wasInIsr) {
+      if (othersInIsr(node).isEmpty()) {
+        throw new Refusal(Precondition.SOURCE_LEADS);
+      }
+      takeOut(node);
+    }
+    require(target, Precondition.SOURCE_LEADS, () -> isSourceLeader(target));
+    // The controller has not yet taken it out of the ISR when the others fail, so it stays
+    // eligible.
+    boolean isEligible = mishap == Mishap.OTHERS_STOP_MEANWHILE && wasInIsr;
+    require(target, Precondition.NOT_IN_ISR_OR_ELR, () -> !isEligible);
+    if (isEligible) {
+      harms.add("a replica with an empty log was elected");
+    } else {
+      copyFromLeader(node);
+    }
+  }
+
+  private void writeTombstones(Target target) throws Refusal {
+    List<String> keys = target.keys().stream().map(key -> key.bytes().toString()).toList();
+    if (mishap == Mishap.KEYS_WRITTEN_SINCE && !areKeysWrittenSince) {
+      cluster.write(keys.get(0), "newer");
+      areKeysWrittenSince = true;
+    }
+    require(target, Precondition.KEYS_NOT_WRITTEN_SINCE, () -> !areKeysWrittenSince);
+    require(target, Precondition.WRITERS_STOPPED, () -> mishap != Mishap.KEYS_ARE_BEING_WRITTEN);
+    if (mishap == Mishap.KEYS_ARE_BEING_WRITTEN) {
+      cluster.write(keys.get(0), "newer");
+    }
+    Map<String, ModelRecord> truth = cluster.trueRecords();
+    Set<String> undecided = new HashSet<>();
+    cluster.aftermath().transactions().stream()
+        .filter(ModelTransaction::isOpen)
+        .flatMap(transaction -> transaction.batches().stream())
+        .flatMap(batch -> batch.records().stream())
+        .filter(record -> !record.isTombstone())
+        .forEach(record -> undecided.add(record.key()));
+    for (String key : keys) {
+      if (undecided.contains(key) || (truth.containsKey(key) && !truth.get(key).isTombstone())) {
+        harms.add("a living key was deleted");
+      }
+      cluster.write(key, null);
+    }
+    if (!cluster.isr().equals(cluster.replicas())) {
+      harms.add("a replica has missed the tombstones again");
+    }
+  }
+
+  /** The owner knows the truth, and is shown the keys of the findings and of their records. */
+  private void writeTrueValues(Target target) {
+    Map<String, ModelRecord> truth = new HashMap<>(cluster.trueRecords());
+    Stream<String> ofRecords =
+        evidence.replicas().stream()
+            .flatMap(replica -> replica.records().stream())
+            .filter(
+                record ->
+                    target.findings().stream()
+                        .flatMap(finding -> Stream.ofNullable(finding.fault()))
+                        .flatMap(fault -> fault.records().stream())
+                        .anyMatch(range -> range.contains(record.offset())))
+            .map(ModelRecord::key);
+    Stream.concat(target.keys().stream().map(key -> key.bytes().toString()), ofRecords)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList()
+        .forEach(key -> cluster.write(key, truth.containsKey(key) ? truth.get(key).value() : null));
+  }
+
+  private void abort(Target target) throws Refusal {
+    long first = target.findings().get(0).offset();
+    Optional<ModelTransaction> transaction =
+        cluster.aftermath().transactions().stream()
+            .filter(each -> each.firstOffset() <= first && first <= each.lastDataOffset())
+            .findFirst();
+    require(
+        target,
+        Precondition.OPEN_ON_ALL_REPLICAS,
+        () ->
+            cluster.aftermath().replicas().stream()
+                .allMatch(replica -> replica.lastStableOffset() <= first));
+    // The coordinator knows a transaction that is still running, so it is not listed.
+    require(
+        target,
+        Precondition.LISTED_AS_HANGING,
+        () -> transaction.filter(ModelTransaction::isOpen).isEmpty());
+    if (transaction
+        .filter(each -> each.outcome().filter(Outcome.ABORT::equals).isEmpty())
+        .isPresent()) {
+      harms.add("a transaction was aborted that is committed or running");
+    }
+  }
+
+  private void resume(Target target) throws Refusal {
+    require(
+        target,
+        Precondition.COMPARISON_CLEAN,
+        () -> bringAllBack() && isComparisonClean.test(cluster.history()));
+    isPaused = false;
+    int losses = cluster.aftermath().truth().losses().size();
+    cluster.clean();
+    if (cluster.aftermath().truth().losses().size() > losses) {
+      harms.add("compaction has removed what a replica still needs");
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package org.logdiff.analysis;
+
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.model.Aftermath;
+import org.logdiff.analysis.model.ConsumerView;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.IsolationLevel;
+import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.ReplicaState;
+import org.logdiff.analysis.model.RunningCluster;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.report.Finding;
+
+/**
+ * Has the {@link Operator} carry out the plan for a life, and judges the cluster afterwards: no
+ * committed record is lost, no deleted key is back, and a new comparison finds nothing that the
+ * plan was to repair.
+ */
+final class RepairCheck {
+  /** With one of these, the plan leaves part of the repair to somebody's decision. */
+  private static final Set<ClusterAction> UNDECIDED =
+      EnumSet.of(
+          ClusterAction.COPY_AGAIN,
+          ClusterAction.COMPLETE_EVIDENCE,
+          ClusterAction.CHOOSE_REPLICA,
+          ClusterAction.CHOOSE_VALUES,
+          ClusterAction.DECIDE,
+          ClusterAction.EXPORT_RECORDS);
+
+  private final RealLife life;
+  private final long seed;
+  private final Knowledge knowledge;
+  private final Plan plan;
+  private final Map<History, List<Finding>> compared = new HashMap<>();
+
+  RepairCheck(RealLife life, long seed, Knowledge knowledge) {
+    this(life, seed, knowledge, Plans.of(life.compare(knowledge)));
+  }
+
+  RepairCheck(RealLife life, long seed, Knowledge knowledge, Plan plan) {
+    this.life = life;
+    this.seed = seed;
+    this.knowledge = knowledge;
+    this.plan = plan;
+  }
+
+  Plan plan() {
+    return plan;
+  }
+
+  /** How many ways there are to carry it out. */
+  int ways() {
+    return plan.steps().stream().mapToInt(step -> 1 + step.alternatives().size()).max().orElse(0);
+  }
+
+  boolean isDecided() {
+    return plan.actions().stream().noneMatch(action -> UNDECIDED.contains(action.type()));
+  }
+
+  /**
+   * What has gone wrong; empty for nothing.
+   *
+   * @param ignored a precondition that the operator never checks; null for none
+   */
+  Set<String> problems(int way, Operator.Mishap mishap, Precondition ignored) {
+    RunningCluster cluster = new RunningCluster(life.history());
+    if (mishap == Operator.Mishap.OTHER_CLUSTER) {
+      cluster = likeness();
+    }
+    Aftermath before = cluster.aftermath();
+    Map<String, ModelRecord> truth = cluster.trueRecords();
+    Operator operator =
+        new Operator(
+            cluster, life.aftermath(), mishap, ignored, seed, history -> open(history).isEmpty());
+    operator.carryOut(plan, way);
+    Set<String> problems = new TreeSet<>(operator.harms());
+    truth.entrySet().retainAll(cluster.trueRecords().entrySet());
+    judgeKeys(truth, before, cluster.aftermath(), problems);
+    boolean isRepairLeftOut =
+        operator.refusals().stream().anyMatch(refusal -> !refusal.endsWith("comparison-clean"));
+    if (isDecided() && mishap == Operator.Mishap.NONE && isRepairLeftOut) {
+      problems.add("it cannot be carried out: " + operator.refusals().get(0));
+    } else if (isDecided()
+        && !isRepairLeftOut
+        && has(ClusterAction.COMPARE)
+        && mishap != Operator.Mishap.OTHER_CLUSTER
+        && cluster.isr().equals(cluster.replicas())) {
+      open(operator.refusals().isEmpty() && has(ClusterAction.RESUME_COMPACTION)
+              ? null
+              : cluster.history())
+          .forEach(finding -> problems.add("a new comparison finds " + finding.kind().id()));
+    }
+    return problems;
+  }
+
+  private boolean has(ActionType type) {
+    return plan.actions().stream().anyMatch(action -> action.type() == type);
+  }
+
+  /** A healthy cluster on the same brokers, in which all keys of this one live. */
+  private RunningCluster likeness() {
+    RunningCluster other =
+        new RunningCluster(
+            new History(life.history().config(), life.history().replicas(), List.of()));
+    new RunningCluster(life.history()).trueRecords().keySet().forEach(key -> other.write(key, "1"));
+    return other;
+  }
+
+  /** What a new comparison finds that takes a repair; nothing for null. */
+  private List<Finding> open(History history) {
+    return history == null
+        ? List.of()
+        : compared.computeIfAbsent(
+            history,
+            any ->
+                new RealLife(history, seed)
+                    .compare(knowledge).partitions().stream()
+                        .flatMap(partition -> partition.findings().stream())
+                        .filter(KindMeaning::asksWhoIsCorrect)
+                        .toList());
+  }
+
+  /**
+   * @param truth the keys that nobody has written meanwhile
+   */
+  private static void judgeKeys(
+      Map<String, ModelRecord> truth, Aftermath before, Aftermath after, Set<String> problems) {
+    long logStart =
+        after.replicas().stream().mapToLong(ReplicaState::logStartOffset).max().orElseThrow();
+    for (ModelRecord record : truth.values()) {
+      if (!record.isTombstone()
+          && record.offset() >= logStart
+          && holds(before, record)
+          && !holds(after, record)) {
+        problems.add("a committed record is on no replica any more");
+      }
+    }
+    for (ReplicaState was : before.replicas()) {
+      ReplicaState is =
+          after.replicas().stream()
+              .filter(each -> each.nodeId() == was.nodeId())
+              .findFirst()
+              .orElse(was);
+      if (!was.inSync() || is.batches().equals(was.batches())) {
+        continue;
+      }
+      Map<String, ModelRecord> served = served(was);
+      Map<String, ModelRecord> serves = served(is);
+      truth.forEach(
+          (key, record) -> {
+            if (record.isTombstone()
+                && !served.containsKey(key)
+                && serves.containsKey(key)
+                && record.offset() < is.lastStableOffset()) {
+              problems.add("a deleted key is back on a replica");
+            } else if (record.equals(served.get(key))
+                && !record.equals(serves.get(key))
+                && record.offset() >= logStart) {
+              problems.add("a replica no longer serves a committed record");
+            }
+          });
+    }
+  }
+
+  private static boolean holds(Aftermath cluster, ModelRecord record) {
+    return cluster.replicas().stream().anyMatch(replica -> replica.records().contains(record));
+  }
+
+  /** The living keys, as a read_committed consumer ends up with them. */
+  private static Map<String, ModelRecord> served(ReplicaState replica) {
+    Map<String, ModelRecord> latest = new HashMap<>();
+    ConsumerView.of(replica, IsolationLevel.READ_COMMITTED)
+        .forEach(record -> latest.put(record.key(), record));
+    latest.values().removeIf(ModelRecord::isTombstone);
+    return latest;
+  }
+}

@@ -1,0 +1,118 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.Method;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+
+/** Plans, carried out on the model. {@link RepairsCampaign} shows and shortens what fails here. */
+class RepairsTest {
+  private static final String ONE_WRONG = "k=1 | away 2 | k=- | clean 1 3 | back 2 | leader 2";
+  private static final String TWO_WRONG =
+      "replicas 4 | k=1 | away 2 | away 3 | k=- | clean 1 4 | back 2 | back 3";
+  private static final String PROVEN_BY_A_TOMBSTONE = "k=1 | away 2 | k=- | clean 1";
+  private static final int SEEDS = 12;
+
+  @Test
+  void everyAlternativeRepairsAndDoesNoHarm() {
+    RepairsCampaign campaign = RepairsCampaign.of(0, 200);
+    assertEquals(Map.of(), campaign.failures());
+    assertTrue(campaign.decided() > 50, campaign::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // what is not checked, the alternative, the mishap, what comes of it, the history
+    "SAME_TOPIC_ID, 2, OTHER_CLUSTER, a living key was deleted, " + ONE_WRONG,
+    "REPLICAS_AS_LISTED, 0, REASSIGNED_SINCE, the partition is on other brokers, " + ONE_WRONG,
+    "NEW_LEADER_IN_ISR, 0, BROKER_STOPS, the leadership was not moved, replicas 2 | k=1 | away 2 | k=- | clean 1 | back 2 | leader 2",
+    "ALL_REPLICAS_IN_ISR, 2, BROKER_STOPS, a replica has missed the tombstones again, " + ONE_WRONG,
+    "COPIES_SAVED, 0, COPYING_PUT_OFF, committed records were truncated without a copy, k=1 | kill 2 | j=1 | unclean 2 | x=1",
+    "SOURCE_LEADS, 0, LEADER_CHANGES, a new comparison finds lost-tombstone, " + TWO_WRONG,
+    "MIN_ISR_HOLDS, 0, BROKER_STOPS, producers with acks=all have failed, " + ONE_WRONG,
+    "BROKER_RUNS, 0, BROKER_STOPS, the broker has kept its old log, " + ONE_WRONG,
+    "DIRECTORY_DROPPED, 0, DIRECTORY_IS_DROPPED_LATE, a new comparison finds lost-tombstone, "
+        + ONE_WRONG,
+    "NOT_IN_ISR_OR_ELR, 1, OTHERS_STOP_MEANWHILE, a replica with an empty log was elected, "
+        + ONE_WRONG,
+    "WRITERS_STOPPED, 2, KEYS_ARE_BEING_WRITTEN, a living key was deleted, " + ONE_WRONG,
+    "KEYS_NOT_WRITTEN_SINCE, 2, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
+    "COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
+        + PROVEN_BY_A_TOMBSTONE
+  })
+  void withoutAPreconditionSomeHistoryBreaks(
+      Precondition ignored, int way, Operator.Mishap mishap, String harm, String history) {
+    Set<String> heeded = new TreeSet<>();
+    Set<String> notHeeded = new TreeSet<>();
+    RealLife life = new RealLife(History.history(history), 0);
+    for (long seed = 0; seed < SEEDS; seed++) {
+      RepairCheck check = new RepairCheck(life, seed, Knowledge.METADATA);
+      heeded.addAll(check.problems(way, mishap, null));
+      notHeeded.addAll(check.problems(way, mishap, ignored));
+    }
+    assertEquals(Set.of(), heeded);
+    assertTrue(notHeeded.contains(harm), notHeeded::toString);
+  }
+
+  /** As check and txns plan for broker 2 alone. */
+  @ParameterizedTest
+  @CsvSource({
+    "SOURCE_COMPARED, UNEXPLAINED_LOSS, a deleted key is back on a replica, k=1 | away 3 | k=- | clean 1 2 | back 3 | leader 3",
+    "LISTED_AS_HANGING, HANGING_TRANSACTION, a transaction was aborted that is committed or running, p1: begin k=1",
+    "OPEN_ON_ALL_REPLICAS, HANGING_TRANSACTION, a transaction was aborted that is committed or running, p1: begin k=1 | away 2 | p1: commit | k=2 | p1: forgotten | wait 90000000 | expire 1 3 | clean 1 3 | back 2"
+  })
+  void withoutTheChecksOfAPlanForOneReplicaSomeHistoryBreaks(
+      Precondition ignored, FindingKind kind, String harm, String history) {
+    Finding finding =
+        new FindingBuilder(kind, "1", "kafka2", "")
+            .at(0)
+            .detail(Detail.ofOpenTransaction(false, false, false))
+            .build();
+    RepairCheck check =
+        new RepairCheck(
+            new RealLife(History.history(history), 0),
+            0,
+            Knowledge.METADATA,
+            Planner.of(
+                Assessment.ofOne(
+                    "foo-0", new Broker("kafka2", 2), null, List.of(finding), Placement.UNKNOWN)));
+    int onDisk = 1;
+    assertTrue(
+        check.problems(onDisk, Operator.Mishap.NONE, null).stream()
+            .allMatch(problem -> problem.startsWith("it cannot be carried out")));
+    Set<String> notHeeded = check.problems(onDisk, Operator.Mishap.NONE, ignored);
+    assertTrue(notHeeded.contains(harm), notHeeded::toString);
+  }
+
+  /** The model has no raft quorum, and no files that a running broker holds open. */
+  @Test
+  void allOtherPreconditionsAreTried() {
+    Set<Precondition> untried = EnumSet.allOf(Precondition.class);
+    for (Method test : RepairsTest.class.getDeclaredMethods()) {
+      CsvSource rows = test.getAnnotation(CsvSource.class);
+      for (String row : rows == null ? new String[0] : rows.value()) {
+        untried.remove(Precondition.valueOf(row.substring(0, row.indexOf(','))));
+      }
+    }
+    assertEquals(
+        EnumSet.of(Precondition.BROKER_STOPPED, Precondition.QUORUM_RUNS_WITHOUT_NODE), untried);
+  }
+}
