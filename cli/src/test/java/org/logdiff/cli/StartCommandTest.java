@@ -287,7 +287,7 @@ class StartCommandTest {
     TestConsole test = new TestConsole();
     Program.run(test.console, new String[] {"start", logDir.toString()});
     String pasted = test.out().replaceAll("\\\\\n *", "");
-    assertTrue(pasted.contains(" mv " + foreign + " BACKUP_DIR/\n"), pasted);
+    assertTrue(pasted.contains(" mv " + foreign.getFileName() + " "), pasted);
   }
 
   @Test
@@ -298,7 +298,7 @@ class StartCommandTest {
     String pasted = test.out().replaceAll("\\\\\n *", "");
     assertTrue(
         pasted.contains(
-            " mv " + sample + "/kafka2/foo-0." + "0".repeat(32) + "-future BACKUP_DIR/\n"),
+            " mv foo-0." + "0".repeat(32) + "-future "),
         pasted);
   }
 

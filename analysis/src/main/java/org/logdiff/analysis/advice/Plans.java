@@ -1,5 +1,7 @@
 package org.logdiff.analysis.advice;
 
+import org.logdiff.format.internal.TransactionStatus;
+import org.logdiff.analysis.assess.Detail.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +112,7 @@ public final class Plans {
             .filter(each -> each.producerId() == open.producerId())
             .findFirst();
     Optional<CoordinatorOutcome> outcome = statement.flatMap(CoordinatorStatement::outcome);
-    return Detail.ofOpenTransaction(
+    Detail detail = Detail.ofOpenTransaction(
         outcome.isPresent()
             || statement.filter(each -> each.isEpochOver(open)).isPresent()
             || report.sibling().filter(sibling -> sibling.assumptions().isEmpty()).isPresent()
@@ -122,6 +124,8 @@ public final class Plans {
             .orElse(false),
         has(open, Remark.Kind.LATE_DATA)
             || statement.flatMap(CoordinatorStatement::markerBeforeData).isPresent());
+    boolean mayRun = !detail.has(Fact.MARKER_WAS_WRITTEN) && !detail.has(Fact.DATA_CAME_LATE);
+    return detail.with(Fact.MAY_BE_RUNNING, mayRun).with(Fact.IS_RUNNING, mayRun && statement.filter(each -> each.lastEntry().status() == TransactionStatus.ONGOING).isPresent());
   }
 
   private static boolean has(ListedTransaction transaction, Remark.Kind kind) {

@@ -25,6 +25,10 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */
     COMMITTED,
+    /** Nothing shows that the open transaction is overdue. */
+    MAY_BE_RUNNING,
+    /** The coordinator has the open transaction as Ongoing. */
+    IS_RUNNING,
     /** The open data was appended after its transaction's marker (KAFKA-12671). */
     DATA_CAME_LATE,
     /** A transaction that has not ended, or not provably, has a later record of the key. */

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.plan;
 
+import java.util.ArrayList;
 import static org.logdiff.analysis.plan.ClusterAction.ABORT_TRANSACTION;
 import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
 import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
@@ -230,12 +231,19 @@ final class FindingActions {
     if (finding.detail().has(Fact.COMMITTED)) {
       return List.of(Note.KEEP_COMMITTED_TRANSACTION);
     }
-    if (assessment.isCompared() || assessment.hasOneReplica()) {
-      return List.of(ABORT_TRANSACTION);
+    if (finding.detail().has(Fact.IS_RUNNING)) {
+      return List.of(Note.WAIT_FOR_TRANSACTION);
     }
-    return finding.detail().has(Fact.MARKER_WAS_WRITTEN)
-        ? List.of()
-        : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
+    List<ActionType> types = new ArrayList<>();
+    if (finding.detail().has(Fact.MAY_BE_RUNNING)) {
+      types.add(Note.WAIT_FOR_TRANSACTION);
+    }
+    if (assessment.isCompared() || assessment.hasOneReplica()) {
+      types.add(ABORT_TRANSACTION);
+    } else if (!finding.detail().has(Fact.MARKER_WAS_WRITTEN)) {
+      types.addAll(List.of(COMPARE_FIRST, ABORT_TRANSACTION));
+    }
+    return types;
   }
 
   private static Note ofStalledCleaner(Finding finding) {

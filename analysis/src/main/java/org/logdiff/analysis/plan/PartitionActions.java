@@ -29,12 +29,12 @@ final class PartitionActions {
     private final Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> files = new LinkedHashSet<>();
     private final Set<Precondition> further = new LinkedHashSet<>();
-    private Phase phase;
+    
 
     private Draft(ActionType type, AssessedReplica replica) {
       this.type = type;
       this.replica = replica;
-      phase = type.phase();
+      
     }
 
     Draft of(String... paths) {
@@ -49,9 +49,7 @@ final class PartitionActions {
       return this;
     }
 
-    void in(Phase other) {
-      phase = other;
-    }
+
   }
 
   /**
@@ -86,7 +84,7 @@ final class PartitionActions {
       actions.add(
           new Action(
               draft.type,
-              draft.phase,
+              draft.type.phase(),
               draft.replica == null ? null : draft.replica.broker(),
               List.of(target)));
     }

@@ -128,16 +128,16 @@ final class PartitionPlanner {
     actions.add(START_BROKER, replica, findings).requiring(Precondition.COPIES_SAVED, true);
   }
 
-  /** Stopped replicas are rebuilt first, and are back by then. */
+  /** Stopped replicas that are rebuilt, or are needed to lead, are back by then. */
   private boolean leavesTooFewInSync(AssessedReplica target) {
     Placement placement = assessment.placement();
-    if (!placement.isKnown() || assessment.isStopped(target)) {
+    if (placement.leader() < 0 || assessment.isStopped(target)) {
       return false;
     }
     long returning =
         assessment.replicas().stream()
             .filter(replica -> placement.isOutOfIsr(replica.broker()))
-            .filter(replica -> replica.lacksSomething() || replica.is(ReplicaState.AT_RISK))
+            .filter(replica -> replica.lacksSomething() || replica.is(ReplicaState.AT_RISK) || (replica.is(ReplicaState.CORRECT) && !new Leaders(assessment).hasCandidateInIsr()))
             .count();
     return placement.isr().size() + returning - 1 < assessment.minInSyncReplicas().orElse(1);
   }
@@ -175,20 +175,14 @@ final class PartitionPlanner {
   private void moveLeadership(List<Finding> findings) {
     Leaders leaders = new Leaders(assessment);
     Placement placement = assessment.placement();
-    if (hasSource && !leaders.hasCandidateInIsr()) {
-      leaders.candidates().forEach(source -> actions.add(CATCH_UP, source, findings));
-    }
     if (!leaders.mustMove() || (!hasSource && !placement.outOfIsr().isEmpty())) {
       return;
     }
     actions
         .add(MOVE_LEADERSHIP, null, findings)
         .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource)
-        .in(
-            leaders.hasCandidateInIsr()
-                ? Phase.MOVE_LEADERSHIP
-                : Phase.MOVE_LEADERSHIP_AFTER_CATCH_UP);
-    if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
+        ;
+if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
     }
   }

@@ -10,8 +10,7 @@ public enum Phase {
   EXPORT,
   REPAIR_FILES,
   CATCH_UP,
-  /** Where the correct replicas first have to rejoin the ISR. */
-  MOVE_LEADERSHIP_AFTER_CATCH_UP,
+  
   REBUILD,
   START,
   WRITE,

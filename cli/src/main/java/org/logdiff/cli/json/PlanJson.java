@@ -168,7 +168,7 @@ public record PlanJson(
     }
   }
 
-  record PreconditionJson(String id, String text) {}
+  record PreconditionJson(String type, String text) {}
 
   record InstructionJson(String text, List<String> commands) {}
 }

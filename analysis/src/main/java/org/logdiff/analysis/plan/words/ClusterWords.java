@@ -158,7 +158,7 @@ record ClusterWords(Subject subject) {
                 target.findings().stream()
                     .anyMatch(finding -> KindMeaning.of(finding).isOfReplicaBehind()));
     return new AdviceBuilder(
-            "Do not start " + (mayRun ? "or restart " : "") + subject.broker() + " yet")
+            "Do not start " + (mayRun ? "or restart " : "") + (isOfQuorum() ? "any node" : subject.broker()) + " yet")
         .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
         .say(
             onlyHere.isEmpty()
@@ -171,6 +171,10 @@ record ClusterWords(Subject subject) {
                     + behind
                     + " that it has missed. If it is in the ISR, its copy was only older than the others: leave it running, and take new copies.")
         .build();
+  }
+
+  private boolean isOfQuorum() {
+    return subject.findings().stream().anyMatch(finding -> finding.kind() == FindingKind.QUORUM_LOSES_METADATA || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
   }
 
   private Advice copyAgain() {
@@ -228,7 +232,7 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice exportRecords() {
-    return new AdviceBuilder("Export the records that only " + subject.broker() + " has")
+    return new AdviceBuilder("Export the records that are only on " + subject.broker())
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -279,7 +283,7 @@ record ClusterWords(Subject subject) {
   private Advice start() {
     boolean truncates =
         subject.targets().stream().anyMatch(each -> each.replica().is(ReplicaState.ONLY_COPY));
-    return new AdviceBuilder("Start " + subject.broker())
+    return new AdviceBuilder(isOfQuorum() ? "Start the voters, and then the other nodes" : "Start " + subject.broker())
         .say(
             "Replay its start first, with the other nodes' log dirs after --beside. The replay must name nothing but what you have accepted above.",
             Command.of("logdiff start " + BrokerFiles.LOG_DIR))

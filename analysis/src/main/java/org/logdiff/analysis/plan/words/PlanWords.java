@@ -26,7 +26,11 @@ public final class PlanWords {
   private PlanWords() {}
 
   public static Advice of(Action action) {
-    Subject subject = new Subject(action);
+ return of(new Subject(action));
+ }
+
+ private static Advice of(Subject subject) {
+ Action action = subject.action();
     if (action.type() instanceof ClusterAction type) {
       return new ClusterWords(subject).of(type);
     }
@@ -41,14 +45,16 @@ public final class PlanWords {
 
   /** A step as one sentence, without its full stop. */
   public static String title(Plan.Step step) {
+    Action first = step.actions().get(0);
+    if (step.actions().stream().allMatch(action -> action.type() == first.type())) {
+      return of(new Subject(first, step.actions())).title();
+    }
     List<String> clauses = new ArrayList<>();
     for (Action action : step.actions()) {
       String title = of(action).title();
       clauses.add(clauses.isEmpty() ? title : asClause(title));
     }
-    return clauses.size() < 2
-        ? clauses.get(0)
-        : clauses.get(0)
+    return clauses.get(0)
             + (step.phase().isUrgent() ? ", and " : ", then ")
             + Words.and(clauses.subList(1, clauses.size()));
   }

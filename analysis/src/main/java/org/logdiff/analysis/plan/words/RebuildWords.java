@@ -39,22 +39,21 @@ record RebuildWords(Subject subject) {
     List<Broker> next = subject.brokers(RebuildWords::newLeader);
     boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
     String file = "leaders.json";
+    boolean isToOne = next.size() == 1 && isKnown;
+    List<String> away = Subject.names(subject.brokers(target -> target.leaders().hasCandidateInIsr() ? List.of() : newLeader(target)));
     String title =
-        next.size() == 1 && isKnown
-            ? "Move the leadership of " + subject.partitions() + " to " + next.get(0).name()
-            : "Move the leadership of "
-                + subject.partitions()
-                + " away from "
-                + Words.and(wrong)
-                + (isKnown ? "" : ", if it is there");
+        (away.isEmpty() ? "Move" : "Get " + Words.and(away) + " back into the ISR, and move")
+            + " the leadership of " + subject.partitions()
+            + (isToOne ? " to " + (away.isEmpty() ? next.get(0).name() : "it") : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
     return new AdviceBuilder(title)
         .say(present())
+        .say(away.isEmpty() ? "" : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
             describe())
         .say(
-            "Make that broker the preferred leader, and elect it. No data is copied."
+            "Make that broker the preferred leader, and elect it. No data is copied. Do it before any other replica catches up, which would copy the leader's faults."
                 + byHand("it first"),
             reassign(file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
         .risk(
@@ -164,8 +163,8 @@ record RebuildWords(Subject subject) {
   Advice onDisk() {
     String broker = subject.broker();
     return new AdviceBuilder(title() + " while it is stopped")
-        .say(subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, MIN_ISR_HOLDS), describe())
-        .say("Stop " + broker + " if it runs. " + subject.checks(BROKER_STOPPED, SOURCE_LEADS))
+        .say(subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
+        .say("Stop " + broker + " if it runs. " + subject.checks(BROKER_STOPPED) + " The leader must still be the same.")
         .say(
             "On its host, move " + subject.one("the directory", "the directories") + " away.",
             BrokerFiles.moveAway(subject.directories()))
@@ -173,7 +172,7 @@ record RebuildWords(Subject subject) {
             subject.checks(NOT_IN_ISR_OR_ELR)
                 + " If it has not, move the "
                 + subject.one("directory", "directories")
-                + " back: it could be elected with an empty log, and the others would truncate theirs.",
+                + " back: it could be elected with an empty log, and the others would truncate theirs. Then start it as it is, and rebuild it by reassignment.",
             describe())
         .say("Start " + broker + ", and wait until it is back in the ISR.")
         .risk(

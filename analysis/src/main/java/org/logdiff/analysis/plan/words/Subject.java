@@ -1,5 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.Objects;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +17,26 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
-/** What an action is about, as it stands in sentences. */
-record Subject(Action action) {
+/**
+ * What an action is about, as it stands in sentences.
+ *
+ * @param alike the action, and those for other brokers that share its title
+ */
+record Subject(Action action, List<Action> alike) {
   private static final int NAMED = 3;
   private static final int NAMED_CHARACTERS = 40;
 
-  List<Target> targets() {
-    return action.targets();
-  }
+  Subject(Action action) {
+ this(action, List.of(action));
+ }
+
+ List<Target> targets() {
+ return alike.stream().flatMap(each -> each.targets().stream()).toList();
+ }
 
   /** The name of the action's broker. */
   String broker() {
-    return action.broker() == null ? "the broker" : action.broker().name();
+    return action.broker() == null ? "the broker" : Words.some(names(alike.stream().map(Action::broker).filter(Objects::nonNull).toList()), NAMED);
   }
 
   /** As in {@code foo-0 and bar-1}, or {@code 12 partitions}. */
@@ -83,11 +92,9 @@ record Subject(Action action) {
 
   /** The brokers that some of the targets have in a role, each once. */
   List<Broker> brokers(Function<Target, List<AssessedReplica>> role) {
-    return targets().stream()
-        .flatMap(target -> role.apply(target).stream())
-        .map(AssessedReplica::broker)
-        .distinct()
-        .toList();
+    Map<String, Broker> byName = new LinkedHashMap<>();
+    targets().stream().flatMap(target -> role.apply(target).stream()).forEach(replica -> byName.putIfAbsent(replica.name(), replica.broker()));
+    return List.copyOf(byName.values());
   }
 
   static List<String> names(List<Broker> brokers) {
@@ -101,16 +108,14 @@ record Subject(Action action) {
 
   /** What is said of each partition; once if it is the same for all. */
   String ofEach(Function<Target, String> words) {
-    Map<String, List<String>> alike =
+    Map<String, List<String>> byWords =
         targets().stream()
             .collect(
                 Collectors.groupingBy(
                     words,
                     LinkedHashMap::new,
                     Collectors.mapping(Target::partition, Collectors.toList())));
-    return alike.size() == 1
-        ? alike.keySet().iterator().next()
-        : alike.entrySet().stream()
+    return byWords.size() == 1 ? byWords.keySet().iterator().next() : byWords.entrySet().stream()
             .map(entry -> entry.getKey() + " for " + Words.and(entry.getValue()))
             .collect(Collectors.joining("; "));
   }

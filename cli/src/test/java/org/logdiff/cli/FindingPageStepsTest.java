@@ -1,0 +1,116 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.PartitionBackground;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.Bytes;
+
+/**
+ * "What to do" on the page of a finding is the plan for an example of it. {@code
+ * -Dlogdiff.transcripts.update=true} writes these sections.
+ */
+class FindingPageStepsTest {
+  private static final String HEADING = "## What to do\n";
+
+  /** Other advice refers to this page for how a replica is rebuilt. */
+  private static final FindingKind WITH_COMMANDS = FindingKind.UNEXPLAINED_LOSS;
+
+  private static final int CODE_WIDTH = 72;
+
+  @ParameterizedTest
+  @EnumSource
+  void thePageHasTheStepsOfThePlan(FindingKind kind) throws IOException {
+    Path page = Path.of("docs", "findings", kind.id() + ".md");
+    String text = Files.readString(page);
+    String expected = text.substring(0, text.indexOf(HEADING)) + HEADING + "\n" + steps(kind);
+    if (Boolean.getBoolean("logdiff.transcripts.update")) {
+      Files.writeString(page, expected);
+    }
+    assertEquals(expected, Files.readString(page));
+  }
+
+  private static String steps(FindingKind kind) {
+    Plan plan = Planner.of(example(kind));
+    if (plan.steps().isEmpty()) {
+      return "Nothing needs to be done.\n";
+    }
+    StringBuilder text = new StringBuilder("For example, with `foo-0` on `kafka2`. `--plan` prints your checks and commands.\n\n");
+    int number = 1;
+    for (Plan.Step step : plan.steps()) {
+      text.append(number++).append(". ").append(PlanWords.title(step)).append('.');
+      Advice first = PlanWords.of(step.actions().get(0));
+      if (!(step.actions().get(0).type() instanceof ClusterAction) && first.instructions().stream().allMatch(each -> each.commands().isEmpty())) {
+        first.instructions().forEach(each -> text.append(' ').append(each.text()));
+      }
+      for (Action other : step.alternatives()) {
+        text.append(" Or ").append(PlanWords.asClause(PlanWords.of(other).title())).append('.');
+      }
+      text.append('\n');
+    }
+    return (kind == WITH_COMMANDS ? text + rebuild(plan) : text.toString()).replaceAll("(?m)(?<= )(__\\w+(-0)?)", "`$1`");
+  }
+
+  private static String rebuild(Plan plan) {
+    StringBuilder text = new StringBuilder("\nThe rebuild by reassignment:\n");
+    for (Action action : plan.actions()) {
+      if (action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT) {
+        for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
+          text.append('\n').append(instruction.text()).append("\n\n");
+          instruction.commands().forEach(command -> command.lines(CODE_WIDTH).forEach(line -> text.append("    ").append(line).append('\n')));
+        }
+      }
+    }
+    return text.toString();
+  }
+
+  private static Assessment example(FindingKind kind) {
+    KindMeaning meaning = KindMeaning.of(kind);
+    boolean isOfAll = kind == FindingKind.DISPUTED_VALUE || kind == FindingKind.OPEN_ON_ALL_REPLICAS;
+    boolean isCompared = isOfAll || !Set.of(KindMeaning.NONE, KindMeaning.BROKEN_FILES, KindMeaning.UNSAFE_TO_START).contains(meaning);
+    FindingBuilder finding =
+        new FindingBuilder(kind, "", isOfAll ? null : "kafka2", "")
+            .at(5)
+            .key(kind == FindingKind.LOST_TOMBSTONE || kind == FindingKind.DISPUTED_VALUE ? new KeyEvidence(Bytes.ofUtf8("k")) : null)
+            .exhibits(List.of(new Exhibit("kafka2", Path.of("00000000000000000000.log"), 0, 0, 0L, "")))
+            .detail(Detail.ofOpenTransaction(kind == FindingKind.HANGING_TRANSACTION, false, false))
+            .readings(kind == FindingKind.MISSING_SEGMENT ? List.of(new Reading(kind, List.of())) : List.of());
+    List<Finding> findings = List.of(finding.build());
+    boolean isAway = meaning.isOfReplicaBehind() || (meaning == KindMeaning.CONTRADICTION && !isOfAll);
+    Placement placement = new Placement(List.of(2, 1, 3), isAway ? List.of(1, 3) : List.of(1, 2, 3), List.of(), isAway ? 1 : 2, null, null, Set.of(), Map.of());
+    List<ReplicaSummary> replicas =
+        (isCompared ? IntStream.of(1, 2, 3) : IntStream.of(2))
+            .mapToObj(node -> new ReplicaSummary("kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 1, 0, null))
+            .toList();
+    return Assessment.of(
+        new PartitionReport("foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
+            .withBackground(PartitionBackground.NONE.withPlacement(placement)));
+  }
+}
