@@ -329,14 +329,17 @@ final class Operator {
     }
     require(target, Precondition.SOURCE_COMPARED, () -> isSoundInTruth(cluster.leader()));
     require(target, Precondition.SOURCE_LEADS, () -> isSourceLeader(target));
- require(target, Precondition.MIN_ISR_HOLDS, () -> !cluster.isr().contains(node) || holdsMinIsrWithout(node));
+    require(
+        target,
+        Precondition.MIN_ISR_HOLDS,
+        () -> !cluster.isr().contains(node) || holdsMinIsrWithout(node));
     boolean wasInIsr = cluster.isr().contains(node);
     if (wasInIsr) {
       if (othersInIsr(node).isEmpty()) {
         throw new Refusal(Precondition.SOURCE_LEADS);
       }
       takeOut(node);
- }
+    }
     // The controller has not yet taken it out of the ISR when the others fail, so it stays
     // eligible.
     boolean isEligible = mishap == Mishap.OTHERS_STOP_MEANWHILE && wasInIsr;

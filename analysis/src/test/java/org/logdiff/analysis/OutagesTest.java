@@ -96,7 +96,7 @@ class OutagesTest {
         actions.stream()
             .anyMatch(
                 action ->
-                    action.title().startsWith("Decide")
+                    action.title().startsWith("Find out")
                         && action.steps().get(0).text().endsWith("?")));
   }
 

@@ -87,7 +87,11 @@ final class RepairCheck {
     truth.entrySet().retainAll(cluster.trueRecords().entrySet());
     judgeKeys(truth, before, cluster.aftermath(), problems);
     boolean isRepairLeftOut =
-        operator.refusals().stream().anyMatch(refusal -> !refusal.endsWith("comparison-clean") && !refusal.startsWith("abort-transaction"));
+        operator.refusals().stream()
+            .anyMatch(
+                refusal ->
+                    !refusal.endsWith("comparison-clean")
+                        && !refusal.startsWith("abort-transaction"));
     if (isDecided() && mishap == Operator.Mishap.NONE && isRepairLeftOut) {
       problems.add("it cannot be carried out: " + operator.refusals().get(0));
     } else if (isDecided()
@@ -95,7 +99,8 @@ final class RepairCheck {
         && has(ClusterAction.COMPARE)
         && mishap != Operator.Mishap.OTHER_CLUSTER
         && cluster.isr().equals(cluster.replicas())) {
-      open(operator.refusals().stream().noneMatch(refusal -> refusal.endsWith("comparison-clean")) && has(ClusterAction.RESUME_COMPACTION)
+      open(operator.refusals().stream().noneMatch(refusal -> refusal.endsWith("comparison-clean"))
+                  && has(ClusterAction.RESUME_COMPACTION)
               ? null
               : cluster.history())
           .forEach(finding -> problems.add("a new comparison finds " + finding.kind().id()));

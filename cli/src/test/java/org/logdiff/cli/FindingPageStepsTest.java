@@ -62,12 +62,15 @@ class FindingPageStepsTest {
     if (plan.steps().isEmpty()) {
       return "Nothing needs to be done.\n";
     }
-    StringBuilder text = new StringBuilder("For example, with `foo-0` on `kafka2`. `--plan` prints your checks and commands.\n\n");
+    StringBuilder text =
+        new StringBuilder(
+            "For example, with `foo-0` on `kafka2`. `--plan` prints your checks and commands.\n\n");
     int number = 1;
     for (Plan.Step step : plan.steps()) {
       text.append(number++).append(". ").append(PlanWords.title(step)).append('.');
       Advice first = PlanWords.of(step.actions().get(0));
-      if (!(step.actions().get(0).type() instanceof ClusterAction) && first.instructions().stream().allMatch(each -> each.commands().isEmpty())) {
+      if (!(step.actions().get(0).type() instanceof ClusterAction)
+          && first.instructions().stream().allMatch(each -> each.commands().isEmpty())) {
         first.instructions().forEach(each -> text.append(' ').append(each.text()));
       }
       for (Action other : step.alternatives()) {
@@ -75,7 +78,8 @@ class FindingPageStepsTest {
       }
       text.append('\n');
     }
-    return (kind == WITH_COMMANDS ? text + rebuild(plan) : text.toString()).replaceAll("(?m)(?<= )(__\\w+(-0)?)", "`$1`");
+    return (kind == WITH_COMMANDS ? text + rebuild(plan) : text.toString())
+        .replaceAll("(?m)(?<= )(__\\w+(-0)?)", "`$1`");
   }
 
   private static String rebuild(Plan plan) {
@@ -84,7 +88,13 @@ class FindingPageStepsTest {
       if (action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT) {
         for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
           text.append('\n').append(instruction.text()).append("\n\n");
-          instruction.commands().forEach(command -> command.lines(CODE_WIDTH).forEach(line -> text.append("    ").append(line).append('\n')));
+          instruction
+              .commands()
+              .forEach(
+                  command ->
+                      command
+                          .lines(CODE_WIDTH)
+                          .forEach(line -> text.append("    ").append(line).append('\n')));
         }
       }
     }
@@ -93,24 +103,49 @@ class FindingPageStepsTest {
 
   private static Assessment example(FindingKind kind) {
     KindMeaning meaning = KindMeaning.of(kind);
-    boolean isOfAll = kind == FindingKind.DISPUTED_VALUE || kind == FindingKind.OPEN_ON_ALL_REPLICAS;
-    boolean isCompared = isOfAll || !Set.of(KindMeaning.NONE, KindMeaning.BROKEN_FILES, KindMeaning.UNSAFE_TO_START).contains(meaning);
+    boolean isOfAll =
+        kind == FindingKind.DISPUTED_VALUE || kind == FindingKind.OPEN_ON_ALL_REPLICAS;
+    boolean isCompared =
+        isOfAll
+            || !Set.of(KindMeaning.NONE, KindMeaning.BROKEN_FILES, KindMeaning.UNSAFE_TO_START)
+                .contains(meaning);
     FindingBuilder finding =
         new FindingBuilder(kind, "", isOfAll ? null : "kafka2", "")
             .at(5)
-            .key(kind == FindingKind.LOST_TOMBSTONE || kind == FindingKind.DISPUTED_VALUE ? new KeyEvidence(Bytes.ofUtf8("k")) : null)
-            .exhibits(List.of(new Exhibit("kafka2", Path.of("00000000000000000000.log"), 0, 0, 0L, "")))
+            .key(
+                kind == FindingKind.LOST_TOMBSTONE || kind == FindingKind.DISPUTED_VALUE
+                    ? new KeyEvidence(Bytes.ofUtf8("k"))
+                    : null)
+            .exhibits(
+                List.of(new Exhibit("kafka2", Path.of("00000000000000000000.log"), 0, 0, 0L, "")))
             .detail(Detail.ofOpenTransaction(kind == FindingKind.HANGING_TRANSACTION, false, false))
-            .readings(kind == FindingKind.MISSING_SEGMENT ? List.of(new Reading(kind, List.of())) : List.of());
+            .readings(
+                kind == FindingKind.MISSING_SEGMENT
+                    ? List.of(new Reading(kind, List.of()))
+                    : List.of());
     List<Finding> findings = List.of(finding.build());
-    boolean isAway = meaning.isOfReplicaBehind() || (meaning == KindMeaning.CONTRADICTION && !isOfAll);
-    Placement placement = new Placement(List.of(2, 1, 3), isAway ? List.of(1, 3) : List.of(1, 2, 3), List.of(), isAway ? 1 : 2, null, null, Set.of(), Map.of());
+    boolean isAway =
+        meaning.isOfReplicaBehind() || (meaning == KindMeaning.CONTRADICTION && !isOfAll);
+    Placement placement =
+        new Placement(
+            List.of(2, 1, 3),
+            isAway ? List.of(1, 3) : List.of(1, 2, 3),
+            List.of(),
+            isAway ? 1 : 2,
+            null,
+            null,
+            Set.of(),
+            Map.of());
     List<ReplicaSummary> replicas =
         (isCompared ? IntStream.of(1, 2, 3) : IntStream.of(2))
-            .mapToObj(node -> new ReplicaSummary("kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 1, 0, null))
+            .mapToObj(
+                node ->
+                    new ReplicaSummary(
+                        "kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 1, 0, null))
             .toList();
     return Assessment.of(
-        new PartitionReport("foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
+        new PartitionReport(
+                "foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
             .withBackground(PartitionBackground.NONE.withPlacement(placement)));
   }
 }

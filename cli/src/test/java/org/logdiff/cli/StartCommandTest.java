@@ -124,7 +124,7 @@ class StartCommandTest {
     assertTrue(JsonRun.of("check", logDir, policy).findParents("fingerprint").contains(finding));
     if (isHealedByMoving) {
       Files.delete(
-          Path.of(finding.at("/remedy/0").asText().replaceAll(".*mv (.*) BACKUP_DIR/", "$1")));
+          logDir.resolve(JsonRun.of("start", logDir, policy).at("/plan/steps/1/actions/0/targets/0/files/0").asText()));
       assertEquals("safe", JsonRun.of("start", logDir, policy).path("answer").asText());
     }
   }
@@ -296,10 +296,7 @@ class StartCommandTest {
     TestConsole test = new TestConsole();
     Program.run(test.console, "start", sample);
     String pasted = test.out().replaceAll("\\\\\n *", "");
-    assertTrue(
-        pasted.contains(
-            " mv foo-0." + "0".repeat(32) + "-future "),
-        pasted);
+    assertTrue(pasted.contains(" mv foo-0." + "0".repeat(32) + "-future "), pasted);
   }
 
   @Test

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.advice;
 
-import org.logdiff.format.internal.TransactionStatus;
-import org.logdiff.analysis.assess.Detail.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +7,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.plan.Plan;
@@ -26,6 +25,7 @@ import org.logdiff.analysis.transaction.listing.Remark;
 import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.format.internal.TransactionStatus;
 
 /** The one plan of a run, for every command that advises. */
 public final class Plans {
@@ -112,20 +112,28 @@ public final class Plans {
             .filter(each -> each.producerId() == open.producerId())
             .findFirst();
     Optional<CoordinatorOutcome> outcome = statement.flatMap(CoordinatorStatement::outcome);
-    Detail detail = Detail.ofOpenTransaction(
-        outcome.isPresent()
-            || statement.filter(each -> each.isEpochOver(open)).isPresent()
-            || report.sibling().filter(sibling -> sibling.assumptions().isEmpty()).isPresent()
-            || has(open, Remark.Kind.EMPTY_CONTROL_BATCH)
-            || has(open, Remark.Kind.EPOCH_RAISED),
-        outcome
-            .map(CoordinatorOutcome::isCommit)
-            .or(() -> report.sibling().map(SiblingStatement::isCommit))
-            .orElse(false),
-        has(open, Remark.Kind.LATE_DATA)
-            || statement.flatMap(CoordinatorStatement::markerBeforeData).isPresent());
+    Detail detail =
+        Detail.ofOpenTransaction(
+            outcome.isPresent()
+                || statement.filter(each -> each.isEpochOver(open)).isPresent()
+                || report.sibling().filter(sibling -> sibling.assumptions().isEmpty()).isPresent()
+                || has(open, Remark.Kind.EMPTY_CONTROL_BATCH)
+                || has(open, Remark.Kind.EPOCH_RAISED),
+            outcome
+                .map(CoordinatorOutcome::isCommit)
+                .or(() -> report.sibling().map(SiblingStatement::isCommit))
+                .orElse(false),
+            has(open, Remark.Kind.LATE_DATA)
+                || statement.flatMap(CoordinatorStatement::markerBeforeData).isPresent());
     boolean mayRun = !detail.has(Fact.MARKER_WAS_WRITTEN) && !detail.has(Fact.DATA_CAME_LATE);
-    return detail.with(Fact.MAY_BE_RUNNING, mayRun).with(Fact.IS_RUNNING, mayRun && statement.filter(each -> each.lastEntry().status() == TransactionStatus.ONGOING).isPresent());
+    return detail
+        .with(Fact.MAY_BE_RUNNING, mayRun)
+        .with(
+            Fact.IS_RUNNING,
+            mayRun
+                && statement
+                    .filter(each -> each.lastEntry().status() == TransactionStatus.ONGOING)
+                    .isPresent());
   }
 
   private static boolean has(ListedTransaction transaction, Remark.Kind kind) {

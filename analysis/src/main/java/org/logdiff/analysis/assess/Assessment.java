@@ -208,7 +208,10 @@ public final class Assessment {
     return replicas.stream().filter(AssessedReplica::lacksSomething).toList();
   }
 
-  /** Whether its broker is stopped, or so far behind that it is treated so. A partition without a leader may need any of its replicas to get one. */
+  /**
+   * Whether its broker is stopped, or so far behind that it is treated so. A partition without a
+   * leader may need any of its replicas to get one.
+   */
   public boolean isStopped(AssessedReplica replica) {
     return stopped.stream().anyMatch(replica.broker()::isSame)
         || (placement().leader() >= 0 && placement().isOutOfIsr(replica.broker()))

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.plan;
 
-import java.util.ArrayList;
 import static org.logdiff.analysis.plan.ClusterAction.ABORT_TRANSACTION;
 import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
 import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
@@ -34,6 +33,7 @@ import static org.logdiff.analysis.plan.FileAction.WRITE_META_PROPERTIES;
 import static org.logdiff.analysis.plan.FileAction.WRITE_PARTITION_METADATA;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;

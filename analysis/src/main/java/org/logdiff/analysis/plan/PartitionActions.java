@@ -29,12 +29,10 @@ final class PartitionActions {
     private final Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> files = new LinkedHashSet<>();
     private final Set<Precondition> further = new LinkedHashSet<>();
-    
 
     private Draft(ActionType type, AssessedReplica replica) {
       this.type = type;
       this.replica = replica;
-      
     }
 
     Draft of(String... paths) {
@@ -48,8 +46,6 @@ final class PartitionActions {
       }
       return this;
     }
-
-
   }
 
   /**

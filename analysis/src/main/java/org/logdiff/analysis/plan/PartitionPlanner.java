@@ -137,7 +137,12 @@ final class PartitionPlanner {
     long returning =
         assessment.replicas().stream()
             .filter(replica -> placement.isOutOfIsr(replica.broker()))
-            .filter(replica -> replica.lacksSomething() || replica.is(ReplicaState.AT_RISK) || (replica.is(ReplicaState.CORRECT) && !new Leaders(assessment).hasCandidateInIsr()))
+            .filter(
+                replica ->
+                    replica.lacksSomething()
+                        || replica.is(ReplicaState.AT_RISK)
+                        || (replica.is(ReplicaState.CORRECT)
+                            && !new Leaders(assessment).hasCandidateInIsr()))
             .count();
     return placement.isr().size() + returning - 1 < assessment.minInSyncReplicas().orElse(1);
   }
@@ -180,9 +185,8 @@ final class PartitionPlanner {
     }
     actions
         .add(MOVE_LEADERSHIP, null, findings)
-        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource)
-        ;
-if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
+        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
+    if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
     }
   }

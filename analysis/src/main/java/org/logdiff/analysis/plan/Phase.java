@@ -10,7 +10,7 @@ public enum Phase {
   EXPORT,
   REPAIR_FILES,
   CATCH_UP,
-  
+
   REBUILD,
   START,
   WRITE,

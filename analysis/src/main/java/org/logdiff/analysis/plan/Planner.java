@@ -88,7 +88,9 @@ public final class Planner {
     for (int i = 0; i < sorted.size(); ) {
       Action first = sorted.get(i);
       List<Action> together =
-          sorted.subList(i, sorted.size()).stream().takeWhile(action -> isOneStep(first, action)).toList();
+          sorted.subList(i, sorted.size()).stream()
+              .takeWhile(action -> isOneStep(first, action))
+              .toList();
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT
               ? rebuild(first)
@@ -100,8 +102,13 @@ public final class Planner {
 
   /** Brokers are rebuilt, and have their files repaired, one after the other. */
   private static boolean isOneStep(Action first, Action other) {
-    boolean isForSeveralBrokers = first.type() instanceof Note || (first.type() instanceof ClusterAction && first.phase() != Phase.REBUILD);
-    return other.phase() == first.phase() && (other == first || first.phase().isOneStep() || (isForSeveralBrokers && other.type() == first.type()));
+    boolean isForSeveralBrokers =
+        first.type() instanceof Note
+            || (first.type() instanceof ClusterAction && first.phase() != Phase.REBUILD);
+    return other.phase() == first.phase()
+        && (other == first
+            || first.phase().isOneStep()
+            || (isForSeveralBrokers && other.type() == first.type()));
   }
 
   /** A rebuild on its disk ends with its start. */

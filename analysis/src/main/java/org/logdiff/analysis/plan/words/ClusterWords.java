@@ -31,6 +31,8 @@ import org.logdiff.format.TopicPartition;
 /** The words for what is done to the replicas of partitions. */
 record ClusterWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+ private static final String OUTAGES = "which brokers were out of the ISR";
+ private static final String ELECTIONS = "whether there was an unclean leader election";
 
   Advice of(ClusterAction type) {
     return switch (type) {
@@ -158,7 +160,10 @@ record ClusterWords(Subject subject) {
                 target.findings().stream()
                     .anyMatch(finding -> KindMeaning.of(finding).isOfReplicaBehind()));
     return new AdviceBuilder(
-            "Do not start " + (mayRun ? "or restart " : "") + (isOfQuorum() ? "any node" : subject.broker()) + " yet")
+            "Do not start "
+                + (mayRun ? "or restart " : "")
+                + (isOfQuorum() ? "any node" : subject.broker())
+                + " yet")
         .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
         .say(
             onlyHere.isEmpty()
@@ -174,7 +179,11 @@ record ClusterWords(Subject subject) {
   }
 
   private boolean isOfQuorum() {
-    return subject.findings().stream().anyMatch(finding -> finding.kind() == FindingKind.QUORUM_LOSES_METADATA || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
+    return subject.findings().stream()
+        .anyMatch(
+            finding ->
+                finding.kind() == FindingKind.QUORUM_LOSES_METADATA
+                    || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
   }
 
   private Advice copyAgain() {
@@ -215,12 +224,8 @@ record ClusterWords(Subject subject) {
         questions.stream().flatMap(each -> each.options().stream()).distinct().sorted().toList();
     AdviceBuilder advice =
         new AdviceBuilder(
-            "Decide "
-                + subject.partitions()
-                + " with "
-                + Words.and(options)
-                + ", if you know the answer");
-    advice.say(questions.get(0).text());
+            "Find out " + (!options.contains("--away") ? ELECTIONS : options.size() == 1 ? OUTAGES : OUTAGES + " and " + ELECTIONS) + ", and compare " + subject.partitions() + " again with " + Words.and(options) + (options.contains("--away") ? "" : " if not"));
+advice.say(questions.get(0).text());
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
         .distinct()
@@ -232,7 +237,7 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice exportRecords() {
-    return new AdviceBuilder("Export the records that are only on " + subject.broker())
+    return new AdviceBuilder("Export the records that are only on " + subject.broker() + ", to write them again")
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -283,7 +288,10 @@ record ClusterWords(Subject subject) {
   private Advice start() {
     boolean truncates =
         subject.targets().stream().anyMatch(each -> each.replica().is(ReplicaState.ONLY_COPY));
-    return new AdviceBuilder(isOfQuorum() ? "Start the voters, and then the other nodes" : "Start " + subject.broker())
+    return new AdviceBuilder(
+            isOfQuorum()
+                ? "Start the voters, and then the other nodes"
+                : "Start " + subject.broker())
         .say(
             "Replay its start first, with the other nodes' log dirs after --beside. The replay must name nothing but what you have accepted above.",
             Command.of("logdiff start " + BrokerFiles.LOG_DIR))
@@ -323,7 +331,7 @@ record ClusterWords(Subject subject) {
           .forEach(abort::add);
     }
     return new AdviceBuilder(
-            "Abort the open transaction in " + subject.partitions() + ", if it hangs")
+            "Abort the open transaction in " + subject.partitions() + ", only if it is open on all replicas")
         .say(
             subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                 + " If another replica has its marker, or none of its data, abort nothing.")

@@ -40,7 +40,7 @@ record NoteWords(Subject subject) {
                   BrokerFiles.copy(subject.directories()))
               .build();
       case KEEP_COMMITTED_TRANSACTION ->
-          new AdviceBuilder("Do not abort the open transaction in " + partitions)
+          new AdviceBuilder("Do not abort the open transaction in " + partitions + ": it was committed")
               .say(
                   "By the coordinator's log it was committed. An ABORT would hide committed records for good.")
               .say(
@@ -53,8 +53,11 @@ record NoteWords(Subject subject) {
                                   .and("--offsets " + target.findings().get(0).offset() + ".."))
                       .toList())
               .build();
-      case WAIT_FOR_TRANSACTION -> note("Wait for the open transaction in " + partitions + " to end", "It may still be running. Its producer ends it, or the coordinator aborts it after transaction.timeout.ms. If it is still open then, run logdiff txns on new copies.");
- case LIST_TRANSACTIONS ->
+      case WAIT_FOR_TRANSACTION ->
+          note(
+              "Wait for the open transaction in " + partitions + " to end",
+              "It may still be running. Its producer ends it, or the coordinator aborts it after transaction.timeout.ms. If it is still open then, run logdiff txns on new copies.");
+      case LIST_TRANSACTIONS ->
           new AdviceBuilder("See what would end the open transaction in " + partitions)
               .say(
                   "Abort nothing before: it may have been committed.",

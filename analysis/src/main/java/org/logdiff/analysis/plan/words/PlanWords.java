@@ -26,11 +26,11 @@ public final class PlanWords {
   private PlanWords() {}
 
   public static Advice of(Action action) {
- return of(new Subject(action));
- }
+    return of(new Subject(action));
+  }
 
- private static Advice of(Subject subject) {
- Action action = subject.action();
+  private static Advice of(Subject subject) {
+    Action action = subject.action();
     if (action.type() instanceof ClusterAction type) {
       return new ClusterWords(subject).of(type);
     }
@@ -55,8 +55,8 @@ public final class PlanWords {
       clauses.add(clauses.isEmpty() ? title : asClause(title));
     }
     return clauses.get(0)
-            + (step.phase().isUrgent() ? ", and " : ", then ")
-            + Words.and(clauses.subList(1, clauses.size()));
+        + (step.phase().isUrgent() ? ", and " : ", then ")
+        + Words.and(clauses.subList(1, clauses.size()));
   }
 
   /** A title as the middle of a sentence. Every title begins with an ordinary word. */

@@ -40,14 +40,23 @@ record RebuildWords(Subject subject) {
     boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
     String file = "leaders.json";
     boolean isToOne = next.size() == 1 && isKnown;
-    List<String> away = Subject.names(subject.brokers(target -> target.leaders().hasCandidateInIsr() ? List.of() : newLeader(target)));
+    List<String> away =
+        Subject.names(
+            subject.brokers(
+                target -> target.leaders().hasCandidateInIsr() ? List.of() : newLeader(target)));
     String title =
         (away.isEmpty() ? "Move" : "Get " + Words.and(away) + " back into the ISR, and move")
-            + " the leadership of " + subject.partitions()
-            + (isToOne ? " to " + (away.isEmpty() ? next.get(0).name() : "it") : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
+            + " the leadership of "
+            + subject.partitions()
+            + (isToOne
+                ? " to " + (away.isEmpty() ? next.get(0).name() : "it")
+                : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
     return new AdviceBuilder(title)
         .say(present())
-        .say(away.isEmpty() ? "" : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+        .say(
+            away.isEmpty()
+                ? ""
+                : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
@@ -162,9 +171,15 @@ record RebuildWords(Subject subject) {
 
   Advice onDisk() {
     String broker = subject.broker();
-    return new AdviceBuilder(title() + " while it is stopped")
-        .say(subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
-        .say("Stop " + broker + " if it runs. " + subject.checks(BROKER_STOPPED) + " The leader must still be the same.")
+    return new AdviceBuilder(title() + ": stop it, move " + subject.one("the directory", "the directories") + " away, and start it")
+        .say(
+            subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
+        .say(
+            "Stop "
+                + broker
+                + " if it runs. "
+                + subject.checks(BROKER_STOPPED)
+                + " The leader must still be the same.")
         .say(
             "On its host, move " + subject.one("the directory", "the directories") + " away.",
             BrokerFiles.moveAway(subject.directories()))

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.plan.words;
 
-import java.util.Objects;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,16 +27,19 @@ record Subject(Action action, List<Action> alike) {
   private static final int NAMED_CHARACTERS = 40;
 
   Subject(Action action) {
- this(action, List.of(action));
- }
+    this(action, List.of(action));
+  }
 
- List<Target> targets() {
- return alike.stream().flatMap(each -> each.targets().stream()).toList();
- }
+  List<Target> targets() {
+    return alike.stream().flatMap(each -> each.targets().stream()).toList();
+  }
 
   /** The name of the action's broker. */
   String broker() {
-    return action.broker() == null ? "the broker" : Words.some(names(alike.stream().map(Action::broker).filter(Objects::nonNull).toList()), NAMED);
+    return action.broker() == null
+        ? "the broker"
+        : Words.some(
+            names(alike.stream().map(Action::broker).filter(Objects::nonNull).toList()), NAMED);
   }
 
   /** As in {@code foo-0 and bar-1}, or {@code 12 partitions}. */
@@ -93,7 +96,9 @@ record Subject(Action action, List<Action> alike) {
   /** The brokers that some of the targets have in a role, each once. */
   List<Broker> brokers(Function<Target, List<AssessedReplica>> role) {
     Map<String, Broker> byName = new LinkedHashMap<>();
-    targets().stream().flatMap(target -> role.apply(target).stream()).forEach(replica -> byName.putIfAbsent(replica.name(), replica.broker()));
+    targets().stream()
+        .flatMap(target -> role.apply(target).stream())
+        .forEach(replica -> byName.putIfAbsent(replica.name(), replica.broker()));
     return List.copyOf(byName.values());
   }
 
@@ -115,7 +120,9 @@ record Subject(Action action, List<Action> alike) {
                     words,
                     LinkedHashMap::new,
                     Collectors.mapping(Target::partition, Collectors.toList())));
-    return byWords.size() == 1 ? byWords.keySet().iterator().next() : byWords.entrySet().stream()
+    return byWords.size() == 1
+        ? byWords.keySet().iterator().next()
+        : byWords.entrySet().stream()
             .map(entry -> entry.getKey() + " for " + Words.and(entry.getValue()))
             .collect(Collectors.joining("; "));
   }
