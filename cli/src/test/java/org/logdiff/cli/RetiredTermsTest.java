@@ -60,12 +60,11 @@ class RetiredTermsTest {
     for (String folder : List.of("transcripts", "shell")) {
       for (Path file : files(Golden.RESOURCES.resolve(folder))) {
         String text = Files.readString(file);
-        // JSON has these words as names of fields, and explain prints docs/findings.
+        // JSON has these words as names of fields.
         String command = text.lines().findFirst().orElse("");
         if (file.toString().endsWith(".txt")
             && !command.contains("--json")
-            && !command.startsWith("$ logdiff explain")
-            && !text.contains("> explain\n")) {
+            ) {
           noteAll(file, text, found);
         }
       }

@@ -61,7 +61,7 @@ record ClusterWords(Subject subject) {
       case SAVE_COPIES ->
           isFetched()
               ? fetchCopies()
-              : new AdviceBuilder("Copy all replicas" + ofPartitions())
+              : new AdviceBuilder("Back up all replicas" + ofPartitions())
                   .say(
                       "On each broker, and on a stopped one before it starts, copy "
                           + subject.one("the directory", "the directories")
@@ -136,7 +136,7 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice fetchCopies() {
-    return new AdviceBuilder("Copy all replicas" + ofPartitions())
+    return new AdviceBuilder("Back up all replicas" + ofPartitions())
         .say(
             "Fetch whole copies from the running brokers. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
             ofPartitions(fromCluster("logdiff collect --whole"))
