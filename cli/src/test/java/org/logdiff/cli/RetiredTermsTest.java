@@ -62,9 +62,7 @@ class RetiredTermsTest {
         String text = Files.readString(file);
         // JSON has these words as names of fields.
         String command = text.lines().findFirst().orElse("");
-        if (file.toString().endsWith(".txt")
-            && !command.contains("--json")
-            ) {
+        if (file.toString().endsWith(".txt") && !command.contains("--json")) {
           noteAll(file, text, found);
         }
       }

@@ -124,7 +124,10 @@ class StartCommandTest {
     assertTrue(JsonRun.of("check", logDir, policy).findParents("fingerprint").contains(finding));
     if (isHealedByMoving) {
       Files.delete(
-          logDir.resolve(JsonRun.of("start", logDir, policy).at("/plan/steps/1/actions/0/targets/0/files/0").asText()));
+          logDir.resolve(
+              JsonRun.of("start", logDir, policy)
+                  .at("/plan/steps/1/actions/0/targets/0/files/0")
+                  .asText()));
       assertEquals("safe", JsonRun.of("start", logDir, policy).path("answer").asText());
     }
   }

@@ -31,8 +31,8 @@ import org.logdiff.format.TopicPartition;
 /** The words for what is done to the replicas of partitions. */
 record ClusterWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
- private static final String OUTAGES = "which brokers were out of the ISR";
- private static final String ELECTIONS = "whether there was an unclean leader election";
+  private static final String OUTAGES = "which brokers were out of the ISR";
+  private static final String ELECTIONS = "whether there was an unclean leader election";
 
   Advice of(ClusterAction type) {
     return switch (type) {
@@ -224,8 +224,16 @@ record ClusterWords(Subject subject) {
         questions.stream().flatMap(each -> each.options().stream()).distinct().sorted().toList();
     AdviceBuilder advice =
         new AdviceBuilder(
-            "Find out " + (!options.contains("--away") ? ELECTIONS : options.size() == 1 ? OUTAGES : OUTAGES + " and " + ELECTIONS) + ", and compare " + subject.partitions() + " again with " + Words.and(options) + (options.contains("--away") ? "" : " if not"));
-advice.say(questions.get(0).text());
+            "Find out "
+                + (!options.contains("--away")
+                    ? ELECTIONS
+                    : options.size() == 1 ? OUTAGES : OUTAGES + " and " + ELECTIONS)
+                + ", and compare "
+                + subject.partitions()
+                + " again with "
+                + Words.and(options)
+                + (options.contains("--away") ? "" : " if not"));
+    advice.say(questions.get(0).text());
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
         .distinct()
@@ -237,7 +245,8 @@ advice.say(questions.get(0).text());
   }
 
   private Advice exportRecords() {
-    return new AdviceBuilder("Export the records that are only on " + subject.broker() + ", to write them again")
+    return new AdviceBuilder(
+            "Export the records that are only on " + subject.broker() + ", to write them again")
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -331,7 +340,9 @@ advice.say(questions.get(0).text());
           .forEach(abort::add);
     }
     return new AdviceBuilder(
-            "Abort the open transaction in " + subject.partitions() + ", only if it is open on all replicas")
+            "Abort the open transaction in "
+                + subject.partitions()
+                + ", only if it is open on all replicas")
         .say(
             subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                 + " If another replica has its marker, or none of its data, abort nothing.")

@@ -40,7 +40,8 @@ record NoteWords(Subject subject) {
                   BrokerFiles.copy(subject.directories()))
               .build();
       case KEEP_COMMITTED_TRANSACTION ->
-          new AdviceBuilder("Do not abort the open transaction in " + partitions + ": it was committed")
+          new AdviceBuilder(
+                  "Do not abort the open transaction in " + partitions + ": it was committed")
               .say(
                   "By the coordinator's log it was committed. An ABORT would hide committed records for good.")
               .say(

@@ -171,7 +171,11 @@ record RebuildWords(Subject subject) {
 
   Advice onDisk() {
     String broker = subject.broker();
-    return new AdviceBuilder(title() + ": stop it, move " + subject.one("the directory", "the directories") + " away, and start it")
+    return new AdviceBuilder(
+            title()
+                + ": stop it, move "
+                + subject.one("the directory", "the directories")
+                + " away, and start it")
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
