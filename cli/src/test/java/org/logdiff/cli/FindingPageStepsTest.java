@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.Exhibit;
@@ -73,13 +75,32 @@ class FindingPageStepsTest {
           && first.instructions().stream().allMatch(each -> each.commands().isEmpty())) {
         first.instructions().forEach(each -> text.append(' ').append(each.text()));
       }
+      text.append(checks(step.actions().get(0)));
       for (Action other : step.alternatives()) {
-        text.append(" Or ").append(PlanWords.asClause(PlanWords.of(other).title())).append('.');
+        text.append(" Or ")
+            .append(PlanWords.asClause(PlanWords.of(other).title()))
+            .append('.')
+            .append(checks(other));
       }
       text.append('\n');
     }
     return (kind == WITH_COMMANDS ? text + rebuild(plan) : text.toString())
         .replaceAll("(?m)(?<= )(__\\w+(-0)?)", "`$1`");
+  }
+
+  /** Those without which an action destroys good data. */
+  private static String checks(Action action) {
+    Set<Precondition> gravest =
+        action.type() == ClusterAction.REBUILD_ON_DISK
+            ? Set.of(Precondition.SOURCE_LEADS, Precondition.NOT_IN_ISR_OR_ELR)
+            : Set.of(
+                Precondition.SOURCE_LEADS,
+                Precondition.KEYS_NOT_WRITTEN_SINCE,
+                Precondition.LISTED_AS_HANGING);
+    return action.preconditions().stream()
+        .filter(gravest::contains)
+        .map(each -> " " + PlanWords.of(each, action))
+        .collect(Collectors.joining());
   }
 
   private static String rebuild(Plan plan) {
@@ -109,6 +130,7 @@ class FindingPageStepsTest {
         isOfAll
             || !Set.of(KindMeaning.NONE, KindMeaning.BROKEN_FILES, KindMeaning.UNSAFE_TO_START)
                 .contains(meaning);
+    boolean isHanging = kind == FindingKind.HANGING_TRANSACTION;
     FindingBuilder finding =
         new FindingBuilder(kind, "", isOfAll ? null : "kafka2", "")
             .at(5)
@@ -118,7 +140,7 @@ class FindingPageStepsTest {
                     : null)
             .exhibits(
                 List.of(new Exhibit("kafka2", Path.of("00000000000000000000.log"), 0, 0, 0L, "")))
-            .detail(Detail.ofOpenTransaction(kind == FindingKind.HANGING_TRANSACTION, false, false))
+            .detail(Detail.ofOpenTransaction(isHanging, isHanging, false))
             .readings(
                 kind == FindingKind.MISSING_SEGMENT
                     ? List.of(new Reading(kind, List.of()))
