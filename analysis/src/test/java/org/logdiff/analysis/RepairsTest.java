@@ -38,6 +38,12 @@ class RepairsTest {
     assertTrue(campaign.decided() > 50, campaign::toString);
   }
 
+  /** Its COMMIT is only on a replica that an earlier transaction holds up. */
+  @Test
+  void nothingIsAbortedWhileTheReplicasDiffer() {
+    assertEquals(Map.of(), RepairsCampaign.of(3656, 1).failures());
+  }
+
   @ParameterizedTest
   @CsvSource({
     // what is not checked, the alternative, the mishap, what comes of it, the history

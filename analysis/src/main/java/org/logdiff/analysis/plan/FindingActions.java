@@ -225,7 +225,11 @@ final class FindingActions {
 
   /** Rows o and p. An ABORT goes to all replicas, and hides the records for good. */
   private List<ActionType> ofOpenTransaction(Finding finding) {
-    if (!finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)) {
+    // Where the replicas differ, one that is stuck earlier may have its marker after all.
+    boolean doReplicasDiffer =
+        assessment.isCompared()
+            && assessment.allFindings().stream().anyMatch(KindMeaning::asksWhoIsCorrect);
+    if (doReplicasDiffer || !finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)) {
       return List.of(Note.LIST_TRANSACTIONS);
     }
     if (finding.detail().has(Fact.COMMITTED)) {

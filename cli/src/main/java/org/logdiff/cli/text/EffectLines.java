@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -69,6 +70,7 @@ public final class EffectLines {
     boolean isDeleted =
         finding.kind() == FindingKind.LOST_TOMBSTONE
             && seen.kind() == Effect.Kind.VALUE
+            && !isWrittenSince(finding, seen)
             && effect.replicas().stream().anyMatch(replica -> replica.equals(finding.replica()));
     return when
         + ", "
@@ -77,5 +79,11 @@ public final class EffectLines {
         + (seen.kind() == Effect.Kind.NOTHING
             ? "do not see the key"
             : "see " + (isDeleted ? "the deleted key again: " : "") + statement);
+  }
+
+  /** Whether it is a later value of the key, in a transaction that may still commit. */
+  private static boolean isWrittenSince(Finding finding, Effect.Seen seen) {
+    return finding.detail().has(Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
+        && finding.fault().records().stream().noneMatch(deleted -> deleted.contains(seen.offset()));
   }
 }

@@ -47,7 +47,7 @@ class BrokenLinkTest {
     PartitionDirectory partition = PartitionDirectory.list(directory).orElseThrow();
     assertEquals(2, partition.segments().size());
     IOException e = assertThrows(IOException.class, () -> partition.segments().get(1).log().open());
-    assertTrue(e.getMessage().contains(DANGLING + ": a symbolic link"), e.getMessage());
+    assertTrue(e.getMessage().contains(DANGLING + ": a broken symbolic link"), e.getMessage());
   }
 
   @Test

@@ -77,7 +77,10 @@ record FileWords(Subject subject) {
           move("Move " + files() + " out of the log dir of " + broker, "It is not a partition.")
               .build();
       case MOVE_DUPLICATE_DIRECTORY ->
-          stopped("Keep one directory of each partition on " + broker + ", and save the other")
+          stopped(
+                  "Move the directory that was not in use last on "
+                      + broker
+                      + " away, and keep it: its records may be nowhere else")
               .say(
                   "The finding says which was in use last. That one stays, as the other replicas follow its leader epochs. Move the other out of its log dir.",
                   BrokerFiles.moveAway(
