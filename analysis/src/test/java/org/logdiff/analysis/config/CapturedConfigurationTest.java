@@ -55,7 +55,13 @@ class CapturedConfigurationTest {
         for (ConfigValue value : config.values()) {
           JsonNode expected = topic.getValue().get(value.key().kafkaName());
           if (expected == null) {
-            assertEquals(ConfigOrigin.DEFAULT, value.origin(), value::toString);
+            // With ELR, the controller sets min.insync.replicas for the cluster (KIP-966).
+            assertEquals(
+                value.key() == ConfigKey.MIN_INSYNC_REPLICAS
+                    ? ConfigOrigin.CLUSTER
+                    : ConfigOrigin.DEFAULT,
+                value.origin(),
+                value::toString);
           } else {
             assertEquals(expected.asText(), value.text());
             assertEquals(ConfigOrigin.TOPIC, value.origin());

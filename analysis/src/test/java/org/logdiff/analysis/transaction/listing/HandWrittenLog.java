@@ -169,8 +169,11 @@ final class HandWrittenLog {
             TopicPartition.parse("foo-0").orElseThrow());
     List<String> failures = new ArrayList<>();
     try (Replica replica = ReplicaOpener.open(source, notes, failures).orElseThrow()) {
-      return ReplicaTransactions.of(
-          replica, TransactionFilter.ALL, Integer.MAX_VALUE, read -> {}, notes);
+      ReplicaTransactions listed =
+          ReplicaTransactions.of(
+              replica, TransactionFilter.ALL, Integer.MAX_VALUE, read -> {}, notes);
+      notes.removeIf(note -> note.what().equals("producer snapshots")); // none is written here
+      return listed;
     }
   }
 }
