@@ -108,7 +108,7 @@ class RepairsTest {
     assertTrue(notHeeded.contains(harm), notHeeded::toString);
   }
 
-  /** The model has no raft quorum, and no files that a running broker holds open. */
+  /** The model has no raft quorum, no files that a running broker holds open, and no full disk. */
   @Test
   void allOtherPreconditionsAreTried() {
     Set<Precondition> untried = EnumSet.allOf(Precondition.class);
@@ -119,6 +119,10 @@ class RepairsTest {
       }
     }
     assertEquals(
-        EnumSet.of(Precondition.BROKER_STOPPED, Precondition.QUORUM_RUNS_WITHOUT_NODE), untried);
+        EnumSet.of(
+            Precondition.BROKER_STOPPED,
+            Precondition.QUORUM_RUNS_WITHOUT_NODE,
+            Precondition.RECORDS_NOT_NEEDED),
+        untried);
   }
 }

@@ -15,6 +15,7 @@ import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.analysis.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
@@ -131,9 +132,11 @@ final class FileAccounts {
                 + Words.or(suffixes)
                 + (files.size() == 1 ? " is" : " are")
                 + " left from a deletion or a compaction.",
-            isRunning
-                ? "The broker removes such files within file.delete.delay.ms or when the pass ends, and else at its next start."
-                : "The broker removes them when it starts."));
+            "Without any help, "
+                + AtStart.DELETES_LEFTOVERS.words()
+                + (isRunning
+                    ? "; usually within file.delete.delay.ms, or when the pass ends."
+                    : ".")));
     // A .cleaned file tells the broker that the .swap files beside it are not complete.
     if (!suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
       account.movable.addAll(files);
