@@ -80,7 +80,7 @@ class DocumentsTest {
     "'logdiff che', check",
     "'logdiff kafka', kafka1/ kafka2/ kafka3/",
     "'logdiff explain lost-t', lost-tombstone",
-    "'logdiff check --qu', --quick",
+    "'logdiff check --qu', --quick --quiet",
     "'logdiff inspect x --kind t', tombstone",
     "'logdiff kafka1 kafka2 --partit', --partition",
     "'logdiff kafka1 --color n', never",

@@ -69,7 +69,7 @@ class ProgramTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "| no directories given: name at least two brokers' log dirs",
+        "| no directories given: name at least two brokers' log dirs, or --bootstrap-server HOST:PORT",
         "inspct /a /b | 'inspct' is neither a directory here nor a command; commands: COMMANDS",
         "/a /b help | 'help' is a command and must come first, but follows /a /b; write a directory of that name as ./help",
         "--show-keys help | 'help' is a command and must come first, but follows --show-keys; write a directory of that name as ./help",

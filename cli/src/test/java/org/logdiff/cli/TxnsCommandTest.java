@@ -106,7 +106,7 @@ class TxnsCommandTest {
   @Test
   void missingThings() {
     assertEquals(2, run());
-    assertTrue(test.err().contains("Missing required parameter: 'DIR'"), test::err);
+    assertTrue(test.err().contains("name either a broker's log dir"), test::err);
     assertEquals(2, run(temporary.resolve("none").toString()));
     assertTrue(test.err().contains("none: does not exist"), test::err);
     assertEquals("", test.out());
