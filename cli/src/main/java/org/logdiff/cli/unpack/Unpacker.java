@@ -154,7 +154,7 @@ public final class Unpacker implements StandIns.Unpacking {
               + (Arrays.equals(start, new byte[start.length]) // a tar of no file is zeros
                   ? "is empty; the command that wrote it probably failed"
                   : "is not the kind of archive that its name says; it may contain an error message, or"
-                      + " its beginning may be damaged")
+                      + " its beginning may be damaged or truncated")
               + "; copy it again");
     }
     return Packing.NONE;

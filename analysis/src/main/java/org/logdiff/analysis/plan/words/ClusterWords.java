@@ -26,6 +26,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 
 /** The words for what is done to the replicas of partitions. */
@@ -200,7 +201,8 @@ record ClusterWords(Subject subject) {
                                     .formatted(
                                         target.partition(),
                                         end.file().getFileName(),
-                                        end.position() + end.length())))
+                                        SlimCopies.originalBytes(
+                                            end.file(), end.position() + end.length()))))
             .distinct()
             .toList();
     return new AdviceBuilder("See whether the files of " + subject.broker() + " were copied whole")
