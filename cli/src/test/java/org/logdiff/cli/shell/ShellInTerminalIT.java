@@ -72,7 +72,7 @@ class ShellInTerminalIT {
       tmux.keys("mark", "Enter");
       tmux.await("kafka2/foo-0@5> mark");
       tmux.keys("goto 7", "Enter");
-      String after = tmux.await(".*COMMIT, coordinator epoch 0");
+      String after = tmux.await(" +7 .* COMMIT +producer 2000 *");
       assertFalse(after.lines().anyMatch(line -> line.startsWith("never ")), after);
       tmux.await("kafka2/foo-0@7>");
 
