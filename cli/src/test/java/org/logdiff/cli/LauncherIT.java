@@ -150,7 +150,7 @@ class LauncherIT {
     String broker = distribution.resolve("samples/captured/healthy/kafka1").toString();
     Outcome outcome = launch("shell", broker, "-c", "cd foo-0; goto end");
     assertEquals(0, outcome.status(), outcome.err());
-    assertTrue(outcome.out().contains("data"), outcome.out());
+    assertTrue(outcome.out().contains(" 689 "), outcome.out());
     assertEquals("", outcome.err());
     assertEquals(List.of(), list(current));
   }
