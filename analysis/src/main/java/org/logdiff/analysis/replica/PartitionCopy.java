@@ -62,7 +62,7 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
         .map(
             copy ->
                 copy.directory()
-                    + " was used: its leader epoch and log end offset show that it was in use last")
+                    + " counts: its leader epoch and log end offset show that it was in use last")
         .orElse("their leader epochs and log ends do not tell which was in use last");
   }
 
