@@ -52,7 +52,7 @@ class UsageOracleTest {
   private static final String PROPERTY = "logdiff.usages";
   private static final int LOGS = Integer.getInteger(PROPERTY, 25);
   private static final long SEED = Long.getLong("logdiff.seed", 0);
-  private static final int ENOUGH_TO_MEET_ALL = 400;
+  private static final int ENOUGH_TO_MEET_ALL = 1000;
   private static final long FAR_MS = 4_000_000_000_000L;
   private static final TopicPartition FOO = new TopicPartition("foo", 0);
 
