@@ -13,7 +13,14 @@ import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.cluster.Witnesses;
+import org.logdiff.analysis.coverage.MissingReplicas;
+import org.logdiff.analysis.coverage.NamedBrokers;
 import org.logdiff.analysis.evidence.ExhibitReader;
+import org.logdiff.analysis.job.Capacity;
+import org.logdiff.analysis.job.JobRequest;
+import org.logdiff.analysis.job.PartitionJob;
+import org.logdiff.analysis.job.Sequel;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.analysis.reader.Readers;
@@ -186,21 +193,25 @@ public final class ClusterComparison {
 
   /** Compares some of the {@link #partitions}, several at once. */
   public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
-    return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Comparison.Sequel.NONE);
+    return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
   /** With a sequel they are compared one by one, and the groups are not asked. */
   Outcomes compare(
-      List<TopicPartition> partitions,
-      Progress progress,
-      long chunkBytes,
-      Comparison.Sequel sequel) {
-    boolean isPlain = sequel == Comparison.Sequel.NONE;
+      List<TopicPartition> partitions, Progress progress, long chunkBytes, Sequel sequel) {
+    boolean isPlain = sequel == Sequel.NONE;
     int atOnce = isPlain ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
     PartitionJob.Work work =
         new PartitionJob.Work(
-            request,
-            progress,
+            new JobRequest(
+                request.partitions(),
+                request.listedFindings(),
+                request.exhibitBytes(),
+                request.manifest(),
+                request.config(),
+                request.ignoresIds(),
+                request.statement()),
+            progress::advanced,
             chunkBytes,
             new Capacity(request.threads(), memory, atOnce),
             witnesses,

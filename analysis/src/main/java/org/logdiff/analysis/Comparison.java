@@ -5,8 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.align.ParallelWalk;
-import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.job.Sequel;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -14,15 +13,6 @@ import org.logdiff.format.layout.PartitionDirectory;
 
 /** The main job: compares the replicas of partitions. */
 public final class Comparison {
-
-  /** What is to be done with each partition while its replicas are still open. */
-  interface Sequel {
-    Sequel NONE = (report, partition, memory, witnesses) -> {};
-
-    void examined(
-        PartitionReport report, ExaminedPartition partition, PagePool memory, Witnesses witnesses)
-        throws IOException;
-  }
 
   private Comparison() {}
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.cluster.Witnesses;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.key.PagePool;

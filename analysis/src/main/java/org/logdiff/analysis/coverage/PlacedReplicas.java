@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.coverage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  *   <tr><td>the partition is assigned to other nodes</td><td>a replica that was moved away</td></tr>
  * </table>
  */
-final class PlacedReplicas {
+public final class PlacedReplicas {
   private final TopicPartition partition;
   private final Optional<TopicHistory> topic;
   private final List<Integer> assigned;
@@ -35,7 +35,7 @@ final class PlacedReplicas {
    * @param topic the latest of that name, by the cluster's metadata
    * @param notes takes what is left aside
    */
-  PlacedReplicas(
+  public PlacedReplicas(
       TopicPartition partition,
       Optional<TopicHistory> topic,
       GivenConfig given,
@@ -51,7 +51,7 @@ final class PlacedReplicas {
    *
    * @param topicIds by source; one that has none in its files is missing
    */
-  List<ReplicaSource> of(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
+  public List<ReplicaSource> of(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
     String current = topic.map(latest -> latest.topicId().toString()).orElse("");
     if (topic.isPresent() && !topicIds.containsValue(current)) {
       return sources;

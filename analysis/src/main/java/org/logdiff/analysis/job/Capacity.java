@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.job;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,7 +8,7 @@ import org.logdiff.analysis.key.PagePool;
  * Threads and memory that partitions share which are compared side by side. A large partition gets
  * all, since its log can be cut in pieces; of small ones each gets an equal part.
  */
-final class Capacity {
+public final class Capacity {
   /** Of heap, with what it takes to work it out and to write it. */
   private static final long BYTES_PER_FINDING = 16 << 10;
 
@@ -24,7 +24,7 @@ final class Capacity {
   /**
    * @param parts how many partitions are compared at once, at most as many as there are threads
    */
-  Capacity(int threads, PagePool memory, int parts) {
+  public Capacity(int threads, PagePool memory, int parts) {
     this.threads = threads;
     this.memory = memory;
     this.parts = parts;

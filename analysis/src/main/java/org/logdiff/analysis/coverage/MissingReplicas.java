@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.coverage;
 
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.logdiff.format.TopicPartition;
  * The assigned replicas of a partition that are not there. One that the user left out does not
  * leave the verdict open; one that is missing by accident does.
  */
-final class MissingReplicas {
+public final class MissingReplicas {
   private final Placement placement;
   private final GivenBrokers given;
   private final List<Integer> nodes;
@@ -27,7 +27,7 @@ final class MissingReplicas {
   /**
    * @param held the node of each replica that is there; empty where its files do not say
    */
-  MissingReplicas(
+  public MissingReplicas(
       TopicPartition partition,
       Placement placement,
       List<Optional<Integer>> held,
@@ -51,11 +51,11 @@ final class MissingReplicas {
     count = areNodesKnown ? nodes.size() : Math.max(0, placement.replicas().size() - held.size());
   }
 
-  int count() {
+  public int count() {
     return count;
   }
 
-  List<Coverage.MissingReplica> listed() {
+  public List<Coverage.MissingReplica> listed() {
     return nodes.stream()
         .map(
             node ->
@@ -66,7 +66,7 @@ final class MissingReplicas {
         .toList();
   }
 
-  Optional<NotExamined> note() {
+  public Optional<NotExamined> note() {
     if (!placement.isKnown() && !given.areAllRead()) {
       return Optional.of(
           new NotExamined(

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.coverage;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,7 +18,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 
 /** Puts together what there was to go by for one partition. */
-final class PartitionCoverage {
+public final class PartitionCoverage {
   private static final Set<EvidenceKind> MAY_HIDE_FAULT =
       EnumSet.of(
           EvidenceKind.TRANSACTION_INDEXES,
@@ -33,7 +33,7 @@ final class PartitionCoverage {
   /**
    * @param notes takes what is to be said of missing replicas
    */
-  static Coverage of(
+  public static Coverage of(
       TopicPartition partition,
       ClusterWord cluster,
       List<Replica> replicas,
@@ -71,7 +71,7 @@ final class PartitionCoverage {
   }
 
   /** A replica with what is known of its broker and its topic, beside its own files. */
-  static Replica withCluster(
+  public static Replica withCluster(
       Replica replica,
       LogDir logDir,
       ClusterMetadataLog metadata,

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.cluster;
 
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.job;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,10 +10,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.cluster.Witnesses;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.coverage.PartitionCoverage;
+import org.logdiff.analysis.coverage.PlacedReplicas;
+import org.logdiff.analysis.coverage.SeparateLogs;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.ExaminedFiles;
 import org.logdiff.analysis.evidence.ExhibitReader;
@@ -42,7 +46,7 @@ import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** Compares the replicas of one partition: from opening its files to what is reported of it. */
-final class PartitionJob {
+public final class PartitionJob {
   /** Masks of replicas are kept in ints, two bits for each. No topic has so many replicas. */
   private static final int MOST_REPLICAS = 15;
 
@@ -54,25 +58,30 @@ final class PartitionJob {
   private final List<NotExamined> notes = new ArrayList<>();
   private PartitionReport report;
 
+  /** Told how far each step has come, from several threads. */
+  public interface Steps {
+    void advanced(String step, long bytesDone, long bytesTotal);
+  }
+
   /**
    * What all jobs of a run have in common.
    *
    * @param logDirs the brokers' names by log dir
    */
-  record Work(
-      ComparisonRequest request,
-      Progress progress,
+  public record Work(
+      JobRequest request,
+      Steps progress,
       long chunkBytes,
       Capacity capacity,
       Witnesses witnesses,
       Map<Path, String> logDirs,
       GivenBrokers given,
-      Comparison.Sequel sequel) {}
+      Sequel sequel) {}
 
   /**
    * @param isOutlined whether to read what can be drawn of the logs
    */
-  PartitionJob(
+  public PartitionJob(
       Work work, TopicPartition partition, List<ReplicaSource> sources, boolean isOutlined) {
     this.work = work;
     this.partition = partition;
@@ -81,22 +90,22 @@ final class PartitionJob {
   }
 
   /** After {@link #run}: what could not be done. */
-  List<String> failures() {
+  public List<String> failures() {
     return failures;
   }
 
   /** After {@link #run}: what was not examined; a report has it too. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     return notes;
   }
 
   /** After {@link #run}; empty if there is nothing to compare. */
-  Optional<PartitionReport> report() {
+  public Optional<PartitionReport> report() {
     return Optional.ofNullable(report);
   }
 
   /** Compares them. Bad input is in the failures, never an exception. */
-  void run() {
+  public void run() {
     List<Replica> replicas = new ArrayList<>();
     String topicId = null;
     try {
@@ -152,7 +161,7 @@ final class PartitionJob {
   private PartitionReport compare(
       List<Replica> replicas, String topicId, SeparateLogs separate, Capacity.Share share)
       throws IOException {
-    ComparisonRequest request = work.request();
+    JobRequest request = work.request();
     Witnesses witnesses = work.witnesses();
     List<ExaminedFiles> files = files(replicas);
     ClusterWord cluster = witnesses.clusterOf(partition, topicId, sources);

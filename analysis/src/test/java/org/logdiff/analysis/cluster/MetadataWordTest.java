@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.cluster;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,7 +36,7 @@ import org.logdiff.format.TopicPartition;
  * The internal topics in the given log dirs, read once and only when somebody asks. Serves several
  * threads.
  */
-final class Witnesses {
+public final class Witnesses {
   private final List<Path> logDirs;
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
@@ -55,7 +55,7 @@ final class Witnesses {
    * @param cleanedTopics those of them that a cleaner's checkpoint names
    * @param given configuration given by hand
    */
-  Witnesses(
+  public Witnesses(
       Map<Path, String> logDirs,
       Map<Integer, String> names,
       List<String> topics,
@@ -64,7 +64,7 @@ final class Witnesses {
     this(logDirs, names, topics, cleanedTopics, given, new FetchedCluster(List.of()));
   }
 
-  Witnesses(
+  public Witnesses(
       Map<Path, String> logDirs,
       Map<Integer, String> names,
       List<String> topics,
@@ -82,12 +82,13 @@ final class Witnesses {
   }
 
   /** The cluster metadata's word on a partition. */
-  ClusterWord clusterOf(TopicPartition partition, String topicId) {
+  public ClusterWord clusterOf(TopicPartition partition, String topicId) {
     return clusterOf(partition, topicId, List.of());
   }
 
   /** The same, knowing the brokers of its replicas. */
-  ClusterWord clusterOf(TopicPartition partition, String topicId, List<ReplicaSource> sources) {
+  public ClusterWord clusterOf(
+      TopicPartition partition, String topicId, List<ReplicaSource> sources) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
     TopicConfiguration configuration = configurationOf(partition, topicId, given);
     if (topic.isEmpty()) {
@@ -110,7 +111,7 @@ final class Witnesses {
   }
 
   /** The configuration of a partition's topic, as given, or by the cluster metadata's word. */
-  synchronized TopicConfiguration configurationOf(
+  public synchronized TopicConfiguration configurationOf(
       TopicPartition partition, String topicId, GivenConfig given) {
     Optional<TopicHistory> topic = topicOf(partition, topicId);
     return TopicConfiguration.of(
@@ -122,7 +123,7 @@ final class Witnesses {
   }
 
   /** The latest topic of the partition's name; empty if the cluster metadata is silent. */
-  synchronized Optional<TopicHistory> latestTopic(TopicPartition partition) {
+  public synchronized Optional<TopicHistory> latestTopic(TopicPartition partition) {
     return metadata().topic(partition.topic());
   }
 
@@ -132,7 +133,7 @@ final class Witnesses {
         : KafkaUuid.parse(topicId).flatMap(metadata()::topic);
   }
 
-  synchronized ClusterMetadataLog metadata() {
+  public synchronized ClusterMetadataLog metadata() {
     if (metadata == null) {
       // Beside a running cluster, a stopped broker's copy is stale: it is in the ISR there for
       // ever.
@@ -146,7 +147,7 @@ final class Witnesses {
   }
 
   /** The transaction coordinators' word on the transactions of a partition. */
-  synchronized CoordinatorWord coordinatorOf(
+  public synchronized CoordinatorWord coordinatorOf(
       TopicPartition partition, ProducerProtocols protocols) {
     return new CoordinatorOfPartition(coordinator(), partition, protocols);
   }
@@ -192,7 +193,7 @@ final class Witnesses {
   }
 
   /** What the coordinators' logs show of transactions that may have left nothing in a partition. */
-  synchronized TransactionUse transactionUseIn(TopicPartition partition) {
+  public synchronized TransactionUse transactionUseIn(TopicPartition partition) {
     if (coordinator().names(partition)) {
       return TransactionUse.IN_PARTITION;
     }
@@ -207,7 +208,7 @@ final class Witnesses {
   }
 
   /** What of the internal topics could not be read. */
-  synchronized List<NotExamined> notes() {
+  public synchronized List<NotExamined> notes() {
     List<NotExamined> notes = new ArrayList<>(siblings.notes());
     if (coordinator != null) {
       notes.addAll(coordinator.notes());
@@ -235,12 +236,12 @@ final class Witnesses {
         outcome.markerTime().map(MarkerTime::completedMs).orElse(OptionalLong.empty()));
   }
 
-  Siblings siblings() {
+  public Siblings siblings() {
     return siblings;
   }
 
   /** Who led a partition when; nothing if damage may hide later changes. */
-  List<PartitionEvent> eventsOf(PartitionReport report) {
+  public List<PartitionEvent> eventsOf(PartitionReport report) {
     return topicOf(new TopicPartition(report.topic(), report.number()), report.topicId())
         .filter(topic -> metadata().isReadToTheEnd())
         .map(topic -> topic.partitions().get(report.number()))

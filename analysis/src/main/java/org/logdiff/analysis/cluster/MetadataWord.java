@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.cluster;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.coverage;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * MirrorMaker and a topic that was created again write a log of their own, with other offsets: what
  * differs between two such logs is nobody's fault.
  */
-final class SeparateLogs {
+public final class SeparateLogs {
   private static final Set<FindingKind> OTHER_RECORDS =
       Set.of(
           FindingKind.CONFLICTING_RECORD,
@@ -40,7 +40,7 @@ final class SeparateLogs {
   /**
    * @param topicIds by source; one whose files do not say is missing
    */
-  SeparateLogs(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
+  public SeparateLogs(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
     topicIds.forEach((source, id) -> this.topicIds.put(source.directory(), id));
     for (ReplicaSource source : sources) {
       source
@@ -52,7 +52,7 @@ final class SeparateLogs {
   }
 
   /** What to say in place of a report's findings; empty if they hold. */
-  Optional<NotExamined> insteadOf(PartitionReport report, List<Replica> replicas)
+  public Optional<NotExamined> insteadOf(PartitionReport report, List<Replica> replicas)
       throws IOException {
     List<Replica> ofTopics = largestOfEach(topicIds, replicas);
     List<Replica> ofClusters = largestOfEach(clusterIds, replicas);

@@ -1,4 +1,4 @@
-package org.logdiff.analysis;
+package org.logdiff.analysis.coverage;
 
 import java.util.Collection;
 import java.util.List;
@@ -15,12 +15,12 @@ import org.logdiff.analysis.request.RequestResolver;
  * Holds the brokers in the operator's list of outages against those that were given. A mistyped
  * name would say that the broker it stands for was never away.
  */
-final class NamedBrokers {
+public final class NamedBrokers {
   private final OperatorStatement statement;
   private final Set<String> names = new TreeSet<>();
   private final Set<Integer> nodeIds;
 
-  NamedBrokers(
+  public NamedBrokers(
       OperatorStatement statement,
       RequestResolver resolver,
       Collection<List<ReplicaSource>> sources) {
@@ -30,13 +30,13 @@ final class NamedBrokers {
   }
 
   /** Without the list, if it has a name that is nobody's. */
-  OperatorStatement usable() {
+  public OperatorStatement usable() {
     return failures().isEmpty()
         ? statement
         : new OperatorStatement(statement.hadNoUncleanElection(), Optional.empty());
   }
 
-  List<String> failures() {
+  public List<String> failures() {
     return brokers(false).stream()
         .filter(name -> !names.contains(name))
         .map(
@@ -49,7 +49,7 @@ final class NamedBrokers {
   }
 
   /** A node id may be that of a broker which has left the cluster. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     return brokers(true).stream()
         .filter(id -> !nodeIds.contains(Integer.valueOf(id)))
         .map(
