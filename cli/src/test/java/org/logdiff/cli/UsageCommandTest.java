@@ -67,6 +67,22 @@ class UsageCommandTest {
   }
 
   @Test
+  void theTimeOfACopyChangesNoReasonAndIsToldOf() throws IOException {
+    JsonNode original = json("--deep");
+    assertFalse(original.toString().contains("cp -a"));
+    for (long hours : List.of(1L, 3L, 24L * 170, 24L * 3650)) {
+      for (Path file : files(broker)) {
+        Files.setLastModifiedTime(
+            file, FileTime.from(Instant.parse(at).plus(Duration.ofHours(hours))));
+      }
+      JsonNode copy = json("--deep");
+      assertEquals(original.get("topics"), copy.get("topics"), hours + " h later");
+      assertEquals(original.get("plan"), copy.get("plan"), hours + " h later");
+      assertTrue(copy.get("notExamined").toString().contains("cp -a"));
+    }
+  }
+
+  @Test
   void everyByteIsAccountedFor() throws IOException {
     Files.write(
         Files.createDirectories(broker.resolve("backup/inner")).resolve("old.tar"), new byte[777]);

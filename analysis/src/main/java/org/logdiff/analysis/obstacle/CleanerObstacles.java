@@ -209,7 +209,8 @@ public final class CleanerObstacles {
 
   private Obstacle lag() {
     ConfigValue lag = config.value(ConfigKey.MIN_COMPACTION_LAG_MS);
-    long youngMs = ageMs(log.segments().get(replica.segmentOf(range.stopOffset())));
+    LogSegment young = log.segments().get(replica.segmentOf(range.stopOffset()));
+    long youngMs = ageMs(young);
     boolean isPaused = KafkaCommands.isPause(lag.key().kafkaName(), lag.text());
     OptionalLong untilMs = isPaused ? OptionalLong.empty() : Figures.after(youngMs, lag.asLong());
     return new Obstacle(
@@ -217,11 +218,11 @@ public final class CleanerObstacles {
             closedBytesFrom(range.stopOffset()),
             isPaused
                 ? "Compaction is paused by " + lag.inWords() + "."
-                : "Compaction stops at offset %d: that segment has a timestamp of %s%s, which is within %s."
+                : "Compaction stops at offset %d: that segment has %s%s, which is within %s."
                     .formatted(
                         range.firstUncleanableOffset(),
-                        Figures.time(youngMs),
-                        youngMs > atMs ? ", in the future" : "",
+                        Figures.age(youngMs, young.largestTimestampMs() >= 0),
+                        young.largestTimestampMs() > atMs ? ", in the future" : "",
                         Figures.setting(lag)),
             untilMs.isPresent()
                 ? "The segment can be compacted from " + Figures.time(untilMs.getAsLong()) + " on."

@@ -41,6 +41,11 @@ public final class Figures {
     return TIME.format(Instant.ofEpochMilli(epochMs));
   }
 
+  /** What a segment's age goes by, after "it has". */
+  public static String age(long epochMs, boolean isTimestamp) {
+    return (isTimestamp ? "a timestamp of " : "no timestamp, and a file time of ") + time(epochMs);
+  }
+
   /** As in {@code 23 h 59 min}: the two largest units that count, rounded down. */
   public static String duration(long ms) {
     List<String> words = new ArrayList<>();

@@ -163,7 +163,8 @@ final class CompactionAccount {
       case COMPACTION_LAG -> {
         // Else the lag does what it was set for.
         if (mayHelp
-            && obstacle.endsAtMs().orElse(0) - config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS)
+            && obstacle.endsAtMs().isPresent()
+            && log.stampedMs(log.segmentOf(obstacle.offset().orElseThrow()))
                 > atMs + RetentionRule.TOLERATED_SKEW_MS) {
           account.need(
               SpaceAction.DROP_COMPACTION_LAG, relief.setting(ConfigKey.MIN_COMPACTION_LAG_MS, 0));

@@ -69,8 +69,7 @@ final class FileAccounts {
       Account account,
       DirectoryEntry entry,
       PartitionDirectoryName.State state,
-      boolean hasReplica,
-      boolean isRunning) {
+      boolean hasReplica) {
     long bytes = account.bytes;
     account.excessBytes = bytes;
     switch (state) {
@@ -80,9 +79,7 @@ final class FileAccounts {
                   Kind.DELETE_DIRECTORY,
                   bytes,
                   "The topic was deleted, or the replica was moved away.",
-                  isRunning
-                      ? "The broker deletes the directory after file.delete.delay.ms, a minute by default."
-                      : "The broker deletes the directory file.delete.delay.ms after its start, a minute by default."));
+                  "The broker deletes the directory once it has run for file.delete.delay.ms, a minute by default."));
       case STRAY -> {
         account.add(
             new Obstacle(
@@ -107,7 +104,7 @@ final class FileAccounts {
   }
 
   /** Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0. */
-  static void leftovers(Account account, PartitionDirectory directory, boolean isRunning) {
+  static void leftovers(Account account, PartitionDirectory directory) {
     if (directory.leftoverSegments().isEmpty() && directory.leftoverFiles().isEmpty()) {
       return;
     }
@@ -134,9 +131,7 @@ final class FileAccounts {
                 + " left from a deletion or a compaction.",
             "Without any help, "
                 + AtStart.DELETES_LEFTOVERS.words()
-                + (isRunning
-                    ? "; usually within file.delete.delay.ms, or when the pass ends."
-                    : ".")));
+                + "; a running one within file.delete.delay.ms, or when the pass ends."));
     // A .cleaned file tells the broker that the .swap files beside it are not complete.
     if (!suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
       account.movable.addAll(files);

@@ -38,6 +38,9 @@ final class PartitionAccounts {
   /** A running broker deletes and replaces segments while they are read. */
   private static final int ATTEMPTS = 3;
 
+  private static final String LATER_FILES =
+      "a segment without a timestamp, or with one in the future, is as old as its file, and that is newer than the time of this answer; if this is a copy, make it with its file times (cp -a)";
+
   /**
    * A partition's directory.
    *
@@ -142,15 +145,14 @@ final class PartitionAccounts {
                   other ->
                       other.isCurrent()
                           && other.name().partition().equals(place.name().partition()));
-      FileAccounts.unserved(
-          account, place.entry(), place.name().state(), hasReplica, survey.isRunning());
+      FileAccounts.unserved(account, place.entry(), place.name().state(), hasReplica);
       return;
     }
     List<DirectoryEntry> foreign = directory.unrecognised();
     account.bytes +=
         FileAccounts.foreign(account, foreign, survey.notes())
             - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
-    FileAccounts.leftovers(account, directory, survey.isRunning());
+    FileAccounts.leftovers(account, directory);
     if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
       FileAccounts.metadataLog(account, directory, log);
     } else if (log != null) {
@@ -177,6 +179,9 @@ final class PartitionAccounts {
     RetentionAccount retention =
         new RetentionAccount(account, log, config, limits, keptFrom, survey.atMs());
     retention.enter(survey.startMs());
+    if (log.isAgedByLaterFile(survey.atMs())) {
+      survey.notes().add(new NotExamined(null, account.name, LATER_FILES, false, true));
+    }
     MistakenSettings.onCompacted(account, log, limits, survey.atMs());
     if (limits.isUploaded()) {
       awaitUpload(account, place, log, topicId, keptFrom, retention.notUploadedBytes());

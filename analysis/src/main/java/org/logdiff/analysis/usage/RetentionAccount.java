@@ -91,7 +91,11 @@ final class RetentionAccount {
   }
 
   private boolean isFuture(int segment) throws IOException {
-    return log.largestTimestampMs(segment) > atMs;
+    return log.stampedMs(segment) > atMs;
+  }
+
+  private boolean isSkewed(int segment) throws IOException {
+    return log.stampedMs(segment) - atMs > RetentionRule.TOLERATED_SKEW_MS;
   }
 
   long beyondBytes(int segment) {
@@ -207,9 +211,9 @@ final class RetentionAccount {
     }
     long held = Arrays.stream(beyondBytes, head, last + 1).sum();
     int newest = newest(head, last);
-    long newestMs = log.largestTimestampMs(newest);
-    boolean isSkewed = newestMs - atMs > RetentionRule.TOLERATED_SKEW_MS;
-    if ((held > 0 && isSkewed) || rule.isFarAhead(newestMs, atMs)) {
+    // The time of a file says nothing about a producer's clock.
+    long newestMs = log.stampedMs(newest);
+    if ((held > 0 && isSkewed(newest)) || rule.isFarAhead(newestMs, atMs)) {
       account.add(
           blocked(
               Kind.FUTURE_TIMESTAMP,
@@ -232,10 +236,10 @@ final class RetentionAccount {
     return new Obstacle(
             kind,
             held,
-            "The segment at offset %d has a timestamp of %s%s so %s deletes neither it nor any later one."
+            "The segment at offset %d has %s%s so %s deletes neither it nor any later one."
                 .formatted(
                     log.baseOffset(newest),
-                    Figures.time(newestMs),
+                    Figures.age(newestMs, log.stampedMs(newest) >= 0),
                     how,
                     Figures.setting(limits.time())),
             untilMs.isPresent()
@@ -249,10 +253,7 @@ final class RetentionAccount {
   /** No segment is deleted whose timestamps are both believable and within the retention. */
   private void pastFutureTimestamp(int last) throws IOException {
     int end = head;
-    for (int s = head;
-        s <= last
-            && (isBeyond(s) || log.largestTimestampMs(s) - atMs > RetentionRule.TOLERATED_SKEW_MS);
-        s++) {
+    for (int s = head; s <= last && (isBeyond(s) || isSkewed(s)); s++) {
       // A higher log start frees only closed segments.
       end = isBeyond(s) && (s < log.active() || !isFuture(s)) ? s + 1 : end;
     }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.usage;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ final class StoredLog implements RetentionRule.Segments {
   private static final long NONE = -1;
   private static final int NEWER_BATCHES_READ = 16;
   private static final long UNREAD = Long.MIN_VALUE;
+
+  /** A running broker goes on writing while its files are read. */
+  private static final long LONGEST_RUN_MS = Duration.ofMinutes(1).toMillis();
 
   private final List<SegmentFiles> segments;
   private final SegmentCursor headers;
@@ -184,10 +188,30 @@ final class StoredLog implements RetentionRule.Segments {
 
   @Override
   public long largestTimestampMs(int segment) throws IOException {
+    return stampedMs(segment) >= 0 ? stampedMs(segment) : lastModifiedMs(segment);
+  }
+
+  /** The largest timestamp of a segment's records; negative if the broker knows of none. */
+  long stampedMs(int segment) throws IOException {
     if (largestMs[segment] == UNREAD) {
       largestMs[segment] = readLargestMs(segment);
     }
-    return largestMs[segment] >= 0 ? largestMs[segment] : lastModifiedMs(segment);
+    return largestMs[segment];
+  }
+
+  /**
+   * Whether a segment's age is taken from its file, as it has no timestamp or one in the future,
+   * although that file is newer than the time in question.
+   */
+  boolean isAgedByLaterFile(long atMs) throws IOException {
+    for (int s = 0; s < count(); s++) {
+      if (lastModifiedMs(s) - atMs > LONGEST_RUN_MS
+          && (s < active() || sizeBytes(s) > 0)
+          && (stampedMs(s) < 0 || stampedMs(s) > atMs)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
