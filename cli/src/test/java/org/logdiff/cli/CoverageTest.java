@@ -216,7 +216,7 @@ class CoverageTest {
     assertEquals(
         whole.path("transactions"), JsonRun.of("txns", broker, "-p", "foo-0").path("transactions"));
     for (String command : List.of("check", "txns", "clean")) {
-      assertRun(0, "transaction indexes: not in this copy", run(command, broker, "-p", "foo-0"));
+      assertRun(0, "transaction indexes: missing or unusable", run(command, broker, "-p", "foo-0"));
     }
   }
 
@@ -258,7 +258,7 @@ class CoverageTest {
     assertRun(2, "files are missing", run("txns", one));
     Files.writeString(one.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 0\n");
     assertRun(0, "tiered storage, log start offset 0, local log start offset", run("txns", one));
-    assertRun(0, "serves them from remote storage", run("txns", one));
+    assertRun(0, "only in tiered storage", run("txns", one));
     assertRun(0, "tiered storage, local log start offset", run("clean", one));
     assertRun(0, "It is in tiered storage", run("clean", one, "--explain", "0"));
     assertRun(0, "local offsets", run("check", one));

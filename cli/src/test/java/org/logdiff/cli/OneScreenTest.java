@@ -84,7 +84,7 @@ class OneScreenTest {
             "--require-all-replicas",
             option));
     assertTrue(test.out().contains("2 of 3 replicas compared"), test::out);
-    assertTrue(test.out().contains("leaves the verdict open"), test::out);
+    assertTrue(test.out().contains("a fault may hide there"), test::out);
     assertTrue(test.out().contains("all are required"), test::out);
   }
 

@@ -192,7 +192,7 @@ class StartCommandTest {
     for (Path broker : sample.brokers()) {
       Files.write(broker.resolve(ACTIVE + ".log"), new byte[0]);
       JsonNode started = JsonRun.of("start", broker);
-      assertTrue(started.toString().contains("its stored recovery point is 690"));
+      assertTrue(started.toString().contains("its checkpointed recovery point is 690"));
       ids.addAll(started.findValuesAsText("id"));
     }
     ids.sort(null);
@@ -226,7 +226,8 @@ class StartCommandTest {
     String right = sample.broker("kafka1").toString();
     TestConsole ofWrong = new TestConsole();
     assertEquals(1, Program.run(ofWrong.console, "start", wrong, "--beside", right));
-    assertTrue(ofWrong.out().contains("kafka2: starts, but has errors in foo-0"), ofWrong.out());
+    assertTrue(
+        ofWrong.out().contains("kafka2: would start, but has errors in foo-0"), ofWrong.out());
     TestConsole ofRight = new TestConsole();
     assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));
     assertTrue(ofRight.out().contains("kafka1: safe to start, but the other"), ofRight.out());

@@ -80,7 +80,7 @@ public final class MarkerFindings {
                     + "'s transaction at offset "
                     + loss.part().firstOffset(),
                 loss.candidates().isEmpty()
-                    ? "its marker may lie in what is damaged or was not copied"
+                    ? "its marker may be in a part of the log that is damaged or was not copied"
                     : "so many offsets are missing that it is not known whether one is missing"
                         + " where its marker would have been",
                 true));

@@ -78,10 +78,11 @@ public final class OnlyCopyFindings {
             Fingerprint.of(FindingKind.ONLY_COPY, context, replica, null, range.first()),
             replica.name(),
             "the only copy of "
+                + (range.first() == range.last() ? "offset " : "offsets ")
                 + offsets
                 + " is on "
                 + replica.name()
-                + ", which drops it when its broker starts")
+                + ", which deletes it when it starts")
         .confidence(Confidence.DERIVED)
         .among(range.first(), List.of(range))
         .reasoning(

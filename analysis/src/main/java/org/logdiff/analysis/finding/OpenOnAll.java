@@ -150,7 +150,7 @@ public record OpenOnAll(
             kind,
             Fingerprint.of(kind, context.partition(), context.topicId(), "", null, offset),
             null,
-            "a transaction of producer %d is open from offset %d on all replicas, since %s: for %s at the end of the log"
+            "a transaction of producer %d is open from offset %d on all replicas, since %s; that is %s before the last write to the log"
                 .formatted(
                     producerId,
                     offset,

@@ -78,9 +78,10 @@ public final class PartingFindings {
     Replica holder = context.replicas().get(parting.one());
     TailFate.Committed committed = parting.fate().committed();
     String offsets =
-        Offsets.text(
-            new OffsetRange(
-                parting.offset(), Math.max(parting.offset(), holder.logEndOffset() - 1)));
+        holder.logEndOffset() - 1 > parting.offset()
+            ? "offsets "
+                + Offsets.text(new OffsetRange(parting.offset(), holder.logEndOffset() - 1))
+            : "offset " + parting.offset();
     String records =
         switch (committed) {
           case YES -> "committed records";
@@ -103,7 +104,7 @@ public final class PartingFindings {
         builder(
                 kind,
                 parting,
-                "%s has %s at offsets %s that the later leader lacks; they are truncated when its broker starts"
+                "%s has %s (%s) that a later leader lacks; it truncates them when it starts"
                     .formatted(holder.name(), records, offsets))
             .reasoning(steps)
             .effects(

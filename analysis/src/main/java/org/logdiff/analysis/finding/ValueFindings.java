@@ -29,14 +29,14 @@ final class ValueFindings {
           "the others lack it, and the logs may have diverged before it: keep it with the"
               + " diverged records",
           Story.Harmless.OUTCOME_OPEN,
-          "whether it is right there depends on a transaction whose outcome is not known",
+          "its correct value depends on a transaction whose outcome is unknown",
           Story.Harmless.MAY_BE_AHEAD,
           "its tombstone may lie past this log's end, and the leader's log start takes the value away when it returns",
           Story.Harmless.MAY_BE_CUT_OFF,
           "it lacks the value, and its cleaner may have gone by a record that was truncated"
               + " after an unclean election",
           Story.Harmless.HIDDEN_BY_DAMAGE,
-          "the record that decides may lie in what is damaged or was not copied");
+          "a later value or tombstone may be in a part of the log that is damaged or was not copied");
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -168,7 +168,7 @@ final class ValueFindings {
       notes.add(
           new NotExamined(
               context.name(story.replica()),
-              "the key of the record at " + explanation.difference().offset(),
+              "the key at offset " + explanation.difference().offset(),
               LEFT_OPEN.get(why),
               true));
     }

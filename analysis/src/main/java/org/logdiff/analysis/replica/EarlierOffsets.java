@@ -57,8 +57,7 @@ record EarlierOffsets(
         replica,
         "offsets " + firstOffset + " to " + (localStartOffset - 1),
         switch (remote) {
-          case PRESENT ->
-              "the topic uses tiered storage, and this broker serves them from remote storage";
+          case PRESENT -> "they are only in tiered storage";
           case ABSENT -> missing + "; see whether files are missing in this copy";
           case UNKNOWN ->
               missing

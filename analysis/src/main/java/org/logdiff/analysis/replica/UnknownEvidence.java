@@ -27,7 +27,10 @@ public final class UnknownEvidence {
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
-                replica.name(), Words.and(unknown), "not in this copy, so " + consequence, false));
+                replica.name(),
+                Words.and(unknown),
+                "missing or unusable in this copy, so " + consequence,
+                false));
   }
 
   /** Of the comparison that an answer rests on; empty if it lacked nothing that can hide a loss. */

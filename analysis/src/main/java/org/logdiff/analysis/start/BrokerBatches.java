@@ -69,7 +69,7 @@ final class BrokerBatches implements Closeable {
       throw new LoadFailure(
           Hazard.Cause.UNREADABLE_BATCH,
           log.path(),
-          "at position " + position + " a batch would have the length " + header.batchLength());
+          "at position " + position + " the batch length is " + header.batchLength());
     }
     long timestamp =
         switch (header.magic()) {
@@ -157,9 +157,9 @@ final class BrokerBatches implements Closeable {
         log.path(),
         "the damaged batch at position "
             + batch.position()
-            + " is taken for "
+            + " looks like "
             + what
-            + ", and cannot be read as one");
+            + ", but cannot be read as one");
   }
 
   private boolean hasItsChecksum(Batch batch) throws IOException {

@@ -110,7 +110,7 @@ final class BrokerFiles {
       throw new LoadFailure(
           Hazard.Cause.ODD_SEGMENT_NAME,
           odd,
-          "the broker makes an empty segment of base offset "
+          "the broker creates an empty segment with base offset "
               + base
               + " because of this name; move the file away");
     }

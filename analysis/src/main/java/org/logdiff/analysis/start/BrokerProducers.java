@@ -63,12 +63,16 @@ final class BrokerProducers {
         return false;
       }
       if (first != null && !ongoing.remove(first)) {
-        throw failure(batch, batches, first, "ends it after another producer's of that offset");
+        throw failure(
+            batch,
+            batches,
+            first,
+            "ends it after another producer's transaction that began at the same offset");
       }
       firstOffsets.remove(producerId);
       claimedBy.remove(producerId);
     } else if (first != null && !header.isTransactional()) {
-      throw failure(batch, batches, first, "writes outside of it");
+      throw failure(batch, batches, first, "writes outside that transaction");
     } else if (first == null && header.isTransactional()) {
       begin(producerId, header.baseOffset());
     }
@@ -85,7 +89,7 @@ final class BrokerProducers {
     return new LoadFailure(
         snapshot == null ? Hazard.Cause.UNREADABLE_BATCH : Hazard.Cause.FATAL_PRODUCER_SNAPSHOT,
         snapshot == null ? batches.path() : snapshot,
-        "by it, producer %d has a transaction open from offset %d on, and at offset %d %s"
+        "according to it, producer %d has a transaction open since offset %d, but at offset %d %s"
             .formatted(batch.header().producerId(), first, batch.header().baseOffset(), does));
   }
 }

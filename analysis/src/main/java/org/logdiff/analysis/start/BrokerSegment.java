@@ -149,7 +149,7 @@ final class BrokerSegment {
       throw new LoadFailure(
           Hazard.Cause.REPEATED_TRANSACTIONS,
           log.path(),
-          "offsets go back to the transaction marker at " + batch.lastOffset());
+          "offsets go backwards at the transaction marker at offset " + batch.lastOffset());
     }
   }
 

@@ -161,9 +161,9 @@ final class BrokerStart {
               name,
               "whether the cluster still has its metadata",
               (isMissing
-                      ? "this is a KRaft node, and its __cluster_metadata-0 is empty or not in these log dirs. A broker fetches it anew, but a sole controller has lost all topics. If metadata.log.dir is another directory, give it too, joined by a comma. Else name the controllers with --config server.properties, and give"
-                      : "its metadata log lacks topics that it has directories of. Give")
-                  + " the controllers' log dirs, and the other brokers', with --beside",
+                      ? "its __cluster_metadata-0 is empty or missing, which is harmless on a broker but loses all topics on a sole controller. If metadata.log.dir is elsewhere, add it after a comma. Otherwise give --config server.properties, and"
+                      : "it has directories of topics that its metadata log lacks. Give")
+                  + " the other nodes' log dirs with --beside",
               true));
     }
   }
@@ -247,7 +247,7 @@ final class BrokerStart {
                           Hazard.Cause.META_PROPERTIES,
                           logDir.path().resolve(MetaProperties.FILE_NAME),
                           isOfOther
-                              ? "it names another node or cluster than the first log dir"
+                              ? "its node id or cluster id differs from that of the first log dir"
                               : "another log dir has the same directory.id"),
                       StartFindings.LOG_DIR);
                 }
@@ -291,7 +291,7 @@ final class BrokerStart {
           new NotExamined(
               name,
               "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
-              "there is no metadata that shows the ISR. Start it only if kafka-topics.sh"
+              "no metadata shows the ISR. Start it only if kafka-topics.sh"
                   + " --describe shows another leader; on ZooKeeper, give that output with --config",
               true));
     }
@@ -380,7 +380,7 @@ final class BrokerStart {
           new NotExamined(
               name,
               future.directory().toString(),
-              "it replaces the replica if the controller has assigned the partition to this log dir since, which newer metadata tells (--beside); "
+              "it replaces the replica if the controller has since assigned the partition to this log dir, which newer metadata would show (--beside); "
                   + ends,
               true));
     }

@@ -90,7 +90,7 @@ final class BrokerTexts {
   }
 
   private static String value(List<String> lines, int line, Path file) throws LoadFailure {
-    require(line < lines.size(), Hazard.Cause.FATAL_PARTITION_FILE, file, "it ends too early");
+    require(line < lines.size(), Hazard.Cause.FATAL_PARTITION_FILE, file, "it is truncated");
     String[] words = lines.get(line).split(":\\s+");
     require(
         words.length == 2,
@@ -145,7 +145,7 @@ final class BrokerTexts {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException e) {
-      throw new LoadFailure(malformed, file, "it has no number where one belongs");
+      throw new LoadFailure(malformed, file, "it cannot be parsed");
     }
   }
 

@@ -106,7 +106,7 @@ record ComparedReplicas(
             new NotExamined(
                 null,
                 "whether the replicas of " + Words.some(open, PARTITIONS_NAMED) + " agree",
-                "the comparison is undetermined; logdiff with the same directories says why",
+                "the comparison is undetermined; run logdiff compare on the same directories to see why",
                 true));
   }
 

@@ -140,10 +140,10 @@ public final class LogDirStart {
               return new NotExamined(
                   broker,
                   "its start",
-                  "quoted from the replay that logdiff collect has run on the broker; --at and --config change nothing here"
+                  "taken from the simulation that logdiff collect ran on the broker; --at and --config change nothing here"
                       + (isWhole
                           ? ""
-                          : ". Not all partitions were replayed: run logdiff start on the broker"),
+                          : ". Not all partitions were simulated: run logdiff start on the broker"),
                   !isWhole,
                   isWhole);
             });
@@ -202,7 +202,7 @@ public final class LogDirStart {
           new Hazard(
               Hazard.Cause.META_PROPERTIES,
               file,
-              "it is missing, and only a broker with ZooKeeper writes it by itself"));
+              "it is missing, and only a ZooKeeper-mode broker creates it by itself"));
     }
     listing.metaProperties().damages().stream()
         .filter(
@@ -219,7 +219,7 @@ public final class LogDirStart {
                       new Hazard(
                           Hazard.Cause.META_PROPERTIES,
                           file,
-                          "it names no node, and only a broker with ZooKeeper fills that in")));
+                          "it has no node id, and only a ZooKeeper-mode broker adds one")));
       meta.flatMap(MetaProperties::directoryId)
           .filter(id -> id.mostSignificantBits() == 0 && id.leastSignificantBits() < RESERVED_IDS)
           .ifPresent(
@@ -273,7 +273,7 @@ public final class LogDirStart {
                       stray.extent(),
                       hasNoId ? " and has no partition.metadata" : "",
                       current.extent(),
-                      known.map(id -> "; by the metadata the topic's id is " + id).orElse(""))));
+                      known.map(id -> "; the topic id in the metadata is " + id).orElse(""))));
     }
   }
 

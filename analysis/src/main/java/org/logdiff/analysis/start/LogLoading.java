@@ -120,7 +120,7 @@ final class LogLoading {
         throw new LoadFailure(
             Hazard.Cause.UNREADABLE_BATCH,
             segment.log.path(),
-            "its offsets go back, so its index cannot be built");
+            "its offsets go backwards, so its index cannot be built");
       }
       found.add(segment);
       segments.put(base, segment);
@@ -202,7 +202,7 @@ final class LogLoading {
           segment.log.path(),
           segment.heldEndOffset(),
           end,
-          "recovery meets damage or offsets that go back, and keeps "
+          "log recovery finds damage or offsets out of order, and keeps "
               + segment.sizeBytes()
               + " of its "
               + segment.log.sizeBytes()
@@ -237,7 +237,7 @@ final class LogLoading {
           new Hazard(
               Hazard.Cause.APPENDS_BEHIND_DAMAGE,
               active.log.path(),
-              "it ends in bytes that are not a batch, and after a clean shutdown nothing is recovered"));
+              "it ends in bytes that are not a batch, and no log recovery runs after a clean shutdown"));
     }
     if (end < given.logStartOffset()) {
       lose(
@@ -245,7 +245,10 @@ final class LogLoading {
           active.log.path().getParent(),
           segments.firstKey(),
           held,
-          "the stored log start, " + given.logStartOffset() + ", lies beyond the log end, " + end);
+          "the checkpointed log start offset, "
+              + given.logStartOffset()
+              + ", lies beyond the log end, "
+              + end);
       segments.clear();
     } else {
       logEndOffset = end;

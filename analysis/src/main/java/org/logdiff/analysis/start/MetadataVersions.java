@@ -42,7 +42,7 @@ public record MetadataVersions(String release, int lowest, int highest) {
    * a later record raises it ({@code FeaturesDelta.replay}, Kafka 4.4.0).
    */
   Optional<String> refusal(RaftLog log) {
-    String taken = ", and Kafka %s takes %d to %d".formatted(release, lowest, highest);
+    String taken = ", and Kafka %s supports %d to %d".formatted(release, lowest, highest);
     if (refuses(log.metadataVersion())) {
       return Optional.of("its metadata.version has feature level " + log.metadataVersion() + taken);
     }

@@ -284,7 +284,7 @@ public record PartitionStart(
     String known =
         metadata
             .topic(partition.topic())
-            .map(topic -> "; by the metadata the topic's id is " + topic.topicId())
+            .map(topic -> "; the topic id in the metadata is " + topic.topicId())
             .orElse("");
     return topicId.flatMap(metadata::topic).isPresent()
         ? Optional.empty()

@@ -120,10 +120,10 @@ final class Quorum {
                   doubts.add(
                       new NotExamined(
                           node.name(),
-                          "what it makes of its metadata log",
-                          "it begins with other records than that of the voter "
+                          "what it does with its metadata log",
+                          "its first records differ from those of voter "
                               + leader.name()
-                              + ", which Kafka does not notice: one of them was formatted anew. Keep copies of both",
+                              + ", which Kafka does not notice: one of them was reformatted. Keep copies of both",
                           true)));
     }
     return doubts;
@@ -269,7 +269,7 @@ final class Quorum {
     }
     String why =
         isBegunAnew(leader)
-            ? " was formatted anew: its metadata log was begun after that of %s had ended"
+            ? " was reformatted: its metadata log begins after that of %s ends"
             : leader.log().isEmpty()
                 ? " has an empty metadata log, or none, and can be elected without %s"
                 : " can be elected, and lacks committed changes that %s has";
@@ -301,11 +301,11 @@ final class Quorum {
             Words.and(unfit.stream().map(QuorumNode::name).toList())
                 + (areAllEmpty
                     ? ": no voter has a metadata log that names the voters"
-                    : ": the directory.id in meta.properties is not the one that the voters' record has"),
+                    : ": the directory.id in meta.properties differs from the one in the VotersRecord"),
             unfit.stream()
                 .map(
                     node ->
-                        "%s has directory.id=%s; by the metadata log of %s, voter %d has %s"
+                        "%s has directory.id=%s; in the metadata log of %s, voter %d has %s"
                             .formatted(
                                 node.name(),
                                 node.directoryId(),

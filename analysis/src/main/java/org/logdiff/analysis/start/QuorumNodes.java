@@ -68,13 +68,14 @@ final class QuorumNodes {
     Optional<Hazard> hazard = log.flatMap(loaded -> loaded.hazards().stream().findFirst());
     return new NotExamined(
         name,
-        "its part in the quorum",
+        "its role in the quorum",
         hazard
             .map(
                 first ->
                     "its metadata log is damaged (%s: %s); run logdiff start for that node too"
                         .formatted(first.path().getFileName(), first.seen()))
-            .orElse("its metadata log changed while it was read, or its slim copy does not tell"),
+            .orElse(
+                "its metadata log changed while it was read, or its slim copy lacks the details"),
         hazard.isPresent());
   }
 }

@@ -167,7 +167,9 @@ final class RaftRecords {
         throw new LoadFailure(
             Hazard.Cause.METADATA_OF_LATER_RELEASE,
             batches.path(),
-            "the batch at position " + batch.position() + " has a record that Kafka 4.4 lacks");
+            "the batch at position "
+                + batch.position()
+                + " has a record that Kafka 4.4 does not know");
       }
       if (read.damage().isPresent()) {
         return read.damage().get().toString();

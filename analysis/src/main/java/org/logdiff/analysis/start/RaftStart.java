@@ -63,7 +63,7 @@ final class RaftStart {
       throw new LoadFailure(
           Hazard.Cause.NO_METADATA_SNAPSHOT,
           directory,
-          "the log begins at offset " + start + ", and no snapshot holds what was before");
+          "the log begins at offset " + start + ", and no snapshot covers the earlier offsets");
     }
     readEpochsAndTimes();
     int lastEpoch = epochStarts.isEmpty() ? 0 : epochStarts.lastKey();
@@ -128,7 +128,7 @@ final class RaftStart {
         throw new LoadFailure(
             Hazard.Cause.FOREIGN_NAME,
             entry.path(),
-            "its name ends like a snapshot's, and has no offset and epoch");
+            "it is named like a snapshot, but without an offset and an epoch");
       }
     }
     kept.sort(Comparator.comparingInt(Snapshot::epoch).thenComparingLong(Snapshot::endOffset));
@@ -219,7 +219,10 @@ final class RaftStart {
               Hazard.Cause.METADATA_GAP,
               directory,
               new OffsetRange(end, written - 1),
-              "the log ends at " + end + ", and by a .snapshot file it has reached " + written));
+              "the log ends at "
+                  + end
+                  + ", but a .snapshot file shows that it once reached "
+                  + written));
     }
   }
 }

@@ -93,8 +93,7 @@ public record ReplicaStarts(
                 new NotExamined(
                     null,
                     hazard.path().getFileName().toString(),
-                    "missing or unusable on all replicas, so probably only in the copies; if the"
-                        + " brokers' own files are like that, see logdiff start before they start",
+                    "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
                     false))
         .forEach(notes::add);
     PartitionReport judged = compared.judgedBy(findings, notes);

@@ -92,9 +92,9 @@ final class ShortLogs {
               path,
               new OffsetRange(end, committed - 1),
               ends
-                  + ", a stored high watermark is "
+                  + ", the checkpointed high watermark is "
                   + committed
-                  + ", and by the metadata the broker is an eligible leader replica or alone in the ISR"));
+                  + ", and the metadata shows the broker as an eligible leader replica or alone in the ISR"));
     }
     boolean isOfHighWatermark = end < own.highWatermark(partition);
     long stored = isOfHighWatermark ? own.highWatermark(partition) : own.recoveryPoint(partition);
@@ -114,13 +114,13 @@ final class ShortLogs {
             cause,
             path,
             new OffsetRange(end, stored - 1),
-            "%s, and its stored %s is %d; %s%s"
+            "%s, and its checkpointed %s is %d; %s%s"
                 .formatted(
                     ends,
                     isOfHighWatermark ? "high watermark" : "recovery point",
                     stored,
                     witness.orElse(
-                        "nothing that was given shows that another replica has these records"),
+                        "nothing in the input shows that another replica has these records"),
                     leads.map(why -> "; " + why).orElse(""))));
   }
 
@@ -149,7 +149,7 @@ final class ShortLogs {
 
   private Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
     if (last.isr().contains(node) || isElectedFirst(last) || eligible(last).isEmpty()) {
-      return Optional.of("by the metadata this broker can be elected");
+      return Optional.of("the metadata shows that this broker can be elected");
     }
     String topic = partition.topic();
     return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), false)
@@ -179,6 +179,6 @@ final class ShortLogs {
         .flatMap(last -> eligible(last).stream())
         .filter(id -> others.stream().noneMatch(other -> other.nodeId().equals(Optional.of(id))))
         .findFirst()
-        .map(id -> "by the metadata broker " + id + " is in the ISR or the ELR");
+        .map(id -> "the metadata shows that broker " + id + " is in the ISR or the ELR");
   }
 }

@@ -106,7 +106,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                             .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
                     .toList())
             .assumptions(
-                List.of("the broker's own files are as these, and it runs Kafka 3.9 to 4.4"))
+                List.of("these files equal the broker's own, and it runs Kafka 3.9 to 4.4"))
             .detail(Detail.of(hazard))
             .build());
   }

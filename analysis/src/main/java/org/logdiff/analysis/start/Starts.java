@@ -158,8 +158,8 @@ public final class Starts {
       notes.add(
           new NotExamined(
               all.get(0).name(),
-              "follower truncation and the KRaft quorum",
-              "add the other brokers' and the controllers' log dirs with --beside DIR...",
+              "what it truncates as a follower, and the KRaft quorum",
+              "give the other nodes' log dirs with --beside",
               false));
       return List.of();
     }

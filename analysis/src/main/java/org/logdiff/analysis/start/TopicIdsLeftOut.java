@@ -44,8 +44,7 @@ final class TopicIdsLeftOut {
     return new NotExamined(
         replica,
         PartitionMetadata.FILE_NAME,
-        "missing in all directories of this broker, so probably only in the copy; copy it too. If"
-            + " the broker's own files are like that, see logdiff start before it starts",
+        "missing in all directories of this broker, so probably it was not copied; copy it too. If the broker lacks it as well, run logdiff start before you start it",
         true);
   }
 }

@@ -33,7 +33,7 @@ public final class KnownFindings {
   private static final Pattern REPORT =
       Pattern.compile(
           "(?im)\\A\\s*(<\\?xml|<!doctype|\\*\\*logdiff)"
-              + "|^[^#\\r\\n]*(verdict|consistent|undetermined|at risk|safe to start|no errors?\\b"
+              + "|^[^#\\r\\n]*(verdict|consistent|undetermined|at risk|safe to start|not start\\.|with --known\\):|no errors?\\b"
               + "|\\d (errors?|warnings?)\\b|fingerprints? [0-9a-f]{24}[.,])");
 
   private static final Pattern UNTIL = Pattern.compile("(?i)\\s+until[\\s=:]+(\\S+).*");

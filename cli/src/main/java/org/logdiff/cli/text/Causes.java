@@ -80,6 +80,10 @@ public final class Causes {
     return paragraphs;
   }
 
+  int paragraphCount() {
+    return told().size();
+  }
+
   private List<Cause> told() {
     List<Cause> told = new ArrayList<>();
     for (Cause cause : causes) {

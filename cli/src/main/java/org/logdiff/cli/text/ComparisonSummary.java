@@ -161,9 +161,9 @@ public final class ComparisonSummary {
         .findFirst()
         .map(
             each ->
-                " The group coordinator cannot load "
+                " Happening now: the group coordinator cannot load "
                     + each.partition()
-                    + ", so its groups are down now.");
+                    + ", so its groups are down.");
   }
 
   /** The gravest of each kind, those that hold now first. */
@@ -183,10 +183,12 @@ public final class ComparisonSummary {
             .toList();
     Set<Impact.Kind> told = EnumSet.noneOf(Impact.Kind.class);
     List<String> points = new ArrayList<>();
+    // Each further cause takes the room of one.
+    int most = namesPartitions ? Math.max(1, MOST_IMPACTS + 1 - causes.paragraphCount()) : 1;
     boolean hidesNames = false;
     for (Map.Entry<String, Impact> each : all) {
       Impact impact = each.getValue();
-      if (points.size() < (namesPartitions ? MOST_IMPACTS : 1) && told.add(impact.kind())) {
+      if (points.size() < most && told.add(impact.kind())) {
         points.add(
             (namesPartitions ? each.getKey() + ", " : "")
                 + (impact.isLeader()

@@ -56,19 +56,20 @@ final class FindingsOfKind implements Cause {
     List<String> replicas = PlacedFinding.replicas(findings);
     String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
     if (first.mayBeOfIncompleteCopy() || first.kind() == FindingKind.MISSING_SEGMENT) {
-      return Optional.of("Segments are missing, on the broker or only in this copy.");
+      return Optional.of(
+          "Segments are missing: either the copy is incomplete, or the broker has lost them.");
     }
     return Optional.ofNullable(
         switch (first.kind()) {
           case CONFLICTING_RECORD, ONLY_COPY ->
               replicas.isEmpty()
                   ? "The replicas hold different records at the same offsets."
-                  : "Starting " + who + " destroys committed records.";
+                  : "Starting " + who + " would destroy committed records.";
           case POSSIBLY_COMMITTED_TAIL ->
-              "Starting " + who + " destroys records that may have been committed.";
-          case START_LOSES_RECORDS -> "The next start of " + who + " loses records.";
-          case BROKER_DOES_NOT_START -> "The next start of " + who + " will fail.";
-          case LOG_DIR_GOES_OFFLINE -> "A log dir goes offline at the next start.";
+              "Starting " + who + " would destroy records that may have been committed.";
+          case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
+          case BROKER_DOES_NOT_START -> "The next start of " + who + " would fail.";
+          case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";
           case QUORUM_LOSES_METADATA -> "The cluster's metadata would be lost.";
           case QUORUM_HAS_NO_LEADER -> "The controllers cannot elect a leader.";
           case UNEXPLAINED_LOSS ->

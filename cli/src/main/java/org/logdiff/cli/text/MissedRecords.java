@@ -95,15 +95,20 @@ final class MissedRecords implements Cause {
     if (symptom == Symptom.NONE_SEEN) {
       return Optional.of(broker + " " + probably + "lacks a transaction marker.");
     }
-    String clause = (isOnlyProbable ? "most likely, " : "") + symptom.words();
     if (gravest.isOnLeader()) {
-      return Optional.of("Right now, " + clause + ".");
+      return Optional.of(
+          (isOnlyProbable ? "Probably happening now: " : "Happening now: ")
+              + symptom.words()
+              + ".");
     }
+    String when =
+        gravest.assessment() == null
+            ? "While %s is the leader, "
+            : isLeaderKnown(gravest)
+                ? "Latent for now: if %s becomes the leader, "
+                : "Possibly happening now: if %s is the leader, ";
     return Optional.of(
-        Phrases.capital(clause)
-            + (isLeaderKnown(gravest)
-                ? " if " + broker + " becomes the leader."
-                : " whenever " + broker + " is the leader."));
+        when.formatted(broker) + (isOnlyProbable ? "most likely " : "") + symptom.words() + ".");
   }
 
   @Override
@@ -272,7 +277,10 @@ final class MissedRecords implements Cause {
       return suspects.isEmpty()
           ? "No replica is known to be correct."
           : isOnlyProbable
-              ? Words.and(suspects) + are(suspects) + " not ruled out."
+              ? "It is less likely, but possible, that "
+                  + Words.and(suspects)
+                  + are(suspects)
+                  + " wrong instead."
               : "No replica is known to be correct: " + Words.and(suspects) + " may be wrong too.";
     }
     List<String> correct = names(assessments, ReplicaState.CORRECT);
@@ -285,7 +293,9 @@ final class MissedRecords implements Cause {
             : "Each partition has a correct replica")
         + (without.isEmpty()
             ? "."
-            : ", except in " + Phrases.partitions(without) + ", where none is known to be.");
+            : ", except that no replica of "
+                + Phrases.partitions(without)
+                + " is known to be correct.");
   }
 
   private static String are(List<String> names) {
@@ -322,8 +332,7 @@ final class MissedRecords implements Cause {
     }
     if (findings.stream().noneMatch(MissedRecords::isLeaderKnown)) {
       return isFirst
-          ? Optional.of(
-              "This may be happening now: the files do not show which broker is the leader.")
+          ? Optional.of("The files do not show the leader; kafka-topics.sh --describe does.")
           : Optional.empty();
     }
     int led = count(PlacedFinding::isOnLeader);
@@ -338,9 +347,9 @@ final class MissedRecords implements Cause {
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
       return Optional.of(
-          "There was no leader"
+          "The brokers were down"
               + asOf
-              + ": the brokers were down."
+              + ", so none was the leader."
               + (preferred == 0
                   ? ""
                   : " "
@@ -353,7 +362,7 @@ final class MissedRecords implements Cause {
             ? led == 1 ? " is the leader" : " is not the leader"
             : " is the leader of "
                 + (led == 0 ? "none" : led == partitions.size() ? "all" : led)
-                + " of these partitions";
+                + " of them";
     return Optional.of(
         broker
             + present
@@ -413,7 +422,9 @@ final class MissedRecords implements Cause {
     if (!isLeaderKnown(others.get(0))) {
       return Optional.of(
           (partitions.size() == 1 ? "" : "Affected: " + names + ". ")
-              + "Whenever it is the leader, "
+              + "While "
+              + broker
+              + " is the leader, "
               + effects);
     }
     return Optional.of(

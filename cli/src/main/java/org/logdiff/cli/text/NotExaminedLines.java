@@ -88,7 +88,7 @@ public final class NotExaminedLines {
     List<String> parts = new ArrayList<>();
     int items = skipped.values().stream().mapToInt(alike -> alike.items.size()).sum();
     if (items > 0) {
-      parts.add(Phrases.count(items, "item", "items") + " not examined");
+      parts.add(Phrases.count(items, "minor item", "minor items") + " not examined");
     }
     if (!remarks.isEmpty()) {
       parts.add(Phrases.count(remarks.size(), "note", "notes") + " on how the input was read");

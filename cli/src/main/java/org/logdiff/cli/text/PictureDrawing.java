@@ -21,7 +21,7 @@ final class PictureDrawing {
   private static final int SMALL_ROWS = 3;
 
   /** If the names leave less for the words, the replicas get one character each. */
-  private static final int NARROWEST_WORDS = 20;
+  private static final int NARROWEST_WORDS = 16;
 
   private final Page page;
 
@@ -157,7 +157,8 @@ final class PictureDrawing {
 
   private void line(String before, String cells, Picture.Row row) throws IOException {
     int from = before.length() + Printable.columns(cells);
-    List<String> what = Wrapping.of(page.shown(row.what()), Math.max(20, page.width() - from));
+    List<String> what =
+        Wrapping.of(page.shown(row.what()), Math.max(NARROWEST_WORDS, page.width() - from));
     page.row(
         List.of(
             Piece.plain(before),

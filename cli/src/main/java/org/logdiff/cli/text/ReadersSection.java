@@ -66,10 +66,10 @@ public final class ReadersSection {
         .map(
             each ->
                 switch (each.getKey()) {
-                      case AHEAD_OF_LOG -> "Read records that are now lost: ";
+                      case AHEAD_OF_LOG -> "Has read records that are now lost: ";
                       case HAS_READ -> "Already read wrong data: ";
                       case MAY_HAVE_READ -> "May have read wrong data: ";
-                      default -> "Can get stuck, if read_committed: ";
+                      default -> "At risk of getting stuck, if it uses read_committed: ";
                     }
                     + (each.getValue().size() == 1 ? "group " : "groups ")
                     + Words.some(each.getValue(), GROUPS_IN_SHORT)

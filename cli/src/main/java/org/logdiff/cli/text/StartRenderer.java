@@ -70,7 +70,8 @@ public final class StartRenderer {
     } else {
       screen.foot(
           new Summary(style, "", List.of(), List.of(), new Causes(all), report.failures(), gaps),
-          NOT_EXAMINED_LINES);
+          NOT_EXAMINED_LINES,
+          Optional.empty());
     }
   }
 
@@ -100,7 +101,7 @@ public final class StartRenderer {
       verdict = "DO NOT START." + causes.consequence();
     } else if (!broker.replicaErrors().isEmpty()) {
       verdict =
-          "starts, but has errors in "
+          "would start, but has errors in "
               + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
               + "."
               + causes.consequence();
@@ -134,11 +135,11 @@ public final class StartRenderer {
     if (!changes.isEmpty()) {
       paragraphs.add(
           new Paragraph(
-              "The start changes "
+              "The start would change "
                   + changes.get(0)
                   + (changes.size() == 1
                       ? "."
-                      : ". It changes "
+                      : ". It would change "
                           + Phrases.count(changes.size() - 1, "more log", "more logs")
                           + ": see --verbose.")));
     }
@@ -154,15 +155,22 @@ public final class StartRenderer {
 
   private List<String> startup(StartReport.StartedBroker broker) {
     if (!broker.processStarts()) {
-      return List.of("The broker fails at startup.");
+      return List.of("In the simulated start, the broker exits with an error.");
     }
+    String shutdown =
+        broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
+            ? "clean"
+            : "unclean";
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "The broker starts and loads "
-            + Phrases.count(broker.logs().size(), "log", "logs")
-            + (broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
-                ? " after a clean shutdown."
-                : " after an unclean shutdown."));
+        "Its last shutdown was "
+            + shutdown
+            + "."
+            + (broker.mustNotStart()
+                ? ""
+                : " The simulated start loads "
+                    + Phrases.count(broker.logs().size(), "log", "logs")
+                    + "."));
     recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
     return sentences;
   }

@@ -137,8 +137,8 @@ final class StuckLsoSection {
                   ". This replica lacks that marker"
                       + (known.outcome().get().assumptions().isEmpty()
                           ? "."
-                          : ", if "
-                              + String.join(", and ", known.outcome().get().assumptions())
+                          : ". This assumes that "
+                              + String.join("; that ", known.outcome().get().assumptions())
                               + "."));
     }
     return who

@@ -14,10 +14,14 @@ final class SummaryText {
   private static final int HEALTHY_LINES = 5;
 
   private static final int NOT_EXAMINED_LINES = 3;
+
+  /** From so many lines on, what does not affect the verdict is only counted. */
+  private static final int CROWDED_LINES = 40;
+
   private static final int MOST_FAILURES = 3;
 
   /** On a terminal. A file gets all, since it may be given to {@code --known}. */
-  private static final int MOST_FINGERPRINTS = 5;
+  private static final int MOST_FINGERPRINTS = 3;
 
   private final Page page;
   private final Detail detail;
@@ -28,10 +32,12 @@ final class SummaryText {
   }
 
   /** All of it, unless it is verbose: then the proof and {@link #failures} are still to come. */
-  void render(Summary summary, Plan plan, boolean isPictured) throws IOException {
+  void render(Summary summary, Plan plan, boolean isComparison) throws IOException {
     head(summary);
     Optional<PlacedFinding> gravest = summary.causes().gravest();
-    if (isPictured && (detail == Detail.SUMMARY || detail == Detail.PLAN) && gravest.isPresent()) {
+    if (isComparison
+        && (detail == Detail.SUMMARY || detail == Detail.PLAN)
+        && gravest.isPresent()) {
       new PictureDrawing(page).renderSmall(gravest.get(), summary.causes().isInOnePartition());
     }
     new PlanSection(page).render(plan, detail);
@@ -42,7 +48,8 @@ final class SummaryText {
               ? HEALTHY_LINES
                   - page.linesOnTerminal()
                   - (summary.causes().rest().isPresent() ? 1 : 0)
-              : NOT_EXAMINED_LINES);
+              : page.linesOnTerminal() < CROWDED_LINES ? NOT_EXAMINED_LINES : 0,
+          isComparison ? gravest.flatMap(NextCommand::after) : Optional.empty());
     }
   }
 
@@ -75,8 +82,9 @@ final class SummaryText {
    * What comes after the plan.
    *
    * @param room lines for what was not examined and does not affect the verdict
+   * @param next a sentence that names the command to run next
    */
-  void foot(Summary summary, int room) throws IOException {
+  void foot(Summary summary, int room, Optional<String> next) throws IOException {
     Causes causes = summary.causes();
     boolean isShort = !causes.hasErrorsOrWarnings();
     if (!isShort && detail != Detail.QUIET) {
@@ -95,14 +103,18 @@ final class SummaryText {
     if (certainty.isPresent()) {
       page.paragraph(2, "How sure: " + certainty.get() + ".");
     }
-    List<String> ids = causes.ids();
-    String ofOne = "Proof: --verbose. Background: logdiff explain " + ids.get(0);
-    if (ids.size() == 1 && page.lines(2, ofOne) == 1) {
-      page.heading(2, Style.FAINT, ofOne);
-    } else {
-      page.heading(2, Style.FAINT, "Finding ids: " + String.join(", ", ids) + ".");
-      page.heading(2, Style.FAINT, "Proof: --verbose. Background: logdiff explain ID");
+    if (next.isPresent()) {
+      page.heading(2, Style.FAINT, next.get());
     }
+    List<String> ids = causes.ids();
+    page.heading(
+        2,
+        Style.FAINT,
+        "Proof: --verbose. Background: logdiff explain "
+            + ids.get(0)
+            + (ids.size() == 1
+                ? ""
+                : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")"));
     fingerprints(causes.fingerprints());
   }
 
@@ -118,16 +130,13 @@ final class SummaryText {
   }
 
   private void fingerprints(List<String> all) throws IOException {
-    if (page.wraps() && all.size() > MOST_FINGERPRINTS) {
+    if (!all.isEmpty() && (!page.wraps() || all.size() <= MOST_FINGERPRINTS)) {
       page.heading(
           2,
           Style.FAINT,
-          "--verbose lists the " + all.size() + " fingerprints that --known takes.");
-    } else if (!all.isEmpty()) {
-      page.heading(
-          2,
-          Style.FAINT,
-          (all.size() == 1 ? "Fingerprint: " : "Fingerprints: ") + String.join(" ", all));
+          (all.size() == 1 ? "Fingerprint (to mute it" : "Fingerprints (to mute them")
+              + " with --known): "
+              + String.join(" ", all));
     }
   }
 }

@@ -15,9 +15,9 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.text.Page.Piece;
 
 /**
- * A line per transaction. Columns that do not fit are left out, the least telling first; it is said
- * which. Times are those of the ends, or, if none has ended, of the beginnings; if they are of one
- * day, that day is said once.
+ * A line per transaction, in the order of the log. Columns that do not fit are left out, the least
+ * telling first; it is said which. Times are those of the ends, or, if none has ended, of the
+ * beginnings; if they are of one day, that day is said once.
  */
 final class TransactionTable {
   private static final int INDENT = 2;
@@ -25,15 +25,9 @@ final class TransactionTable {
   private static final String NONE = "-";
 
   /**
-   * @param above first line of the name
    * @param rank columns with a lower one are left out first
    */
-  private record Column(
-      String above, String below, int rank, Function<ListedTransaction, String> value) {
-    String name() {
-      return (above + " " + below).strip();
-    }
-  }
+  private record Column(String name, int rank, Function<ListedTransaction, String> value) {}
 
   private final Page page;
   private final List<ListedTransaction> transactions;
@@ -44,31 +38,33 @@ final class TransactionTable {
 
   TransactionTable(Page page, List<ListedTransaction> transactions, Detail detail) {
     this.page = page;
-    this.transactions = transactions;
+    this.transactions =
+        transactions.stream()
+            .sorted(Comparator.comparingLong(TransactionTable::firstOffset))
+            .toList();
     boolean hasEnded = transactions.stream().anyMatch(t -> t.end().isPresent());
     event = hasEnded ? "ended" : "began";
     timeMs = hasEnded ? TransactionTable::endMs : TransactionTable::beginningMs;
     day = onlyDay();
-    column("data", "offsets", 9, TransactionTable::offsets);
-    column("", "marker", 9, t -> t.end().map(e -> Long.toString(e.offset())).orElse(NONE));
-    column("", "outcome", 9, TransactionTable::outcome);
-    column("", "producer", 9, t -> Long.toString(t.producerId()));
+    column("offsets", 9, TransactionTable::offsets);
+    column("marker", 9, t -> t.end().map(e -> Long.toString(e.offset())).orElse(NONE));
+    column("outcome", 9, TransactionTable::outcome);
+    column("producer", 9, t -> Long.toString(t.producerId()));
     if (detail == Detail.VERBOSE) {
-      column("", "epochs", 4, TransactionTable::epochs);
+      column("epochs", 4, TransactionTable::epochs);
     }
-    column("", "records", 5, t -> ofData(t, ListedTransaction.Data::records));
+    column("records", 5, t -> ofData(t, ListedTransaction.Data::records));
     if (detail == Detail.VERBOSE) {
-      column("", "batches", 2, t -> ofData(t, ListedTransaction.Data::batches));
-      column("", "bytes", 3, t -> ofData(t, ListedTransaction.Data::bytes));
-      column("txn", "version", 1, TransactionTable::protocol);
+      column("batches", 2, t -> ofData(t, ListedTransaction.Data::batches));
+      column("bytes", 3, t -> ofData(t, ListedTransaction.Data::bytes));
+      column("version", 1, TransactionTable::protocol);
     }
-    column("read_committed", "gets", 6, TransactionTable::sees);
-    column("", event, 7, this::time);
+    column("read_committed", 6, TransactionTable::sees);
+    column(event, 7, this::time);
   }
 
-  private void column(
-      String above, String below, int rank, Function<ListedTransaction, String> value) {
-    columns.add(new Column(above, below, rank, value));
+  private void column(String name, int rank, Function<ListedTransaction, String> value) {
+    columns.add(new Column(name, rank, value));
   }
 
   void render() throws IOException {
@@ -90,7 +86,7 @@ final class TransactionTable {
       gap = 2;
     }
     print(cells, gap);
-    if (!day.isEmpty() && columns.stream().anyMatch(c -> c.below().equals(event))) {
+    if (!day.isEmpty() && columns.stream().anyMatch(c -> c.name().equals(event))) {
       page.paragraph(INDENT, "The times in this table are on " + day + ", UTC.");
     }
     if (!left.isEmpty()) {
@@ -104,8 +100,7 @@ final class TransactionTable {
 
   private List<List<String>> cells() {
     List<List<String>> cells = new ArrayList<>();
-    cells.add(columns.stream().map(Column::above).toList());
-    cells.add(columns.stream().map(Column::below).toList());
+    cells.add(columns.stream().map(Column::name).toList());
     for (ListedTransaction transaction : transactions) {
       cells.add(columns.stream().map(column -> column.value().apply(transaction)).toList());
     }
@@ -122,21 +117,19 @@ final class TransactionTable {
         text.append(column == 0 ? "" : " ".repeat(gap));
         text.append(isText(column) ? cell + padding : padding + cell);
       }
-      if (line > 0 || !text.toString().isBlank()) {
-        page.row(List.of(new Piece(style(line), text.toString())));
-      }
+      page.row(List.of(new Piece(style(line), text.toString())));
     }
   }
 
   private boolean isText(int column) {
-    return columns.get(column).below().equals("outcome");
+    return Set.of("outcome", "read_committed").contains(columns.get(column).name());
   }
 
   private Style style(int line) {
-    if (line < 2) {
+    if (line == 0) {
       return Style.FAINT;
     }
-    return transactions.get(line - 2).outcome() == Outcome.OPEN ? Style.WARNING : Style.PLAIN;
+    return transactions.get(line - 1).outcome() == Outcome.OPEN ? Style.WARNING : Style.PLAIN;
   }
 
   private static int width(List<List<String>> cells, int gap) {
@@ -155,6 +148,15 @@ final class TransactionTable {
       }
     }
     return widths;
+  }
+
+  /** Of its data, or else of its marker. */
+  private static long firstOffset(ListedTransaction transaction) {
+    return transaction
+        .data()
+        .map(ListedTransaction.Data::firstOffset)
+        .or(() -> transaction.end().map(ListedTransaction.End::offset))
+        .orElse(Long.MAX_VALUE);
   }
 
   private static String offsets(ListedTransaction transaction) {
@@ -208,14 +210,14 @@ final class TransactionTable {
       return NONE;
     }
     if (seen == records) {
-      return "all";
+      return "visible";
     }
     if (seen > 0) {
-      return seen + " of " + records;
+      return seen + " of " + records + " visible";
     }
     boolean isWaiting =
         transaction.seen().waiting() > 0 && transaction.outcome() != Outcome.ABORTED;
-    return isWaiting ? "not yet" : "none";
+    return isWaiting ? "held back" : "hidden";
   }
 
   private static long endMs(ListedTransaction transaction) {

@@ -79,7 +79,7 @@ public final class TransactionsRenderer {
                     + " at offset "
                     + replica.lastStableOffset()
                     + (StuckLsoSection.isStuck(report)
-                        ? " whenever " + replica.name() + " is the leader."
+                        ? " while " + replica.name() + " is the leader."
                         : " until the oldest ends.")));
   }
 

@@ -171,7 +171,7 @@ public final class Unpacker implements StandIns.Unpacking {
     String reason = e instanceof IOException io ? OutputFile.reason(io) : e.toString();
     return new IOException(
         "the archive is damaged or truncated ("
-            + (e instanceof EOFException ? "it ends too early" : reason)
+            + (e instanceof EOFException ? "it is truncated" : reason)
             + "), so nothing in it was examined; that says nothing about the broker: copy it again",
         e);
   }

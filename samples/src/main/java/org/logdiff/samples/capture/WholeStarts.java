@@ -153,7 +153,7 @@ public final class WholeStarts {
     int last = damaged.length - 1;
     damaged[last] ^= 1;
     Files.write(log, damaged);
-    expect(3, "the metadata log is recovered");
+    expect(3, "log recovery on the metadata log");
     keep("damaged-metadata", 3);
     stage.start(3);
     stage.awaitIsr(1, 2, 3);

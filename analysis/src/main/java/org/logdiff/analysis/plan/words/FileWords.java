@@ -202,7 +202,9 @@ record FileWords(Subject subject) {
   }
 
   private String files() {
-    return subject.files().isEmpty() ? "the files" : Subject.few(subject.files(), "entries");
+    return subject.files().isEmpty()
+        ? "the files"
+        : Subject.few(subject.files(), "files or directories");
   }
 
   private Advice restoreQuorum() {
