@@ -95,7 +95,7 @@ final class FileAccounts {
                   Kind.FUTURE_DIRECTORY,
                   bytes,
                   "The replica is being moved to this log dir, and is on the disks twice until then.",
-                  "When this copy has caught up, the broker deletes the other one."));
+                  "When this copy has caught up, the broker deletes the other one. If it does not grow, remove the throttle replica.alter.log.dirs.io.max.bytes.per.second."));
       case CURRENT -> throw new IllegalArgumentException(entry.name());
     }
     if (state != PartitionDirectoryName.State.FUTURE || hasReplica) {

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -37,11 +38,15 @@ public final class FullDisk {
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
   private static final long WAIT_MS = 120_000;
 
+  /** The throttle lets about ten of them through every 11 seconds. */
+  private static final int MOVED_RECORDS = 200;
+
   private final Path work;
   private final Path volume;
   private final Path gate;
   private final KraftNode node;
   private final Map<String, String> reasons = new TreeMap<>();
+  private String logDirs;
   private Admin admin;
   private KafkaProducer<String, String> transactional;
   private KafkaProducer<String, String> producer;
@@ -52,7 +57,8 @@ public final class FullDisk {
     gate = Files.createFile(work.resolve("gate"));
 
     node = new KraftNode(1, "broker,controller", work, System.getProperty("java.class.path"));
-    node.set("log.dirs", logDir().toString());
+    logDirs = logDir().toString();
+    node.set("log.dirs", logDirs);
     node.join(List.of(node), false);
     Stream.of(
             "log.cleaner.enable=true",
@@ -96,6 +102,7 @@ public final class FullDisk {
       trial.fillWithoutCleaner();
       trial.followThePlan();
       trial.makeRoom();
+      trial.moveBetweenLogDirs();
     } finally {
       trial.node.kill();
     }
@@ -388,6 +395,61 @@ public final class FullDisk {
             + " bytes by --make-room; the broker starts, and its log ends where it did");
   }
 
+  /** A throttle keeps a replica on two disks. The move is given up once, and then let finish. */
+  private void moveBetweenLogDirs() throws Exception {
+    create("moving", 1, "future-directory", "internal.segment.bytes=1000000");
+    for (int i = 0; i < MOVED_RECORDS; i++) {
+      producer.send(new ProducerRecord<>("moving", "key", "v".repeat(100_000))).get();
+    }
+    long whole = bytes("moving-0");
+    stop();
+    Path second = Files.createDirectory(work.resolve("kafka1-disk2"));
+    Files.writeString(
+        second.resolve("meta.properties"),
+        Files.readString(logDir().resolve("meta.properties"))
+            .replaceFirst("directory.id=.*", "directory.id=" + Uuid.randomUuid()));
+    logDirs = logDir() + "," + second;
+    node.set("log.dirs", logDirs);
+    start();
+    String throttle =
+        "kafka-configs.sh --bootstrap-server $BOOTSTRAP_SERVER --alter --entity-type brokers --entity-name 1 --%s-config replica.alter.log.dirs.io.max.bytes.per.second%s";
+    shell(throttle.formatted("add", "=1"));
+    beginMove(second);
+    stop();
+    carryOut(usage("--make-room", "--topic", "moving"), second, "make-room");
+    require(directoriesOfMoving(second) == 0, "the -future directory is still there");
+    start();
+    write("moving", 0, 1, 1, 0);
+    require(bytes("moving-0") > whole, "the replica has lost records");
+    require(directoriesOfMoving(second) == 0, "the move goes on");
+    System.out.println("moving: its -future directory was moved away, and the replica is whole");
+
+    whole = bytes("moving-0");
+    shell(
+        "kafka-configs.sh --bootstrap-server $BOOTSTRAP_SERVER --alter --entity-type brokers --entity-name 1 --add-config log.segment.delete.delay.ms=0");
+    beginMove(second);
+    shell(throttle.formatted("delete", ""));
+    Waiting.until("the first copy is gone", WAIT_MS, () -> directoriesOfMoving(logDir()) == 0);
+    require(logBytes(second.resolve("moving-0")) == whole, "the move has lost records");
+    System.out.println("moving: " + whole + " bytes freed in the first log dir by no throttle");
+  }
+
+  private void beginMove(Path to) throws Exception {
+    write("events", 0, 1, 1, 0); // the broker leads again
+    admin
+        .alterReplicaLogDirs(Map.of(new TopicPartitionReplica("moving", 0, 1), to.toString()))
+        .all()
+        .get();
+    Thread.sleep(5000);
+    require(said("moving-0").contains("future-directory"), "no -future directory is named");
+  }
+
+  private static long directoriesOfMoving(Path logDir) throws IOException {
+    return DataFiles.list(logDir).stream()
+        .filter(path -> path.getFileName().toString().startsWith("moving-0"))
+        .count();
+  }
+
   private void shrinks(String topic, Map<String, Long> before, String by) throws Exception {
     Waiting.until(topic + " shrinks", WAIT_MS, () -> bytes(topic + "-0") < before.get(topic));
     System.out.println(
@@ -395,7 +457,11 @@ public final class FullDisk {
   }
 
   private long bytes(String partition) throws IOException {
-    return DataFiles.list(logDir().resolve(partition)).stream()
+    return logBytes(logDir().resolve(partition));
+  }
+
+  static long logBytes(Path directory) throws IOException {
+    return DataFiles.list(directory).stream()
         .filter(file -> file.toString().endsWith(".log"))
         .mapToLong(file -> file.toFile().length())
         .sum();
@@ -412,7 +478,7 @@ public final class FullDisk {
             List.of(
                 System.getProperty("logdiff.launcher"),
                 "usage",
-                logDir().toString(),
+                logDirs,
                 "--deep",
                 "--config",
                 node.settingsFile(),
@@ -427,8 +493,12 @@ public final class FullDisk {
                 .getInputStream());
   }
 
-  /** Runs the commands of the actions of these types. */
   private void carryOut(JsonNode usage, String... types) throws Exception {
+    carryOut(usage, logDir(), types);
+  }
+
+  /** Runs the commands of the actions of these types. */
+  private void carryOut(JsonNode usage, Path logDir, String... types) throws Exception {
     Set<String> missing = new TreeSet<>(List.of(types));
     for (JsonNode step : usage.get("plan").get("steps")) {
       JsonNode action = step.get("actions").get(0);
@@ -437,7 +507,9 @@ public final class FullDisk {
         for (JsonNode commands : action.findValues("commands")) {
           for (JsonNode command : commands) {
             // These only read, and their exit status is a verdict.
-            shell(command.asText() + (command.asText().startsWith("logdiff") ? " || true" : ""));
+            shell(
+                command.asText() + (command.asText().startsWith("logdiff") ? " || true" : ""),
+                logDir);
           }
         }
       }
@@ -446,6 +518,10 @@ public final class FullDisk {
   }
 
   private void shell(String command) throws Exception {
+    shell(command, logDir());
+  }
+
+  private void shell(String command, Path logDir) throws Exception {
     Path bin = Files.createDirectories(work.resolve("bin"));
     String java =
         "exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '"
@@ -482,13 +558,13 @@ public final class FullDisk {
                 "BOOTSTRAP_SERVER",
                 node.address(),
                 "BROKER_LOG_DIR",
-                logDir().toString(),
+                logDir.toString(),
                 "BACKUP_DIR",
                 Files.createDirectories(work.resolve("backup")).toString()));
     require(shell.start().waitFor() == 0, "failed: " + command);
   }
 
-  private static void require(boolean holds, String otherwise) {
+  static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new IllegalStateException(otherwise);
     }

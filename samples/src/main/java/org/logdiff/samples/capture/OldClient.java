@@ -31,9 +31,10 @@ final class OldClient {
   private OldClient() {}
 
   /**
-   * {@code produce BOOTSTRAP} reads lines of topic, key and value from standard input, tab between,
-   * and says the offset of each; an empty line ends a batch. {@code consume BOOTSTRAP TOPIC END}
-   * says offset, timestamp, key and value of all records of partition 0 below an offset.
+   * {@code produce BOOTSTRAP} reads lines of topic, key, value and perhaps a timestamp from
+   * standard input, tab between, and says the offset of each; an empty line ends a batch. {@code
+   * consume BOOTSTRAP TOPIC END} says offset, timestamp, key and value of all records of partition
+   * 0 below an offset.
    */
   public static void main(String[] arguments) throws Exception {
     if (arguments[0].equals("produce")) {
@@ -60,7 +61,11 @@ final class OldClient {
         }
         String[] fields = line.split("\t", -1);
         String value = fields[2].equals(NULL) ? null : fields[2];
-        sent.add(producer.send(new ProducerRecord<>(fields[0], 0, fields[1], value)));
+        sent.add(
+            producer.send(
+                fields.length > 3
+                    ? new ProducerRecord<>(fields[0], 0, Long.valueOf(fields[3]), fields[1], value)
+                    : new ProducerRecord<>(fields[0], 0, fields[1], value)));
       }
       say(producer, sent);
     }

@@ -79,6 +79,15 @@ final class OldTools {
         .toList();
   }
 
+  /** Writes each record in a batch of its own. */
+  void produce(String topic, long timestampMs, List<KeyValue> records) throws Exception {
+    StringBuilder lines = new StringBuilder();
+    for (KeyValue record : records) {
+      lines.append(String.join("\t", topic, record.key(), record.value(), timestampMs + "\n\n"));
+    }
+    client(lines.toString(), List.of("produce", bootstrapServers));
+  }
+
   List<ReplicaView.Seen> consume(String topic, long end) throws Exception {
     List<String> arguments = List.of("consume", bootstrapServers, topic, Long.toString(end));
     return client("", arguments).stream().map(OldTools::seen).toList();
