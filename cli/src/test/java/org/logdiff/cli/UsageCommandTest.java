@@ -99,7 +99,7 @@ class UsageCommandTest {
     TestConsole screen = TestConsole.screen();
     assertEquals(0, Program.run(screen.console, "usage", broker.toString(), "--at", at));
     assertTrue(
-        screen.out().lines().count() <= 45
+        screen.out().lines().count() <= 30
             && screen.out().lines().allMatch(line -> line.length() <= 80),
         screen.out());
 

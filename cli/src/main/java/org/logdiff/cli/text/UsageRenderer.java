@@ -1,6 +1,7 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.obstacle.Figures;
@@ -20,19 +21,35 @@ import org.logdiff.cli.key.KeyDisclosure;
  * reason.
  */
 public final class UsageRenderer {
-  private static final int TOPICS_ON_SCREEN = 7;
-  private static final int REASONS_ON_SCREEN = 3;
-  private static final int STEPS_ON_SCREEN = 4;
+  /** Of 30; the others are blank. */
+  private static final int LINES_OF_TEXT = 25;
+
+  /** How much is shown; the first that fits the screen is taken. */
+  private static final List<Layout> LAYOUTS =
+      List.of(
+          new Layout(7, true, 3, 4),
+          new Layout(5, false, 3, 4),
+          new Layout(5, false, 2, 3),
+          new Layout(4, false, 2, 3),
+          new Layout(4, false, 1, 3),
+          new Layout(3, false, 1, 2));
+
   private static final int PARTITIONS_NAMED = 3;
   private static final int BAR_COLUMNS = 10;
 
   /** Of a row without its name. */
   private static final int OTHER_COLUMNS = 60;
 
-  private final Page page;
+  private record Layout(int topics, boolean namesPartitions, int reasons, int steps) {}
+
+  private final Appendable out;
+  private final Paint paint;
+  private final Printable printable;
   private final UsageReport report;
   private final UsageWords words;
   private final Detail detail;
+  private Page page;
+  private Layout layout;
 
   public UsageRenderer(
       Appendable out,
@@ -41,7 +58,9 @@ public final class UsageRenderer {
       UsageReport report,
       KeyDisclosure keys,
       Detail detail) {
-    page = new Page(out, paint, printable);
+    this.out = out;
+    this.paint = paint;
+    this.printable = printable;
     this.report = report;
     words = new UsageWords(report, printable, keys);
     this.detail = detail;
@@ -51,6 +70,22 @@ public final class UsageRenderer {
     if (report.topics().isEmpty()) {
       return; // standard error says why
     }
+    for (Layout each : LAYOUTS) {
+      layout = each;
+      if (detail != Detail.SUMMARY || fits()) {
+        break;
+      }
+    }
+    write(out);
+  }
+
+  private boolean fits() throws IOException {
+    write(Writer.nullWriter());
+    return page.linesOnTerminal() <= LINES_OF_TEXT;
+  }
+
+  private void write(Appendable to) throws IOException {
+    page = new Page(to, paint, printable);
     page.heading(0, Style.STRONG, words.headline());
     if (detail != Detail.QUIET) {
       page.paragraph(2, words.time());
@@ -84,9 +119,9 @@ public final class UsageRenderer {
   private void table() throws IOException {
     List<Topic> topics = report.topics();
     int shown =
-        isVerbose() || topics.size() <= TOPICS_ON_SCREEN + 1 ? topics.size() : TOPICS_ON_SCREEN;
+        isVerbose() || topics.size() <= layout.topics() + 1 ? topics.size() : layout.topics();
     boolean listsPartitions =
-        isVerbose() || topics.size() + report.directories().size() <= TOPICS_ON_SCREEN + 2;
+        isVerbose() || topics.size() + report.directories().size() <= layout.topics() + 2;
     Columns table = new Columns("lrlrl", "TOPIC", "SIZE", "", "COULD GO", "WHY IT IS THERE");
     for (Topic topic : topics.subList(0, shown)) {
       row(
@@ -121,6 +156,7 @@ public final class UsageRenderer {
     }
     table.render(page, 2);
     if (!listsPartitions
+        && layout.namesPartitions()
         && topics.subList(0, shown).stream().anyMatch(topic -> topic.directories().size() > 1)) {
       page.paragraph(
           2,
@@ -158,7 +194,7 @@ public final class UsageRenderer {
     List<Reason> shown =
         isVerbose()
             ? all
-            : all.stream().filter(this::isWorthTheScreen).limit(REASONS_ON_SCREEN).toList();
+            : all.stream().filter(this::isWorthTheScreen).limit(layout.reasons()).toList();
     page.blank();
     for (Reason reason : shown) {
       page.item(2, "- ", UsageWords.subject(reason) + ": " + UsageWords.text(reason));
@@ -188,12 +224,12 @@ public final class UsageRenderer {
 
   private void plan() throws IOException {
     List<Plan.Step> steps = report.plan().steps();
-    boolean isCut = detail == Detail.SUMMARY && steps.size() > STEPS_ON_SCREEN + 1;
+    boolean isCut = detail == Detail.SUMMARY && steps.size() > layout.steps() + 1;
     new PlanSection(page)
-        .render(isCut ? new Plan(steps.subList(0, STEPS_ON_SCREEN)) : report.plan(), detail);
+        .render(isCut ? new Plan(steps.subList(0, layout.steps())) : report.plan(), detail);
     if (isCut) {
       page.heading(
-          2, Style.FAINT, "--plan has " + (steps.size() - STEPS_ON_SCREEN) + " more steps.");
+          2, Style.FAINT, "--plan has " + (steps.size() - layout.steps()) + " more steps.");
     }
   }
 }
