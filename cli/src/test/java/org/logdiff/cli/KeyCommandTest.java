@@ -59,6 +59,20 @@ class KeyCommandTest {
     assertTrue(out(2, "key", salted, LOST).contains("--secret"));
   }
 
+  @Test
+  void aKeyOfAnInternalTopicIsShownDecoded() {
+    String history =
+        out(
+            0,
+            "key",
+            "payments",
+            "samples/captured/lost-abort-marker-tv2-killed",
+            "-k",
+            "-t",
+            "__tr*");
+    assertTrue(history.contains("key the state of transactional id \"payments\""), history);
+  }
+
   /** The capture wrote these three keys in the transaction that it aborted. */
   @Test
   void theKeysOfATransactionWithoutItsMarkerAreAffected() {

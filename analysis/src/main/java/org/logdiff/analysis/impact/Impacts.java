@@ -92,6 +92,15 @@ public final class Impacts {
     return impacts;
   }
 
+  /** A key with what it stands for, if its topic is a coordinator's. */
+  public static KeyEvidence decoded(String topic, KeyEvidence key) {
+    return InternalTopic.of(topic)
+        .filter(InternalTopic::isOfCoordinator)
+        .flatMap(internal -> CoordinatorKey.of(internal, key.bytes()))
+        .map(decoded -> new KeyEvidence(key.bytes(), decoded.inWords()))
+        .orElse(key);
+  }
+
   private static Finding decoded(Finding finding, KeyDecoder keys) {
     return Optional.ofNullable(finding.key())
         .flatMap(key -> keys.decode(key.bytes()))

@@ -40,7 +40,7 @@ final class ReplicaRecords implements InspectionListener {
             selection,
             Detail.RECORDS,
             Optional.empty(),
-            false,
+            selection.key().isPresent(), // those of internal topics are found as they are shown
             false,
             false,
             explains,

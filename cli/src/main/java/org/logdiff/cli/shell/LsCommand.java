@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogExtent;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.cli.text.ListingText;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -95,7 +96,7 @@ final class LsCommand extends SessionCommand {
                               + ", log end "
                               + e.endOffset())
                   .orElse("no segment"),
-              segments(replica) + " segments"));
+              Figures.count(segments(replica), "segment", "segments")));
     }
     listing.table(rows);
   }

@@ -61,7 +61,7 @@ public final class KeyHistoryRenderer {
         Paint.Style.STRONG,
         history.partition()
             + ", key "
-            + new KeyLine(printable, keys).of(new KeyEvidence(history.key())));
+            + new KeyLine(printable, keys).of(history.partition(), new KeyEvidence(history.key())));
     List<KeyHistory.OnReplica> replicas = history.replicas();
     List<Long> offsets = history.offsets(limit);
     List<List<String>> rows = new ArrayList<>();

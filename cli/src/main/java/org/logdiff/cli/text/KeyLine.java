@@ -1,12 +1,14 @@
 package org.logdiff.cli.text;
 
 import java.util.Optional;
+import org.logdiff.analysis.impact.Impacts;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.key.WellFormedText;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
 
 /** A key in one phrase: as much of it as was asked for. */
 public final class KeyLine {
@@ -29,6 +31,15 @@ public final class KeyLine {
     }
     String decoded = disclosure.decoded(key, printable::quoted);
     return disclosure.shows(key.bytes()) ? decoded : decoded + " (" + of(key.bytes()) + ")";
+  }
+
+  /** Of a key in a partition such as {@code foo-0}; that of an internal topic is decoded. */
+  String of(String partition, KeyEvidence key) {
+    return of(
+        TopicPartition.parse(partition)
+            .filter(named -> disclosure.shows(key.bytes()))
+            .map(named -> Impacts.decoded(named.topic(), key))
+            .orElse(key));
   }
 
   /** Words with names that were read from keys. */

@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionRisk;
@@ -71,7 +72,7 @@ final class RiskSection {
         + "Unless it catches up by "
         + Times.readable(absent.losesFromMs())
         + " (in "
-        + Durations.text(absent.losesFromMs() - atMs)
+        + Figures.duration(absent.losesFromMs() - atMs)
         + "), it can miss the tombstones and markers that are written now"
         + (absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".")
         + (absent.losesEarlierFromMs() == null
@@ -106,21 +107,21 @@ final class RiskSection {
     ReplicaTable.ofBounds(page, risk.replicas()).render();
     bounds(risk);
     for (RecordAtRisk record : risk.atRisk()) {
-      record(record);
+      record(risk, record);
     }
     if (risk.atRiskNotListed() > 0) {
       page.blank();
       page.paragraph(0, risk.atRiskNotListed() + " less urgent ones are not listed.");
     }
     for (RecordAtRisk record : risk.kept()) {
-      record(record);
+      record(risk, record);
     }
     if (risk.keptNotListed() > 0) {
       page.blank();
       page.paragraph(0, risk.keptNotListed() + " more that are kept are not listed.");
     }
     for (Finding finding : risk.findings()) {
-      finding(finding);
+      finding(risk, finding);
     }
     notes(risk);
     new NotExaminedSection(page).render(risk.notExamined());
@@ -160,11 +161,11 @@ final class RiskSection {
                 : ""));
   }
 
-  private void record(RecordAtRisk record) throws IOException {
+  private void record(PartitionRisk risk, RecordAtRisk record) throws IOException {
     page.blank();
     page.heading(0, record.isKept() ? Style.STRONG : Style.BAD, heading(record));
     if (record.key() != null) {
-      page.item(2, "Key: ", keys.of(record.key()));
+      page.item(2, "Key: ", keys.of(risk.partition(), record.key()));
     }
     if (record.producerId() != null) {
       page.paragraph(2, "Producer id: " + record.producerId());
@@ -210,7 +211,9 @@ final class RiskSection {
     if (earliestMs == Long.MAX_VALUE) {
       return "the current configuration keeps it";
     }
-    return earliestMs <= atMs ? "can be removed now" : Durations.text(earliestMs - atMs) + " left";
+    return earliestMs <= atMs
+        ? "can be removed now"
+        : Figures.duration(earliestMs - atMs) + " left";
   }
 
   private static String need(RecordAtRisk record, RecordAtRisk.Need need) {
@@ -241,7 +244,7 @@ final class RiskSection {
     if (copy.deleteHorizonMs() == null) {
       return copy.replica()
           + ", without a delete horizon: "
-          + Durations.text(copy.earliestRemovalMs() - atMs)
+          + Figures.duration(copy.earliestRemovalMs() - atMs)
           + " left if the cleaner sets one now, until "
           + Instant.ofEpochMilli(copy.earliestRemovalMs());
     }
@@ -254,7 +257,7 @@ final class RiskSection {
             : left(copy.earliestRemovalMs()));
   }
 
-  private void finding(Finding finding) throws IOException {
+  private void finding(PartitionRisk risk, Finding finding) throws IOException {
     page.blank();
     page.heading(
         0,
@@ -266,7 +269,7 @@ final class RiskSection {
                 : ", " + Phrases.offsets(finding.candidateOffsets())));
     page.paragraph(2, finding.summary());
     if (finding.key() != null) {
-      page.item(2, "Key: ", keys.of(finding.key()));
+      page.item(2, "Key: ", keys.of(risk.partition(), finding.key()));
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
@@ -137,7 +138,7 @@ final class RiskSummary {
       return "not every replica has any more";
     }
     return "can be compacted away "
-        + (ms <= report.atMs() ? "at any moment" : "in " + Durations.text(ms - report.atMs()));
+        + (ms <= report.atMs() ? "at any moment" : "in " + Figures.duration(ms - report.atMs()));
   }
 
   private Paragraph needed(List<Needed> all) {

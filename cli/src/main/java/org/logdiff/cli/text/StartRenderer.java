@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -223,8 +224,8 @@ public final class StartRenderer {
                     recovery.largest().stream()
                         .map(log -> log.directory().getFileName() + " (" + size(log.bytes()) + ")")
                         .toList()),
-                Durations.text(Math.max(1, recovery.cachedMs() / 1000) * 1000),
-                Durations.text(recovery.estimatedMs() / 1000 * 1000),
+                Figures.duration(Math.max(1, recovery.cachedMs() / 1000) * 1000),
+                Figures.duration(recovery.estimatedMs() / 1000 * 1000),
                 size(Recovery.DISK_BYTES_PER_SECOND)));
   }
 
