@@ -18,7 +18,7 @@ import org.logdiff.cli.json.CheckJson;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
-import org.logdiff.cli.option.KnownInCheck;
+import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -107,10 +107,10 @@ final class CheckCommand extends ConsoleCommand {
     }
     found.failures().forEach(console::complain);
     Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
-    CheckReport report =
-        fingerprints.isEmpty()
-            ? redaction.of(found, CheckReport.class)
-            : redaction.of(new KnownInCheck(fingerprints).without(found), CheckReport.class);
+    CheckReport redacted =
+        redaction.of(new KnownInReport(fingerprints).without(found), CheckReport.class);
+    // A redacted report has fingerprints of its own.
+    CheckReport report = new KnownInReport(fingerprints).without(redacted);
     boolean written =
         form.write(
             console,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -29,6 +30,8 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.MonitoringOptions;
@@ -102,6 +105,8 @@ final class StartCommand extends ConsoleCommand {
   @Mixin private FormOptions form;
   @Mixin private MonitoringOptions monitoring;
 
+  @Mixin private KnownOption known;
+
   @Mixin private RedactOptions redact;
 
   @Mixin private ReadingOptions reading;
@@ -164,9 +169,13 @@ final class StartCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy,
       Detail detail) {
     Redaction redaction = privacy.redaction(comparison.directories(), PartitionSelection.ALL);
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     StartReport found = new Starts(request).replay(() -> compare(comparison));
     found.failures().forEach(console::complain);
-    StartReport report = redaction.of(found, StartReport.class);
+    StartReport redacted =
+        redaction.of(new KnownInReport(fingerprints).without(found), StartReport.class);
+    // A redacted report has fingerprints of its own.
+    StartReport report = new KnownInReport(fingerprints).without(redacted);
     ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(

@@ -19,6 +19,7 @@ import org.logdiff.cli.cluster.FetchedEvidence;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
 import org.logdiff.cli.option.BrokerOption;
@@ -27,6 +28,8 @@ import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.text.TransactionsRenderer;
 import org.logdiff.cli.text.WholeTransactionsRenderer;
 import picocli.CommandLine.Command;
@@ -45,8 +48,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "logdiff txns DIR [--partition T-P] [--open] [--aborted] [--producer N]",
-      "                    [--limit N] [--json FILE] [--color WHEN] [--io-nice RATE]",
+      "logdiff txns DIR [--partition T-P] [--open] [OPTION...]",
       "       logdiff txns DIR DIR... (--transactional-id ID | --producer N)"
     },
     parameterListHeading = "%nDirectory:%n",
@@ -117,6 +119,8 @@ final class TxnsCommand extends ConsoleCommand {
 
   @Mixin private FormOptions output;
 
+  @Mixin private RedactOptions redact;
+
   @Mixin private ReadingOptions reading;
 
   TxnsCommand(Console console) {
@@ -164,6 +168,7 @@ final class TxnsCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
       report = TransactionListing.run(request, progress);
@@ -172,7 +177,11 @@ final class TxnsCommand extends ConsoleCommand {
     if (report.failures().isEmpty() && report.isIncomplete()) {
       console.complain("part of the log was unreadable; what is listed may be wrong");
     }
-    return ExitStatus.of(report).and(write(report, request, detail)).code();
+    Redaction redaction = privacy.redaction(request, report);
+    return ExitStatus.of(report)
+        .and(
+            write(redaction.of(report, TransactionsReport.class), request, tool(redaction), detail))
+        .code();
   }
 
   private ExitStatus acrossPartitions(TransactionFilter filter, Detail detail) {
@@ -189,13 +198,16 @@ final class TxnsCommand extends ConsoleCommand {
       console.complain(objection);
       return ExitStatus.NOT_DONE;
     }
-    WholeTransactionsReport report =
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    WholeTransactionsReport found =
         WholeTransactions.run(brokers, Optional.ofNullable(transactionalId), filter, limit);
-    report.failures().forEach(console::complain);
+    found.failures().forEach(console::complain);
+    Redaction redaction = privacy.redaction(brokers, Optional.ofNullable(transactionalId), found);
+    WholeTransactionsReport report = redaction.of(found, WholeTransactionsReport.class);
     boolean written =
         output.write(
             console,
-            json -> WholeTransactionsJson.of(report, tool()).write(json),
+            json -> WholeTransactionsJson.of(report, tool(redaction)).write(json),
             text ->
                 new WholeTransactionsRenderer(
                         output.paint(console),
@@ -206,11 +218,12 @@ final class TxnsCommand extends ConsoleCommand {
     return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private ExitStatus write(TransactionsReport report, TransactionsRequest request, Detail detail) {
+  private ExitStatus write(
+      TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
     boolean written =
         output.write(
             console,
-            json -> TransactionsJson.of(report, tool()).write(json),
+            json -> TransactionsJson.of(report, tool).write(json),
             text ->
                 new TransactionsRenderer(
                         output.paint(console),

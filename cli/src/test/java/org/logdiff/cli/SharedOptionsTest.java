@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -161,11 +162,62 @@ class SharedOptionsTest {
     }
   }
 
-  @Test
-  void aRedactedReportIsKnownWithItsSecret() throws IOException {
-    String words = BROKERS + " --redact " + secret();
+  /** The coordinator's log names topics and ids that the listing does not ask for. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "stuck-lso-tv2-killed/kafka2 -p foo-0",
+        "stuck-lso-tv0-killed/kafka2/foo-0",
+        "stuck-lso-tv0-killed/kafka2",
+        "hanging-on-all/kafka1 -p foo-0",
+        "hanging-on-all/kafka1 -p foolish-0",
+        "lost-abort-marker-read-tv2-killed --transactional-id payments",
+        "lost-abort-marker-read-tv2-killed --transactional-id payments-unknown"
+      })
+  void redactedTransactionsHaveNoNames(String arguments) throws IOException {
+    String words = "txns " + Path.of("samples/captured").toAbsolutePath() + "/" + arguments;
+    for (String form : List.of(" --verbose", " --json -")) {
+      Run plain = run(words + form);
+      Run run = run(words + form + " --redact-topics --redact " + secret());
+      assertEquals(plain.status, run.status, run.err);
+      assertEquals(plain.out.contains("foo-0"), run.out.matches("(?s).*topic-\\w{8}-0.*"), run.out);
+      assertEquals(ofTransactions(plain.out), ofTransactions(run.out));
+      Matcher name =
+          Pattern.compile("kafka\\d|foo|samples/|captured|payments|(?<!-)sha256:").matcher(run.out);
+      assertFalse(name.find(), () -> run.out.substring(Math.max(0, name.start() - 80), name.end()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "compare, lost-tombstone",
+    "check, stuck-lso-gravestone-tv2-killed",
+    "start, unclean-election"
+  })
+  void aRedactedReportIsKnownWithItsSecret(String command, String sample) throws IOException {
+    String words = command + " samples/captured/" + sample + " --redact " + secret();
     Path report = Files.writeString(folder.resolve("report"), run(words).out);
     assertEquals(0, run(words + " --known " + report).status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--verbose", "--json -", "--junit -", "--markdown -"})
+  void aStartWithKnownErrorsIsNotCalledSafe(String form) throws IOException {
+    String words = "start samples/starts/stray-directory/kafka2 ";
+    Run first = run(words + form);
+    assertEquals(1, first.status);
+    Run again = run(words + "--known " + Files.writeString(folder.resolve("report"), first.out));
+    assertEquals(0, again.status, again.err);
+    assertTrue(again.out.startsWith("kafka2: no new errors."), again.out);
+    assertFalse(again.out.contains("What to do"), again.out);
+  }
+
+  private static List<String> ofTransactions(String report) {
+    return Pattern.compile("(?i)committed|aborted|open|producer(Id\" :)? \\d+")
+        .matcher(report.replaceAll("\\s+", " "))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   private Path secret() throws IOException {

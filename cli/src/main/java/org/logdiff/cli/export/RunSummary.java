@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.cli.fleet.FleetSummary;
+import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.Times;
 
@@ -80,7 +81,8 @@ public record RunSummary(
     return new RunSummary(
         "start",
         switch (report.answer()) {
-          case SAFE -> "safe to start";
+          case SAFE ->
+              KnownInReport.hasLeftOut(report.notExamined()) ? "no new errors" : "safe to start";
           case NOT_SAFE -> "not safe to start";
           case UNDETERMINED -> "undetermined";
         },

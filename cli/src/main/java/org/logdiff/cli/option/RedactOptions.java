@@ -3,9 +3,17 @@ package org.logdiff.cli.option;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.transaction.listing.ListedReplica;
+import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.redact.HiddenNames;
@@ -70,6 +78,51 @@ public final class RedactOptions {
           ? Redaction.NONE
           : new Redaction(
               salt.get(), HiddenNames.of(directories, selection, salt.get(), redactsTopics));
+    }
+
+    /** A listing of transactions has the brokers' own names, so these are hidden too. */
+    public Redaction redaction(TransactionsRequest request, TransactionsReport report) {
+      return redaction(
+          List.of(request.directories()),
+          new PartitionSelection(request.partition().stream().toList(), List.of()),
+          Stream.concat(
+              report.replica().stream().map(ListedReplica::name), brokers(report.notExamined())),
+          Optional.empty());
+    }
+
+    /** Likewise, across partitions. */
+    public Redaction redaction(
+        List<List<Path>> directories,
+        Optional<String> transactionalId,
+        WholeTransactionsReport report) {
+      return redaction(
+          directories,
+          PartitionSelection.ALL,
+          Stream.concat(
+              report.transactions().stream()
+                  .flatMap(each -> each.parts().stream())
+                  .map(WholeTransaction.Part::replica),
+              brokers(report.notExamined())),
+          transactionalId);
+    }
+
+    private Redaction redaction(
+        List<List<Path>> directories,
+        PartitionSelection selection,
+        Stream<String> brokers,
+        Optional<String> transactionalId) {
+      if (salt.isEmpty()) {
+        return Redaction.NONE;
+      }
+      HiddenNames names =
+          HiddenNames.of(directories, selection, salt.get(), redactsTopics)
+              .withBrokers(directories, brokers);
+      transactionalId.ifPresent(names::withTransactionalId);
+      return new Redaction(salt.get(), names);
+    }
+
+    private static Stream<String> brokers(List<NotExamined> notes) {
+      return notes.stream().map(NotExamined::replica).filter(Objects::nonNull);
     }
   }
 }

@@ -16,10 +16,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.intake.PartitionNames;
+import org.logdiff.analysis.request.RequestResolver;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.key.Salt;
@@ -52,10 +54,13 @@ public final class HiddenNames {
   private final Map<Pattern, String> directories = new LinkedHashMap<>();
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> globs = new LinkedHashMap<>();
+  private final Map<Pattern, String> brokers = new LinkedHashMap<>();
+  private final boolean hidesTopics;
   private Pattern foreign;
 
-  private HiddenNames(Salt salt) {
+  private HiddenNames(Salt salt, boolean hidesTopics) {
     this.salt = salt;
+    this.hidesTopics = hidesTopics;
   }
 
   /**
@@ -65,7 +70,7 @@ public final class HiddenNames {
    */
   public static HiddenNames of(
       List<List<Path>> directories, PartitionSelection selection, Salt salt, boolean hidesTopics) {
-    HiddenNames names = new HiddenNames(salt);
+    HiddenNames names = new HiddenNames(salt, hidesTopics);
     Set<Path> all = new LinkedHashSet<>();
     directories.forEach(all::addAll);
     Intake intake = Intake.of(directories);
@@ -96,6 +101,52 @@ public final class HiddenNames {
       names.hideForeign(ForeignNames.of(intake, given));
     }
     return names;
+  }
+
+  /**
+   * Hides the names of these directories' brokers too, which are often their hosts'. Only for a
+   * report whose request could not ask for node ids in their place.
+   *
+   * @param further names that the report has for brokers, as for that of a partition directory
+   */
+  public HiddenNames withBrokers(List<List<Path>> directories, Stream<String> further) {
+    RequestResolver resolver = new RequestResolver(directories);
+    Map<String, String> names = new TreeMap<>(Comparator.reverseOrder()); // the longer one first
+    resolver.held();
+    // A partition directory that is given by itself stands for its broker, but is hidden as a
+    // topic.
+    Stream.concat(
+            further,
+            resolver.logDirs().values().stream()
+                .filter(
+                    name ->
+                        directories.stream()
+                            .flatMap(List::stream)
+                            .noneMatch(path -> path.endsWith(name) && !logDir(path).equals(path))))
+        .forEach(name -> names.put(name, "broker-" + salt.digest(name).substring(0, NAME_DIGITS)));
+    resolver.namesByNodeId().forEach((id, name) -> names.put(name, "node-" + id));
+    names.forEach(
+        (name, hidden) ->
+            brokers.put(
+                Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])"), hidden));
+    return this;
+  }
+
+  /** Hides a transactional id where a message quotes it. */
+  public HiddenNames withTransactionalId(String id) {
+    globs.put("'" + id + "'", "'" + transactionalId(id) + "'");
+    return this;
+  }
+
+  String transactionalId(String id) {
+    return Salt.PREFIX + salt.digest(id).substring(0, NAME_DIGITS);
+  }
+
+  /** Also of a topic that has no directory here. */
+  TopicPartition of(TopicPartition partition) {
+    return hidesTopics && InternalTopic.of(partition.topic()).isEmpty()
+        ? new TopicPartition(topic(partition.topic()), partition.partition())
+        : partition;
   }
 
   /** A partition directory's parent. */
@@ -198,14 +249,12 @@ public final class HiddenNames {
   }
 
   boolean hidesTopics() {
-    return !topics.isEmpty() || !globs.isEmpty();
+    return hidesTopics;
   }
 
   /** A sentence. */
   String in(String text) {
-    String hidden =
-        TransactionalIds.replaced(
-            text, id -> Salt.PREFIX + salt.digest(id).substring(0, NAME_DIGITS));
+    String hidden = TransactionalIds.replaced(text, this::transactionalId);
     for (Map.Entry<Pattern, String> directory : directories.entrySet()) {
       hidden = directory.getKey().matcher(hidden).replaceAll(directory.getValue());
     }
@@ -213,6 +262,9 @@ public final class HiddenNames {
     hidden = DIRECTORIES.matcher(withoutForeign(hidden)).replaceAll("");
     for (Map.Entry<String, String> glob : globs.entrySet()) {
       hidden = hidden.replace(glob.getKey(), glob.getValue());
+    }
+    for (Map.Entry<Pattern, String> broker : brokers.entrySet()) {
+      hidden = broker.getKey().matcher(hidden).replaceAll(broker.getValue());
     }
     return WORD.matcher(hidden).replaceAll(word -> Matcher.quoteReplacement(inWord(word.group())));
   }
@@ -260,7 +312,7 @@ public final class HiddenNames {
 
   /** Puts the topics of some directories back into a text. */
   public static UnaryOperator<String> revealing(List<Path> directories, Salt salt) {
-    HiddenNames names = new HiddenNames(salt);
+    HiddenNames names = new HiddenNames(salt, true);
     directories.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
     Map<String, String> plain = new HashMap<>();
     names.topics.forEach((topic, hidden) -> plain.put(hidden, topic));

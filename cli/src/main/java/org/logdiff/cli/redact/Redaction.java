@@ -41,6 +41,7 @@ import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.key.Salt;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Takes out of a report what would tell a stranger keys, values, places, people and, if wanted,
@@ -83,7 +84,7 @@ public final class Redaction {
         report.otherReplicasNotCompared());
   }
 
-  /** A report of {@code risk}, {@code check} or {@code start}. */
+  /** A report of {@code risk}, {@code check}, {@code start} or {@code txns}. */
   public <R extends Record> R of(R report, Class<R> type) {
     return salt == null ? report : type.cast(part(report));
   }
@@ -102,6 +103,8 @@ public final class Redaction {
       return assessment.with(this::of);
     } else if (value instanceof ReplicaSummary replica) {
       return of(replica);
+    } else if (value instanceof TopicPartition partition) {
+      return names.of(partition);
     } else if (value instanceof KeyEvidence) {
       return value; // renderers hash it, with the salt
     } else if (value instanceof Optional<?> optional) {
@@ -134,8 +137,14 @@ public final class Redaction {
     try {
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
-        boolean isHidden = components[i].getName().equals("topicId") && names.hidesTopics();
-        values[i] = isHidden ? null : part(components[i].getAccessor().invoke(record));
+        Object value = components[i].getAccessor().invoke(record);
+        values[i] =
+            switch (components[i].getName()) {
+              case "topicId" -> names.hidesTopics() ? null : part(value);
+              case "transactionalId" -> names.transactionalId((String) value);
+              case "unknownTaggedFields" -> List.of();
+              default -> part(value);
+            };
       }
       return record.getClass().getConstructor(types).newInstance(values);
     } catch (ReflectiveOperationException e) {

@@ -18,6 +18,7 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.text.Summary.Paragraph;
 
 /** A check for people: one screen; or that, a line for each replica that is OK, and the proof. */
@@ -72,7 +73,12 @@ public final class CheckRenderer {
         "Verdict: "
             + (hasErrors
                 ? tally
-                : (isOpen ? "undetermined" : "no errors") + (tally.isEmpty() ? "" : ", " + tally))
+                : (isOpen
+                        ? "undetermined"
+                        : KnownInReport.hasLeftOut(report.notExamined())
+                            ? "no new errors"
+                            : "no errors")
+                    + (tally.isEmpty() ? "" : ", " + tally))
             + "."
             + causes.consequence(),
         List.of(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
@@ -36,6 +37,11 @@ final class PlanSection {
         Style.STRONG,
         isFull ? "What to do" : "What to do (add --plan for the checks and commands)");
     if (isFull) {
+      if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
+        page.paragraph(
+            INDENT,
+            "The comparison's --plan-script FILE writes these steps as a script that checks the cluster before each one.");
+      }
       variables(PlanWords.variables(plan));
     }
     int number = 1;
@@ -74,6 +80,11 @@ final class PlanSection {
       page.item(INDENT, lead, step.title() + ".");
       instructions(step, INDENT + lead.length());
     }
+  }
+
+  private static boolean isRebuild(Action action) {
+    return action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+        || action.type() == ClusterAction.REBUILD_ON_DISK;
   }
 
   /** Minor steps come last. They are shown only for warnings that have no others. */

@@ -22,6 +22,7 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
+import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.text.Summary.Paragraph;
 
 /** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
@@ -110,7 +111,11 @@ public final class StartRenderer {
       int others = report.otherErrors().size();
       style = isOpen || others > 0 ? Style.WARNING : Style.GOOD;
       verdict =
-          (isOpen ? "undetermined" : "safe to start")
+          (isOpen
+                  ? "undetermined"
+                  : KnownInReport.hasLeftOut(report.notExamined())
+                      ? "no new errors"
+                      : "safe to start")
               + tally
               + (others == 0
                   ? ""

@@ -1,0 +1,132 @@
+package org.logdiff.cli.option;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.check.CheckedLogDir;
+import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.start.StartReport;
+
+/** Takes known findings out of the report of {@code check} or {@code start}. */
+public final class KnownInReport {
+  private static final String LEFT_OUT = "left out by --known";
+
+  private final Set<String> known;
+  private long leftOut;
+
+  public KnownInReport(Set<String> known) {
+    this.known = known;
+  }
+
+  /** The report without them; it says how many they were. */
+  public CheckReport without(CheckReport report) {
+    List<CheckedLogDir> logDirs =
+        report.logDirs().stream()
+            .map(dir -> new CheckedLogDir(dir.name(), dir.path(), unknown(dir.findings())))
+            .toList();
+    List<CheckedPartition> partitions = report.partitions().stream().map(this::without).toList();
+    return new CheckReport(
+        report.level(), logDirs, partitions, report.failures(), withCount(report.notExamined()));
+  }
+
+  /** Likewise. They get no step of the plan, but still keep a replica from being called correct. */
+  public StartReport without(StartReport report) {
+    Set<Finding> kept = new HashSet<>();
+    // The summary makes its groups of the findings of all brokers, and of each partition's errors.
+    Map<String, List<Finding>> grouped = new HashMap<>();
+    for (StartReport.StartedBroker broker : report.brokers()) {
+      grouped.computeIfAbsent(null, any -> new ArrayList<>()).addAll(broker.findings());
+    }
+    Stream.concat(
+            report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
+            report.otherErrors().stream())
+        .forEach(
+            error ->
+                grouped
+                    .computeIfAbsent(error.partition(), any -> new ArrayList<>())
+                    .add(error.finding()));
+    grouped.values().forEach(findings -> kept.addAll(unknown(findings)));
+    Set<String> hidden =
+        grouped.values().stream()
+            .flatMap(List::stream)
+            .filter(finding -> !kept.contains(finding))
+            .map(Finding::fingerprint)
+            .collect(Collectors.toSet());
+    return new StartReport(
+        report.atMs(),
+        report.brokers().stream()
+            .map(
+                broker ->
+                    new StartReport.StartedBroker(
+                        broker.name(),
+                        broker.processStarts(),
+                        broker.logDirs(),
+                        broker.logs(),
+                        broker.findings().stream().filter(kept::contains).toList(),
+                        broker.replicaErrors().stream()
+                            .filter(error -> kept.contains(error.finding()))
+                            .toList()))
+            .toList(),
+        report.quorum(),
+        report.otherErrors().stream().filter(error -> kept.contains(error.finding())).toList(),
+        report.failures(),
+        withCount(report.notExamined()),
+        report.assessments().stream().map(each -> each.with(own -> own.without(hidden))).toList());
+  }
+
+  /** Whether a report with these notes lacks findings, so that its verdict must not say "safe". */
+  public static boolean hasLeftOut(List<NotExamined> notes) {
+    return notes.stream().anyMatch(note -> note.why().equals(LEFT_OUT));
+  }
+
+  private List<NotExamined> withCount(List<NotExamined> notes) {
+    List<NotExamined> all = new ArrayList<>(notes);
+    if (leftOut > 0) {
+      all.add(
+          new NotExamined(
+              null, leftOut + (leftOut == 1 ? " finding" : " findings"), LEFT_OUT, false, true));
+    }
+    return all;
+  }
+
+  private CheckedPartition without(CheckedPartition partition) {
+    List<Finding> unknown = unknown(partition.findings());
+    List<NotExamined> notes = new ArrayList<>(partition.notExamined());
+    if (partition.findingsNotListed() > 0 && unknown.size() < partition.findings().size()) {
+      notes.add(
+          new NotExamined(
+              partition.replica() == null ? null : partition.replica().name(),
+              partition.findingsNotListed() + " more findings in " + partition.partition(),
+              "they are not listed, so they cannot be matched against --known",
+              true));
+    }
+    return new CheckedPartition(
+        partition.partition(),
+        partition.topicId(),
+        partition.replica(),
+        unknown,
+        partition.findingsNotListed(),
+        notes);
+  }
+
+  private List<Finding> unknown(List<Finding> findings) {
+    List<Finding> unknown = new ArrayList<>(findings);
+    for (FindingGroup group : FindingGroup.of(findings)) {
+      if (known.contains(group.fingerprint())) {
+        unknown.removeAll(group.findings());
+      }
+    }
+    unknown.removeIf(finding -> known.contains(finding.fingerprint()));
+    leftOut += findings.size() - unknown.size();
+    return unknown;
+  }
+}
