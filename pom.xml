@@ -32,6 +32,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in the archives: two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
+    <!-- Tests run much code a few times: the JVM's second compiler would cost more than it gives. -->
+    <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <kafka.version>4.4.0</kafka.version>
   </properties>
 
@@ -238,7 +240,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <!-- The program sees to its locale itself, where it starts. -->
-            <argLine>-Duser.language=en -Duser.country=US -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=4</argLine>
+            <argLine>-Duser.language=en -Duser.country=US ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -254,6 +256,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <argLine>${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -14,6 +14,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.UpgradedFormats;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Effort;
 
 /**
  * Random histories of a partition, written as data directories and compared. The model knows what
@@ -21,7 +22,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * histories than the build runs: {@code -Dlogdiff.histories=N}, from {@code -Dlogdiff.seed=N} on.
  */
 class HistoryPropertyTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", 300);
+  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(120, 300));
   private static final int ENOUGH_TO_PLANT = 50;
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
@@ -32,7 +33,8 @@ class HistoryPropertyTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "DOES_NO_HARM_.*(?<!_METADATA)")
   void holds(HistoryProperty property) {
-    int count = property.isPlanted() ? COUNT / 5 : COUNT;
+    int count =
+        property.isPlanted() ? Math.max(COUNT / 5, Math.min(COUNT, ENOUGH_TO_PLANT)) : COUNT;
     SortedMap<String, Integer> counts = property.check(SEED, count);
     boolean mustBePlanted = property.isPlanted() && count >= ENOUGH_TO_PLANT;
     assertTrue(!mustBePlanted || counts.getOrDefault("planted", 0) > 0, counts::toString);

@@ -34,13 +34,14 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.samples.Effort;
 
 /**
  * Random histories: the bounds, and what is at risk, against what the model computes by trying
  * everything; and against what its cleaner then does.
  */
 class RiskPropertyTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", 100);
+  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(50, 100));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   @Test
@@ -254,6 +255,7 @@ class RiskPropertyTest {
   private static Optional<ModelRecord> latest(
       Aftermath aftermath, ReplicaState replica, String key) {
     return replica.batches().stream()
+        .filter(batch -> batch.records().stream().anyMatch(record -> key.equals(record.key())))
         .filter(batch -> !batch.isTransactionalData() || isCommitted(aftermath, batch))
         .flatMap(batch -> batch.records().stream())
         .filter(record -> record.offset() >= replica.logStartOffset() && key.equals(record.key()))

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -30,11 +31,12 @@ class SameAnswerTest {
   /** Smaller than most batches: a seam wherever there can be one. */
   private static final long[] SMALL_CHUNK_BYTES = {64, 200, 1 << 10, 4 << 10};
 
-  private static final int DAMAGES = 4;
+  private static final int DAMAGES = Effort.of(2, 4);
 
   @TestFactory
   Stream<DynamicTest> whereverChunksMeet() {
-    return ofAllSamples(
+    return ofSamples(
+        0,
         sample -> {
           List<Path> brokers = sample.brokers();
           ComparisonReport whole = compare(brokers, 1, MEMORY_BYTES, ParallelWalk.CHUNK_BYTES);
@@ -47,7 +49,8 @@ class SameAnswerTest {
 
   @TestFactory
   Stream<DynamicTest> withTwoThreads() {
-    return ofAllSamples(
+    return ofSamples(
+        1,
         sample -> {
           List<Path> brokers = sample.brokers();
           ComparisonReport one = compare(brokers, 1, MEMORY_BYTES, 64);
@@ -58,7 +61,8 @@ class SameAnswerTest {
 
   @TestFactory
   Stream<DynamicTest> withPartitionsSideBySide() {
-    return ofAllSamples(
+    return ofSamples(
+        2,
         sample -> {
           List<Path> brokers = sample.brokers();
           ComparisonReport one = compare(brokers, 1, MEMORY_BYTES, ParallelWalk.CHUNK_BYTES);
@@ -69,7 +73,8 @@ class SameAnswerTest {
 
   @TestFactory
   Stream<DynamicTest> withLeastMemory() {
-    return ofAllSamples(
+    return ofSamples(
+        3,
         sample -> {
           List<Path> brokers = sample.brokers();
           ComparisonReport ample = compare(brokers, 1, MEMORY_BYTES, ParallelWalk.CHUNK_BYTES);
@@ -80,7 +85,8 @@ class SameAnswerTest {
 
   @TestFactory
   Stream<DynamicTest> whateverTheOrderOfDirectories() {
-    return ofAllSamples(
+    return ofSamples(
+        4,
         sample -> {
           List<Path> brokers = sample.brokers();
           ComparisonReport given = compare(brokers, 1, MEMORY_BYTES, ParallelWalk.CHUNK_BYTES);
@@ -105,7 +111,8 @@ class SameAnswerTest {
   /** Damage that a seam could split, hide or double. A seam must not show there either. */
   @TestFactory
   Stream<DynamicTest> whereverChunksMeetInDamagedLogs(@TempDir Path directory) {
-    return ofAllSamples(
+    return ofSamples(
+        5,
         sample -> {
           Sample copy = sample.copyTo(directory.resolve(sample.name()));
           List<Path> brokers = copy.brokers();
@@ -164,8 +171,8 @@ class SameAnswerTest {
     void of(Sample sample) throws IOException;
   }
 
-  private static Stream<DynamicTest> ofAllSamples(Check check) {
-    return Samples.all().stream()
+  private static Stream<DynamicTest> ofSamples(int turn, Check check) {
+    return Effort.oneIn(3, turn, Samples.all()).stream()
         .map(sample -> DynamicTest.dynamicTest(sample.name(), () -> check.of(sample)));
   }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -26,7 +27,7 @@ class SameRiskTest {
 
   @TestFactory
   Stream<DynamicTest> howeverItIsWorkedOut() {
-    return Samples.all().stream()
+    return Effort.oneIn(3, 0, Samples.all()).stream()
         .map(sample -> DynamicTest.dynamicTest(sample.name(), () -> check(sample)));
   }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -43,7 +44,8 @@ class LessEvidenceLawTest {
 
   static LongStream seeds() {
     long first = Long.getLong("logdiff.seed", 0);
-    return LongStream.range(first, first + Integer.getInteger("logdiff.omissions", 48));
+    return LongStream.range(
+        first, first + Integer.getInteger("logdiff.omissions", Effort.of(20, 48)));
   }
 
   private record Answer(int status, String text, JsonNode partitions) {}

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -57,12 +58,24 @@ class SlimCopyLawTest {
     return cases;
   }
 
+  static List<Path> someCases() throws IOException {
+    return part(0);
+  }
+
+  static List<Path> otherCases() throws IOException {
+    return part(1);
+  }
+
+  private static List<Path> part(int turn) throws IOException {
+    return Effort.oneIn(System.getProperty("logdiff.evidence") == null ? 3 : 1, turn, cases());
+  }
+
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("logdiff.slim.seeds", 30));
+    return IntStream.range(0, Integer.getInteger("logdiff.slim.seeds", Effort.of(12, 30)));
   }
 
   @ParameterizedTest
-  @MethodSource("cases")
+  @MethodSource("someCases")
   void ofAllPartitions(Path sample) throws IOException {
     List<Path> brokers = directories(sample, "kafka.*");
     List<Path> slim = collect(brokers, folder);
@@ -83,7 +96,7 @@ class SlimCopyLawTest {
   }
 
   @ParameterizedTest
-  @MethodSource("cases")
+  @MethodSource("otherCases")
   void ofOnePartitionWithItsWitnesses(Path sample) throws IOException {
     List<Path> brokers = directories(sample, "kafka.*");
     Path secret = Files.write(folder.resolve("secret"), new byte[32]);

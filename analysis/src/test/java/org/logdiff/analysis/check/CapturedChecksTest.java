@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -20,6 +21,10 @@ import org.logdiff.samples.Samples;
  * shows of the sample's truth by itself, and nothing else.
  */
 class CapturedChecksTest {
+  static List<Sample> someSamples() {
+    return Effort.oneIn(3, 1, Samples.all());
+  }
+
   static Stream<Sample> samples() {
     return Samples.all().stream();
   }
@@ -40,7 +45,7 @@ class CapturedChecksTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("someSamples")
   void saysTheSameWithSeveralThreads(Sample sample) {
     List<List<Path>> brokers = sample.brokers().stream().map(List::of).toList();
     for (CheckLevel level : CheckLevel.values()) {

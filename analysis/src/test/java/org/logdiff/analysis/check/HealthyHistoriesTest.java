@@ -11,6 +11,7 @@ import org.logdiff.analysis.model.Histories;
 import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
+import org.logdiff.samples.Effort;
 
 /**
  * Replicas of random histories, each cleaned as it may be, on which nothing is wrong: no check says
@@ -18,7 +19,7 @@ import org.logdiff.analysis.model.ReplicaWriter;
  * -Dlogdiff.seed=N} on.
  */
 class HealthyHistoriesTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", 300);
+  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(100, 300));
 
   /** In some histories the clock moves on by a day while a transaction is open. */
   private static final String A_DAY_PASSED = "long-running-transaction";

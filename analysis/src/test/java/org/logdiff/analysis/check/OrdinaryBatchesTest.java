@@ -23,13 +23,14 @@ import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.samples.Effort;
 
 /**
  * Checks find the same, word for word, whether they are told of each batch or of stretches: in
  * replicas of random histories, and again after one of their files was damaged or cut short.
  */
 class OrdinaryBatchesTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", 300);
+  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(100, 300));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   /** Entries of both offset and time indexes end at multiples of it. */

@@ -30,6 +30,7 @@ import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -40,7 +41,7 @@ import org.logdiff.samples.Samples;
  */
 class AbsencesByPassesTest {
   private static final TopicPartition PARTITION = new TopicPartition("foo", 0);
-  private static final int COUNT = Integer.getInteger("logdiff.absences", 40);
+  private static final int COUNT = Integer.getInteger("logdiff.absences", Effort.of(20, 40));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   /** A replica's log dir, and where its log begins and ends. */

@@ -15,13 +15,15 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /**
  * The replay against the cleaners of four versions of Kafka, over every captured partition that is
  * not the cluster's metadata, three passes each. Once as captured; once more after a roll, so that
- * what was the active segment is cleaned too.
+ * what was the active segment is cleaned too. In the ordinary build each sample goes to one
+ * version.
  */
 class CapturedLogsOracleTest {
   private static final String METADATA = "__cluster_metadata";
@@ -44,7 +46,8 @@ class CapturedLogsOracleTest {
   @EnumSource
   void leavesTheSameBytes(BrokerVersion version) throws Exception {
     int passes = 0;
-    for (Sample sample : Samples.all()) {
+    for (Sample sample :
+        Effort.oneIn(BrokerVersion.values().length, version.ordinal(), Samples.all())) {
       try (RamDirectory directory = new RamDirectory()) {
         Sample copy = sample.copyTo(directory.path());
         for (Path broker : copy.brokers()) {

@@ -26,6 +26,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -192,7 +193,7 @@ class DamagedReplicaTest {
   void aDamagedIndexIsNoDamagedLog(String suffix) throws IOException {
     Path index = directory.resolve(MIDDLE.replace("log", suffix));
     byte[] whole = Files.readAllBytes(index);
-    for (int bit = 0; bit < 8 * whole.length; bit += 5) {
+    for (int bit = 0; bit < 8 * whole.length; bit += Effort.of(19, 5)) {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
       Files.write(index, flipped);

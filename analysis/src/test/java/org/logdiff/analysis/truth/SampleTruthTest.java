@@ -17,11 +17,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** Every captured sample: exactly the findings of its truth, in whatever order it is given. */
 class SampleTruthTest {
+  static List<Sample> someSamples() {
+    return Effort.oneIn(3, 2, Samples.all());
+  }
+
   static Stream<Sample> samples() {
     return Samples.all().stream();
   }
@@ -36,7 +41,7 @@ class SampleTruthTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("someSamples")
   void theOrderOfTheReplicasDoesNotMatter(Sample sample) {
     CapturedCase captured = new CapturedCase(sample.directory());
     ComparisonReport expected = captured.compare();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.samples.Effort;
 
 /**
  * For every file of every sample: what {@code inspect} shows, reduced to the fields of Kafka's dump
@@ -47,9 +48,10 @@ class KafkaDumpTest {
 
   @TestFactory
   @ResourceLock(Resources.SYSTEM_OUT)
-  List<DynamicTest> everyFileOfEverySample() throws IOException {
+  List<DynamicTest> everyFileOfALogDir() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path logDir : logDirs()) {
+    for (Path logDir :
+        Effort.oneIn(System.getProperty("logdiff.unpacked") == null ? 2 : 1, 0, logDirs())) {
       tests.add(DynamicTest.dynamicTest(logDir.toString(), () -> compare(logDir)));
     }
     return tests;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
+import org.logdiff.samples.Effort;
 
 /**
  * Every flipped bit of a log is found, and every other batch is read as before. The exceptions are
@@ -78,7 +79,7 @@ class FlippedBitsTest {
 
   @TestFactory
   List<DynamicTest> everyFlipOfCapturedLogsIsFoundLikewise() {
-    return SampleLogs.small().stream()
+    return Effort.oneIn(3, 0, SampleLogs.small()).stream()
         .map(log -> DynamicTest.dynamicTest(log.name(), () -> assertFound(log)))
         .toList();
   }

@@ -20,10 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexLookup;
+import org.logdiff.samples.Effort;
 
 /** A cursor says the same whoever reads ahead of it, and whatever the index says. */
 class VerifiedAheadTest {
-  private static final int LOGS = 1500;
+  private static final int LOGS = Effort.of(500, 1500);
 
   @TempDir Path directory;
   private final ExecutorService executor = Executors.newFixedThreadPool(2);

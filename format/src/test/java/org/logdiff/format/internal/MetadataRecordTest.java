@@ -31,6 +31,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.Mutants;
+import org.logdiff.samples.Effort;
 
 /** Against Kafka's own classes: they write, we read, and the other way round for damaged bytes. */
 class MetadataRecordTest {
@@ -177,7 +178,7 @@ class MetadataRecordTest {
   @MethodSource("versions")
   void flippedBitsAreReadAsKafkaReadsThem(MetadataRecordType type, int version) {
     RandomMetadata random = new RandomMetadata(type.id() + 100L * version);
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < Effort.of(4, 20); i++) {
       Mutants.flips(write(random.next(type, version), version), mutant -> readsAsKafka(mutant));
     }
   }

@@ -26,10 +26,12 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.ReplicaChoice;
+import org.logdiff.samples.Effort;
 
 /** What is listed of written and of random histories, against a model that knows them. */
 class ReplicaTransactionsTest {
-  private static final int RUNS = Integer.getInteger("logdiff.listed.histories", 300);
+  private static final int RUNS =
+      Integer.getInteger("logdiff.listed.histories", Effort.of(150, 300));
   private static final int ALL = Integer.MAX_VALUE;
 
   @Test
