@@ -18,6 +18,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
@@ -45,6 +46,9 @@ class FindingPageStepsTest {
   /** Other advice refers to this page for how a replica is rebuilt. */
   private static final FindingKind WITH_COMMANDS = FindingKind.UNEXPLAINED_LOSS;
 
+  /** Their titles say enough, and --plan has the rest. */
+  private static final Set<Object> ON_MANY_PAGES = Set.of(Note.RUN_START, Note.COPY_WHEN_STOPPED);
+
   private static final int CODE_WIDTH = 72;
 
   @ParameterizedTest
@@ -64,19 +68,21 @@ class FindingPageStepsTest {
     if (plan.steps().isEmpty()) {
       return "Nothing needs to be done.\n";
     }
-    StringBuilder text =
-        new StringBuilder(
-            "For example, with `foo-0` on `kafka2`. `--plan` prints your checks and commands.\n\n");
+    StringBuilder text = new StringBuilder("For example:\n\n");
     int number = 1;
     for (Plan.Step step : plan.steps()) {
       text.append(number++).append(". ").append(PlanWords.title(step)).append('.');
       Advice first = PlanWords.of(step.actions().get(0));
       if (!(step.actions().get(0).type() instanceof ClusterAction)
+          && !ON_MANY_PAGES.contains(step.actions().get(0).type())
           && first.instructions().stream().allMatch(each -> each.commands().isEmpty())) {
         first.instructions().forEach(each -> text.append(' ').append(each.text()));
       }
       text.append(checks(step.actions().get(0)));
       for (Action other : step.alternatives()) {
+        if (other.type() == ClusterAction.REBUILD_ON_DISK && kind != WITH_COMMANDS) {
+          continue;
+        }
         text.append(" Or ")
             .append(PlanWords.asClause(PlanWords.of(other).title()))
             .append('.')

@@ -27,11 +27,7 @@ class FindingPagesTest {
   private static final Path PAGES = Path.of("docs", "findings");
   private static final String LIST = "README.md";
   private static final List<String> SECTIONS =
-      List.of(
-          "## How it comes about",
-          "## How to confirm by hand",
-          "## What not to conclude",
-          "## What to do");
+      List.of("## Cause", "## Confirm by hand", "## Caution", "## What to do");
 
   @Test
   void thereIsAPageForEachKindAndNoOther() throws IOException {
@@ -79,7 +75,7 @@ class FindingPagesTest {
     assertEquals(
         lettersOf(
             Files.readString(PAGES.resolve(kind.id() + ".md")).replaceAll("\\]\\([^)]*\\)", "]")),
-        lettersOf(shown));
+        lettersOf(shown.substring(0, shown.lastIndexOf("For your own steps"))));
   }
 
   private static String lettersOf(CharSequence text) {

@@ -47,6 +47,11 @@ public final class FindingPageRenderer {
     for (FindingPage finding : findings) {
       blocks(finding.document(), 0, page);
     }
+    page.blank();
+    page.heading(
+        0,
+        Style.FAINT,
+        "For your own steps, with checks and commands, add --plan to the report's command.");
   }
 
   private void blocks(Node parent, int indent, Page page) throws IOException {

@@ -66,9 +66,7 @@ class FindingPagesInKafkaTest {
   @EnumSource
   void whatToLookForIsThere(FindingKind kind) throws IOException {
     String page = Files.readString(Path.of("docs", "findings", kind.id() + ".md"));
-    String section =
-        page.substring(
-            page.indexOf("## How to confirm by hand"), page.indexOf("## What not to conclude"));
+    String section = page.substring(page.indexOf("## Confirm by hand"), page.indexOf("## Caution"));
     String shown = shown(section);
     List<String> missing =
         FIELD

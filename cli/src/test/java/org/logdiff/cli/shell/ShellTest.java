@@ -77,7 +77,7 @@ class ShellTest {
     "'cd kafka2; txns', 'foo-0 on kafka2'",
     "'cd kafka2; clean', 'foo-0 on kafka2'",
     "risk, 'foo-0'",
-    "'finding 1; explain', 'How it comes about'",
+    "'finding 1; explain', 'Confirm by hand'",
     "'explain --list', 'torn-tail'",
     "schema, 'logdiff-evidence/1'",
     "'help', 'around'",
