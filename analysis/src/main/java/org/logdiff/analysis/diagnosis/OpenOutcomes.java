@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.KeyEvaluation;
-import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
+import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.Presence;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.KeyJudgement;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -21,17 +25,21 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * finding, but none of them is a source to rebuild from.
  */
 final class OpenOutcomes {
+  private final PartitionContext context;
+  private final PartitionEvidence.Details details;
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
   private final CutOffTails tails;
   private final MissedAborts aborts;
 
   OpenOutcomes(
-      PartitionTransactions transactions,
+      PartitionEvidence evidence,
       OutcomeDecisions decisions,
       CutOffTails tails,
       MissedAborts aborts) {
-    this.transactions = transactions;
+    context = evidence.context();
+    details = evidence.details().orElseThrow();
+    transactions = evidence.transactions();
     this.decisions = decisions;
     this.tails = tails;
     this.aborts = aborts;
@@ -42,7 +50,7 @@ final class OpenOutcomes {
    *
    * @param certain what is said whatever the outcomes
    */
-  List<Explanation> doubts(KeysOfParts keys, List<Explanation> certain) throws IOException {
+  List<Explanation> doubts(List<Explanation> certain) throws IOException {
     Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
     certain.stream()
         .flatMap(each -> each.stories().stream())
@@ -50,7 +58,7 @@ final class OpenOutcomes {
         .forEach(story -> named.add(story.replica()));
     List<Explanation> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
-      for (KeyEvaluation key : keys.touchedBy(tried.part)) {
+      for (KeyEvaluation key : details.keysOfParts().touchedBy(tried.part)) {
         for (KeyJudgement judgement : key.judge(tried.reading)) {
           Difference difference = Difference.of(key, judgement, tried.reading);
           atFault(difference, tried)
@@ -67,7 +75,40 @@ final class OpenOutcomes {
         }
       }
     }
+    details.keys().forEach(key -> doubts.addAll(beyondCleaners(key, named)));
     return doubts;
+  }
+
+  /**
+   * Row c' excuses a missing value by an aborted record. Where the cleaner's checkpoint has not
+   * passed that record, a tombstone is as likely. A checkpoint proves nothing, since a cleaning can
+   * be inherited.
+   */
+  private List<Explanation> beyondCleaners(KeyEvaluation key, Set<Integer> named) {
+    List<Explanation> doubts = new ArrayList<>();
+    OutcomeReading reading = decisions.reading();
+    for (KeyJudgement judgement : key.judgeIfCleanedTo(reading, this::cleanedTo)) {
+      int holder = judgement.replica();
+      if (judgement.row() == KeyCase.D
+          && !named.contains(holder)
+          && key.witnesses(judgement.offset(), reading).isEmpty()
+          && details.unseen().hidesTombstone(judgement.offset())
+          && details.outages().above(judgement.offset()).presence(holder) == Presence.AWAY) {
+        Difference difference = Difference.of(key, judgement, reading);
+        named.add(holder);
+        doubts.add(
+            new Explanation(
+                difference, Story.only(difference, Story.Harmless.MAY_BE_DELETED_EARLIER), -1));
+      }
+    }
+    return doubts;
+  }
+
+  private long cleanedTo(int r) {
+    Replica replica = context.replicas().get(r);
+    return replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+        ? replica.cleanedTo().orElse(0)
+        : Long.MAX_VALUE;
   }
 
   /**

@@ -124,6 +124,7 @@ public record Story(int replica, Support support, Cause cause) {
     OUTCOME_OPEN,
     MAY_BE_AHEAD,
     MAY_BE_CUT_OFF,
+    MAY_BE_DELETED_EARLIER,
     HIDDEN_BY_DAMAGE
   }
 

@@ -53,7 +53,7 @@ final class StorySearch {
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);
     shared = new SharedFaults(context, transactions, decisions, details.outages());
-    open = new OpenOutcomes(transactions, decisions, tails, aborts);
+    open = new OpenOutcomes(evidence, decisions, tails, aborts);
     lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
   }
 
@@ -63,8 +63,7 @@ final class StorySearch {
       all.add(explain(difference));
     }
     List<Explanation> certain = new MissingStretches(context).weigh(all, this::explain);
-    return Stream.concat(certain.stream(), open.doubts(details.keysOfParts(), certain).stream())
-        .toList();
+    return Stream.concat(certain.stream(), open.doubts(certain).stream()).toList();
   }
 
   private Explanation explain(Difference difference) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.key.KeyJudge;
 import org.logdiff.analysis.key.KeyJudgement;
@@ -144,6 +145,22 @@ public final class KeyEvaluation {
               }
               return !missed.isEmpty();
             });
+  }
+
+  /**
+   * What the table says under a reading if an aborted record has cost a value only where the
+   * replica's cleaner has got to it.
+   *
+   * @param cleanedTo the offset up to which a replica is taken to be cleaned
+   */
+  public List<KeyJudgement> judgeIfCleanedTo(OutcomeReading reading, IntToLongFunction cleanedTo) {
+    return new KeyJudge(ranges)
+        .judge(
+            states(reading),
+            (replica, offset) ->
+                ranges.get(replica).partsAtEnd()
+                    || excuses(replica, offset, reading).stream()
+                        .anyMatch(part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
   }
 
   /** The replicas that show a value gone under a reading, and so that it was deleted. */
