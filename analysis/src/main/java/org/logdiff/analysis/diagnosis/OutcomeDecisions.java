@@ -383,7 +383,7 @@ public final class OutcomeDecisions {
     boolean isByCoordinator =
         !isByKeys
             && part.decision().filter(hint -> !isAgainstIsr(part, hint.isCommit())).isPresent()
-            && (committed > 0 || isCertainlyLost(part));
+            && (isCertainlyLost(part) || (committed > 0 && !isAgainstAll(part, aborted)));
     // What has not gone wrong yet decides nothing. But where there is no marker to go by, the
     // outcome is taken that leaves less to be said.
     boolean isLikelierCommit =
@@ -396,6 +396,16 @@ public final class OutcomeDecisions {
         new Decision(
             part, isCommit, isByKeys, isByCoordinator, hasOlder && !isCommit, committed, aborted));
     keyFaults = ofOtherKeys + weights.faults(asked, reading);
+  }
+
+  /**
+   * Whether only clocks speak for a COMMIT, where an ABORT ends the part and leaves nothing to
+   * explain. A producer's timestamps can be of any time.
+   */
+  private boolean isAgainstAll(TransactionPart part, int faultsIfAborted) {
+    return faultsIfAborted == 0
+        && part.decision().orElseThrow().isCommit()
+        && markerOf(part).filter(kind -> kind == ProducerEvent.Kind.ABORT).isPresent();
   }
 
   /**
