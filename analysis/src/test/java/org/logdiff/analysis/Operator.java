@@ -94,13 +94,17 @@ final class Operator {
     return refusals;
   }
 
+  /** What happens between the comparison and the first step. */
+  void waitForTheOperator() {
+    if (mishap == Mishap.REASSIGNED_SINCE) {
+      cluster.apply(new Event.Reassign(pick(cluster.replicas()), 9));
+    }
+  }
+
   /**
    * @param way which of a step's alternatives to try first; 0 is the step itself
    */
   void carryOut(Plan plan, int way) {
-    if (mishap == Mishap.REASSIGNED_SINCE) {
-      cluster.apply(new Event.Reassign(pick(cluster.replicas()), 9));
-    }
     List<Integer> assigned = cluster.replicas();
     for (Plan.Step step : plan.steps()) {
       interfere();

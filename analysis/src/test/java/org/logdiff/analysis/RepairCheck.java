@@ -4,8 +4,10 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.model.Aftermath;
@@ -17,6 +19,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.report.Finding;
@@ -42,6 +45,8 @@ final class RepairCheck {
   private final Knowledge knowledge;
   private final Plan plan;
   private final Map<History, List<Finding>> compared = new HashMap<>();
+  private boolean isSecondPlan;
+  private boolean tookSecondPlan;
 
   RepairCheck(RealLife life, long seed, Knowledge knowledge) {
     this(life, seed, knowledge, Plans.of(life.compare(knowledge)));
@@ -77,11 +82,12 @@ final class RepairCheck {
     if (mishap == Operator.Mishap.OTHER_CLUSTER) {
       cluster = likeness();
     }
-    Aftermath before = cluster.aftermath();
-    Map<String, ModelRecord> truth = cluster.trueRecords();
     Operator operator =
         new Operator(
             cluster, life.aftermath(), mishap, ignored, seed, history -> open(history).isEmpty());
+    operator.waitForTheOperator();
+    Aftermath before = cluster.aftermath();
+    Map<String, ModelRecord> truth = cluster.trueRecords();
     operator.carryOut(plan, way);
     Set<String> problems = new TreeSet<>(operator.harms());
     truth.entrySet().retainAll(cluster.trueRecords().entrySet());
@@ -99,13 +105,44 @@ final class RepairCheck {
         && has(ClusterAction.COMPARE)
         && mishap != Operator.Mishap.OTHER_CLUSTER
         && cluster.isr().equals(cluster.replicas())) {
-      open(operator.refusals().stream().noneMatch(refusal -> refusal.endsWith("comparison-clean"))
-                  && has(ClusterAction.RESUME_COMPACTION)
-              ? null
-              : cluster.history())
-          .forEach(finding -> problems.add("a new comparison finds " + finding.kind().id()));
+      boolean wasClean =
+          has(ClusterAction.RESUME_COMPACTION)
+              && operator.refusals().stream()
+                  .noneMatch(refusal -> refusal.endsWith("comparison-clean"));
+      if (!wasClean) {
+        problems.addAll(afterNewComparison(cluster.history()));
+      }
     }
     return problems;
+  }
+
+  /**
+   * What a replica lacks that was out of the ISR may show only once it has caught up. The next plan
+   * must then repair it.
+   */
+  private Set<String> afterNewComparison(History history) {
+    List<Finding> left = open(history);
+    if (!left.isEmpty() && !isSecondPlan && left.stream().allMatch(this::isOfCaughtUpReplica)) {
+      tookSecondPlan = true;
+      RepairCheck second = new RepairCheck(new RealLife(history, seed), seed, knowledge);
+      second.isSecondPlan = true;
+      return second.problems(0, Operator.Mishap.NONE, null);
+    }
+    return left.stream()
+        .map(finding -> "a new comparison finds " + finding.kind().id())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isOfCaughtUpReplica(Finding finding) {
+    return life.aftermath().replicas().stream()
+            .anyMatch(each -> !each.inSync() && ("kafka" + each.nodeId()).equals(finding.replica()))
+        && plan.actions().stream()
+            .filter(action -> action.phase() == Phase.REBUILD)
+            .noneMatch(action -> action.broker().name().equals(finding.replica()));
+  }
+
+  boolean tookSecondPlan() {
+    return tookSecondPlan;
   }
 
   private boolean has(ActionType type) {
@@ -121,18 +158,16 @@ final class RepairCheck {
     return other;
   }
 
-  /** What a new comparison finds that takes a repair; nothing for null. */
+  /** What a new comparison finds that takes a repair. */
   private List<Finding> open(History history) {
-    return history == null
-        ? List.of()
-        : compared.computeIfAbsent(
-            history,
-            any ->
-                new RealLife(history, seed)
-                    .compare(knowledge).partitions().stream()
-                        .flatMap(partition -> partition.findings().stream())
-                        .filter(KindMeaning::asksWhoIsCorrect)
-                        .toList());
+    return compared.computeIfAbsent(
+        history,
+        any ->
+            new RealLife(history, seed)
+                .compare(knowledge).partitions().stream()
+                    .flatMap(partition -> partition.findings().stream())
+                    .filter(KindMeaning::asksWhoIsCorrect)
+                    .toList());
   }
 
   /**
@@ -166,6 +201,7 @@ final class RepairCheck {
             if (record.isTombstone()
                 && !served.containsKey(key)
                 && serves.containsKey(key)
+                && !isLossOfAll(before, serves.get(key))
                 && record.offset() < is.lastStableOffset()) {
               problems.add("a deleted key is back on a replica");
             } else if (record.equals(served.get(key))
@@ -175,6 +211,17 @@ final class RepairCheck {
             }
           });
     }
+  }
+
+  /** Every replica had the value as the last record of its key, so that no comparison can tell. */
+  private static boolean isLossOfAll(Aftermath cluster, ModelRecord value) {
+    return cluster.replicas().stream()
+        .allMatch(
+            replica ->
+                replica.records().stream()
+                    .filter(record -> value.key().equals(record.key()))
+                    .reduce((earlier, later) -> later)
+                    .equals(Optional.of(value)));
   }
 
   private static boolean holds(Aftermath cluster, ModelRecord record) {

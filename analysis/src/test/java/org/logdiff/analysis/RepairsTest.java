@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
@@ -42,6 +43,27 @@ class RepairsTest {
   @Test
   void nothingIsAbortedWhileTheReplicasDiffer() {
     assertEquals(Map.of(), RepairsCampaign.of(3656, 1).failures());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      longs = {
+        // The replica with the ABORT has missed a tombstone, which the aborted record hides.
+        41564,
+        52754,
+        85925,
+        89564,
+        // Tombstones would leave a marker missing that only a note speaks of.
+        42212,
+        // After the rebuild, only a producer's wrong clock speaks for a COMMIT.
+        92392,
+        // A loss shows only after a replica has caught up.
+        36783,
+        55096,
+        89632
+      })
+  void rareLivesAreRepaired(long seed) {
+    assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());
   }
 
   @ParameterizedTest

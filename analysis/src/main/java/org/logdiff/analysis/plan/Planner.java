@@ -163,6 +163,9 @@ public final class Planner {
     return !assessment.isInternal()
         && !assessment.hasUnlistedFindings()
         && !deleted.isEmpty()
+        // What is left open about the replica may be more than these keys.
+        && assessment.report().notExamined().stream()
+            .noneMatch(note -> !note.isRemark() && target.replica().name().equals(note.replica()))
         && assessment.allFindings().stream()
             .filter(finding -> target.replica().name().equals(finding.replica()))
             .filter(KindMeaning::asksWhoIsCorrect)
