@@ -48,6 +48,32 @@ class PublishedSchemaTest {
     assertEquals(Files.readString(PUBLISHED.resolve(schema.fileName())), test.out());
   }
 
+  /** The manual leaves the fields to the schemas. */
+  @ParameterizedTest
+  @EnumSource
+  void eachFieldIsDescribed(PublishedSchema published) throws IOException {
+    JsonNode schema = MAPPER.readTree(published.text());
+    List<String> undescribed = new ArrayList<>();
+    collectUndescribed(schema, schema, undescribed);
+    assertEquals(List.of(), undescribed);
+  }
+
+  private static void collectUndescribed(JsonNode schema, JsonNode node, List<String> into) {
+    for (var field : node.path("properties").properties()) {
+      String reference = field.getValue().path("$ref").asText("#/none").substring(1);
+      if (field.getValue().isObject()
+          && !field.getValue().has("description")
+          && !schema.at(reference).has("description")) {
+        into.add(field.getKey());
+      }
+    }
+    for (JsonNode child : node) {
+      if (child != node.get("if") && child != node.get("not")) {
+        collectUndescribed(schema, child, into);
+      }
+    }
+  }
+
   @Test
   void eachFileHasAName() throws IOException {
     Set<String> named =
