@@ -45,12 +45,12 @@ class OtherIdsTest {
     Sample sample = Samples.named("healthy").copyTo(folder);
     assertSays(
         0,
-        "That is right if they are of different clusters",
+        "That is fine if they belong to different clusters",
         run("check", sample.broker("kafka1"), Samples.named("not-compacted").broker("kafka2")));
     giveOtherId(sample.broker("kafka2").resolve("meta.properties"), "cluster.id=");
     assertSays(
         3,
-        "kafka2 " + OTHER_ID + ". By their topic ids they were one cluster",
+        "kafka2 " + OTHER_ID + ". Their topic ids show that they were one cluster",
         run("check", sample.brokers()));
   }
 

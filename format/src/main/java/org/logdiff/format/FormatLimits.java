@@ -50,7 +50,7 @@ public final class FormatLimits {
         trouble
             + (largestDecompressedBytes() < LARGEST_DECOMPRESSED_BYTES
                 ? "; LOGDIFF_OPTS=-Xmx2g takes up to " + LARGEST_DECOMPRESSED_BYTES
-                : ", which are not taken into memory"));
+                : ", which are not loaded into memory"));
   }
 
   /** {@code FileRecords}, Kafka 4.4.0: a broker opens no log that is larger. */

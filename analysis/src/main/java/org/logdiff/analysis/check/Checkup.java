@@ -198,7 +198,7 @@ public final class Checkup {
         new NotExamined(
             null,
             path.toString(),
-            "quoted from the check that logdiff collect has run on the broker; --quick, --deep and --config change nothing here",
+            "taken from the check that logdiff collect ran on the broker; --quick, --deep and --config change nothing here",
             request.level() == CheckLevel.DEEP,
             true));
     return new CheckedLogDir(

@@ -46,13 +46,11 @@ final class ClusterIds {
             "different cluster ids",
             namesByCluster.entrySet().stream()
                     .map(e -> String.join(", ", e.getValue()) + " " + e.getKey())
-                    .collect(Collectors.joining("; ", "meta.properties has for ", ". "))
+                    .collect(Collectors.joining("; ", "meta.properties has these ids: ", ". "))
                 + (shareTopic
-                    ? "By their topic ids they were one cluster. "
-                    : "That is right if they are of different clusters. ")
-                + "A broker cannot join a cluster with another id; see which id the cluster has"
-                + " (kafka-cluster.sh cluster-id), and do not clear the log dir of a broker with"
-                + " another",
+                    ? "Their topic ids show that they were one cluster. "
+                    : "That is fine if they belong to different clusters. ")
+                + "A broker cannot join a cluster with a different id. Check the cluster's id with kafka-cluster.sh cluster-id, and do not clear the log dir of a broker whose id differs",
             shareTopic));
   }
 }

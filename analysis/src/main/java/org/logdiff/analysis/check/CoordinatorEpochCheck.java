@@ -40,11 +40,9 @@ final class CoordinatorEpochCheck implements BatchCheck {
                     + producer.endOffset)
             .observed("it is " + batch.coordinatorEpoch() + " at " + batch.baseOffset())
             .derived(
-                "a leader refuses a marker of a coordinator that was replaced, if it still knows"
-                    + " the marker before",
+                "a leader rejects a marker from a fenced coordinator, as long as it remembers the previous marker",
                 "4")
-            .effectOnCommitted(
-                "the marker may contradict what the coordinator that took over has decided")
+            .effectOnCommitted("the marker may contradict the new coordinator's decision")
             .exhibit(batch, "the marker"));
   }
 }

@@ -116,12 +116,12 @@ final class DamagedFiles {
             .exhibit(file, first.position(), first.length(), null, first.field());
     return switch (what.kind()) {
       case DAMAGED_TRANSACTION_INDEX ->
-          draft.effectOnCommitted("aborted data may be served, or committed data be dropped");
+          draft.effectOnCommitted("aborted data may be served, or committed data hidden");
       case DAMAGED_SNAPSHOT -> draft.effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words());
       case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
-          draft.effect("the broker cannot rely on it; logdiff start shows what it does then");
+          draft.effect("the broker cannot use it; logdiff start shows what happens at startup");
       default ->
-          draft.effect("the broker cannot rely on it; logdiff start shows what it does then");
+          draft.effect("the broker cannot use it; logdiff start shows what happens at startup");
     };
   }
 }

@@ -65,16 +65,16 @@ final class HangingTransactionCheck implements BatchCheck {
                 FindingKind.HANGING_TRANSACTION,
                 "a transaction of producer "
                     + producer.producerId
-                    + " is open from offset "
+                    + " has been open since offset "
                     + producer.openFirstOffset
-                    + " on, though its coordinator has ended it")
+                    + ", although its coordinator has ended it")
             .at(producer.openFirstOffset)
             .of(producer.producerId)
             .detail(Detail.ofOpenTransaction(true, ended.isCommit(), cameLate(producer, ended)))
             .sure(Confidence.INFERRED)
             .observed(
                 (producer.isOpenBySnapshot
-                        ? "by the producer snapshot, the producer had data from "
+                        ? "the producer snapshot shows data of the producer from "
                         : "the producer has data from ")
                     + producer.openFirstOffset
                     + " to "
@@ -86,7 +86,7 @@ final class HangingTransactionCheck implements BatchCheck {
             .inferred(
                 "all its markers were written by "
                     + Instant.ofEpochMilli(ended.completedMs())
-                    + ", and this log goes on after that, at "
+                    + ", and this log has later writes, at offset "
                     + last.baseOffset()
                     + ": its marker will not come",
                 "section 6")
@@ -95,7 +95,7 @@ final class HangingTransactionCheck implements BatchCheck {
                 "the last stable offset is stuck at "
                     + Math.max(
                         producer.openFirstOffset, findings.context().replica().logStartOffset()))
-            .exhibit(last, "the log goes on after the coordinator was done");
+            .exhibit(last, "a write after the coordinator had finished");
     ended.assumptions().forEach(draft::assuming);
     for (Exhibit exhibit : ended.exhibits()) {
       draft.exhibit(exhibit);

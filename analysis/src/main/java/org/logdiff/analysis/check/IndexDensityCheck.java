@@ -109,8 +109,7 @@ final class IndexDensityCheck implements IndexCheck {
                 isBuiltAnew
                     ? "none: " + AtStart.BUILDS_OFFSET_INDEX.words()
                     : AtStart.MAKES_EMPTY_TIME_INDEX.words()
-                        + "; searches for a time then miss this"
-                        + " segment")
+                        + "; lookups by timestamp then miss this segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
             .detail(Detail.NONE.with(Detail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)));
   }
@@ -194,7 +193,7 @@ final class IndexDensityCheck implements IndexCheck {
                     + batch.position()
                     + " of the log")
             .derived(
-                "a broker notes an entry about every "
+                "a broker adds an entry about every "
                     + interval.text()
                     + " bytes (index.interval.bytes, "
                     + interval.from()
@@ -204,7 +203,8 @@ final class IndexDensityCheck implements IndexCheck {
                 "index.interval.bytes was never larger, and followers never fetched more than "
                     + APPENDED_AT_ONCE_BYTES
                     + " bytes at once")
-            .effect("fetches from there on are slow: they begin to read far before")
+            .effect(
+                "fetches from there on are slow, because the broker scans from a much earlier position")
             .exhibit(file, 0, 0, null, "the index")
             .exhibit(batch, "a batch far from any entry"));
   }

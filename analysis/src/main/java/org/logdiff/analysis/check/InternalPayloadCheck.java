@@ -33,7 +33,7 @@ final class InternalPayloadCheck implements RecordCheck {
   private void tell(WalkedBatch batch, long offset, Damage damage) {
     findings.add(
         draft(findings, offset, damage)
-            .effect("the broker skips the record, or stops at it when it loads the topic")
+            .effect("when it loads the topic, the broker skips the record or fails at it")
             .exhibit(batch, "the batch that holds it"));
   }
 

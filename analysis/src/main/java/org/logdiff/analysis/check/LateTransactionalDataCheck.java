@@ -55,10 +55,9 @@ final class LateTransactionalDataCheck implements BatchCheck {
                     + batch.header().producerEpoch()
                     + " at "
                     + batch.baseOffset())
-            .observed("no offset between is missing, so there never was a marker between")
+            .observed("no offset in between is missing, so there never was a marker")
             .derived(
-                "the transaction had ended before this data was appended, as a broker without"
-                    + " KAFKA-14402 allows",
+                "the transaction had ended before this data was appended, which a broker without transaction verification (KAFKA-14402) allows",
                 "5.2")
             .effectOnCommitted(
                 "the data takes the outcome of the producer's next transaction marker, though it belongs to"

@@ -139,7 +139,7 @@ final class LeaderEpochCheck implements BatchCheck {
                     + subject.baseOffset()
                     + " has leader epoch "
                     + epoch(subject)
-                    + (count > 1 ? ", as " + (count - 1) + " more after it" : "")
+                    + (count > 1 ? ", like " + (count - 1) + " more after it" : "")
                     + text(checkpoint.epochAt(subject.baseOffset())))
             .derived(
                 "leader epochs only increase; the checksum does not cover this field, so either it"
@@ -174,15 +174,13 @@ final class LeaderEpochCheck implements BatchCheck {
                     + first.baseOffset()
                     + " has leader epoch "
                     + epoch(first)
-                    + (batches > 1 ? ", as " + (batches - 1) + " more after it" : "")
+                    + (batches > 1 ? ", like " + (batches - 1) + " more after it" : "")
                     + text(checkpoint.epochAt(first.baseOffset())))
             .derived(
-                "a replica notes each epoch with its first batch, and keeps it as long as the log"
-                    + " has batches of it",
+                "a replica records each epoch at its first batch, and keeps the entry while the log has batches of that epoch",
                 "1")
             .effect(
-                "none at once; when leaders change, followers that ask this replica where an epoch"
-                    + " ended may truncate too much or too little")
+                "none yet; after a leader change, followers of this replica may truncate too much or too little")
             .exhibit(first, "the epoch in the log"));
   }
 }

@@ -44,13 +44,13 @@ final class LeftoversCheck implements ReplicaCheck {
       findings.add(
           draft(FindingKind.UNFINISHED_SWAP, "a swap of segments was not finished", swaps)
               .derived(AtStart.FINISHES_SWAP.words(), "1")
-              .effect("what is read now is not what will be read after the next start"));
+              .effect("the segments will be different after the next start"));
     }
     if (!others.isEmpty() && !isInUse) {
       findings.add(
           draft(
                   FindingKind.LEFTOVER_FILES,
-                  "files of a cleaning or deletion are still there: " + others.size(),
+                  "leftover files of a compaction or deletion: " + others.size(),
                   others)
               .derived(AtStart.DELETES_LEFTOVERS.words(), "1"));
     }

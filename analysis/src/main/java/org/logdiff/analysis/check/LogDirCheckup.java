@@ -23,7 +23,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Checks the files of a broker's log dirs that belong to no partition, and the names in them. */
 final class LogDirCheckup {
-  private static final String META_EFFECT = "the broker does not start with it";
+  private static final String META_EFFECT = "the broker does not start";
 
   private final CheckContext context;
   private final ClusterMetadataLog metadata;
@@ -118,7 +118,7 @@ final class LogDirCheckup {
             new FindingDraft(
                     context, FindingKind.LEFTOVER_FILES, "the directory " + name + " is left over")
                 .about(name.name().hashCode())
-                .observed("by its name it is " + what)
+                .observed("its name marks it as " + what)
                 .exhibit(logDir.path().resolve(name.name()), 0, 0, null, "the directory"));
       }
     }
@@ -153,8 +153,7 @@ final class LogDirCheckup {
                         "partitions of " + topic + " have different topic ids")
                     .about(topic.hashCode())
                     .derived(
-                        "all partitions of a topic have one id; one of these is of a topic of the"
-                            + " same name that was deleted",
+                        "all partitions of a topic share one id, so one of these belongs to a deleted topic of the same name",
                         "1")
                     .effect("the broker refuses to serve the partition with the wrong id");
             ids.forEach(
@@ -193,7 +192,7 @@ final class LogDirCheckup {
                         FindingKind.DUPLICATE_PARTITION_DIRECTORY,
                         "the broker has " + paths.size() + " directories of " + partition)
                     .about(partition.toString().hashCode())
-                    .effect("the broker does not start with both");
+                    .effect("the broker does not start while it has both");
             List<PartitionCopy> copies =
                 paths.stream().map(path -> PartitionCopy.of(path, partition)).toList();
             copies.forEach(

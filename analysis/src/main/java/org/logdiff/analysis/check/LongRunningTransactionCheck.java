@@ -84,13 +84,13 @@ final class LongRunningTransactionCheck implements BatchCheck {
             .of(producer.producerId)
             .sure(Confidence.DERIVED)
             .observed(
-                "it is open from "
+                "it begins at offset "
                     + producer.openFirstOffset
-                    + " on, and was at "
+                    + ", and was already open at "
                     + Instant.ofEpochMilli(since)
-                    + " already, when another transaction was ended")
+                    + ", when another transaction ended")
             .observed(
-                "it still was at "
+                "it was still open at "
                     + Instant.ofEpochMilli(lastMarker.header().maxTimestamp())
                     + ", when the one at "
                     + lastMarker.baseOffset()

@@ -100,8 +100,7 @@ final class LostEndMarkerCheck implements BatchCheck {
                     + ", at "
                     + batch.baseOffset())
             .derived(
-                "its epoch rises only after its transaction was ended; the marker was in a gap"
-                    + " between",
+                "the epoch rises only after a transaction has ended, so the marker was in a gap in between",
                 "5.2 k")
             .exhibit(batch, "the producer's next batch");
     boolean canBeLate =
@@ -150,8 +149,7 @@ final class LostEndMarkerCheck implements BatchCheck {
                 + ", and no transaction marker after it")
         .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers")
         .effectOnCommitted(
-            "the data takes the outcome of the producer's next transaction marker, be it right or wrong;"
-                + " until there is one, the last stable offset stays at or below "
+            "the data takes the outcome of the producer's next transaction marker, right or wrong; until there is one, the last stable offset stays at or below "
                 + producer.openFirstOffset);
   }
 }

@@ -54,7 +54,7 @@ final class NullKeyCheck implements RecordCheck {
             .observed("cleanup.policy is " + policy.text() + ", " + policy.from())
             .observed("the record at " + firstOffset + " has no key")
             .derived("the next cleaner pass that reaches such a record drops it", "2")
-            .effect("consumers get these records now, and not once they were cleaned")
+            .effect("consumers get these records until the next compaction")
             .exhibit(first, "the first of them"));
   }
 }

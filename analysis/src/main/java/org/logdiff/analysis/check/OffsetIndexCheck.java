@@ -148,7 +148,7 @@ final class OffsetIndexCheck implements IndexCheck {
                     + "; "
                     + why)
             .effect(
-                "fetches from such offsets on fail or miss records; "
+                "fetches from these offsets fail or miss records; "
                     + AtStart.OVERLOOKS_INDEX_ENTRY.words())
             .exhibit(
                 file,

@@ -33,9 +33,8 @@ final class OffsetOrderCheck extends DamageCheck {
                 ? "a batch at offset " + first.offset() + " lies below the base offset of its file"
                 : "the offset " + first.offset() + " is out of order")
         .observed(
-            "its checksum holds, which does not cover baseOffset; the batch is either damaged there"
-                + " or in the wrong place")
+            "its checksum is valid but does not cover baseOffset, so either that field is damaged or the batch is in the wrong place")
         .effect(
-            "consumers may get offsets twice or not at all, and followers refuse what goes back");
+            "consumers may get offsets twice or not at all, and followers reject offsets that go backwards");
   }
 }

@@ -31,6 +31,6 @@ final class OffsetOverflowCheck extends DamageCheck {
             FindingKind.OFFSET_OVERFLOW,
             "a segment holds offsets that lie more than 2147483647 above its base offset")
         .observed("its offset is " + first.offset())
-        .effect("none for records; the cleaner of brokers before 2.0 stops at such a segment");
+        .effect("no record is affected, but before Kafka 2.0 the cleaner stops at such a segment");
   }
 }

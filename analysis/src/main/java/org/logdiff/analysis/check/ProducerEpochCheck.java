@@ -41,12 +41,9 @@ final class ProducerEpochCheck implements BatchCheck {
             .of(producer.producerId)
             .observed("the producer's epoch is " + producer.epoch + " at " + producer.seenOffset)
             .observed("it is " + batch.header().producerEpoch() + " at " + batch.baseOffset())
-            .derived("a leader refuses an epoch that is lower than the last one it knows", "4")
-            .inferred(
-                "it did not know the last one: it had forgotten the producer, or lost the records"
-                    + " before",
-                null)
-            .effect("records of a producer that was fenced may be served")
+            .derived("a leader rejects a producer epoch below the last one that it knows", "4")
+            .inferred("so this leader had expired the producer, or lost its earlier records", null)
+            .effect("records of a fenced producer may be served")
             .exhibit(batch, "the lower epoch"));
   }
 

@@ -81,8 +81,8 @@ final class RepeatedCheckup {
       notes.add(
           new NotExamined(
               checked.replica().name(),
-              "what a broker was writing",
-              "something different seemed wrong in each of "
+              "files that a running broker was writing",
+              "the files changed, and a different fault appeared in each of "
                   + LOOKS
                   + " attempts; check a copy instead",
               true));

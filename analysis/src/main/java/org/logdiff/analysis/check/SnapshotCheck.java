@@ -94,9 +94,8 @@ final class SnapshotCheck implements BatchCheck {
         mismatch(
             producer.producerId,
             "it does not know the producer",
-            "a transaction of the producer is open there from "
-                + producer.openFirstOffset
-                + " on, by the log",
+            "the log has a transaction of the producer that is open there since offset "
+                + producer.openFirstOffset,
             "B");
       }
     }
@@ -125,7 +124,7 @@ final class SnapshotCheck implements BatchCheck {
     String row = null;
     if (open < 0 && isSurelyOpen(producer, snapshot, log)) {
       row = "B";
-      contradiction = "a transaction is open from " + producer.openFirstOffset + " on, by the log";
+      contradiction = "the log has an open transaction since offset " + producer.openFirstOffset;
     } else if (open >= 0 && producer.endOffset >= open) {
       row = "C";
       contradiction =
@@ -134,7 +133,7 @@ final class SnapshotCheck implements BatchCheck {
         && isSurelyOpen(producer, snapshot, log)
         && open > producer.openFirstOffset) {
       row = "D";
-      contradiction = "the transaction begins at " + producer.openFirstOffset + ", by the log";
+      contradiction = "in the log, the transaction begins at " + producer.openFirstOffset;
     } else if (entry.hasData()
         && entry.epoch() == producer.epoch
         && entry.lastOffset() < producer.lastOffset) {
@@ -195,13 +194,12 @@ final class SnapshotCheck implements BatchCheck {
         .limit(LISTED)
         .forEach(c -> draft.derived(c.text(), "4, snapshot " + c.row()));
     if (contradictions.size() > LISTED) {
-      draft.observed((contradictions.size() - LISTED) + " more producers likewise");
+      draft.observed((contradictions.size() - LISTED) + " more producers like it");
     }
     findings.add(
         draft
             .effect(
-                "if the broker starts from it: the producer's next batches may be refused as out of"
-                    + " order or taken for duplicates, and the last stable offset may be wrong")
+                "if the broker loads it, the producer's next batches may be rejected as out of order or as duplicates, and the last stable offset may be wrong")
             .exhibit(snapshot.file(), 0, size(snapshot), snapshot.offset(), "the snapshot"));
     contradictions.clear();
   }

@@ -32,10 +32,10 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
                         + ", and the log ends at "
                         + replica.logEndOffset())
                 .derived(
-                    "the log once went further here: it has lost its end, or was copied before the"
-                        + " snapshot was",
+                    "the log was once longer: it has lost its end, or was copied earlier than the snapshot",
                     "1")
-                .effect("none by the snapshot itself: " + AtStart.DROPS_SNAPSHOT_BEYOND_END.words())
+                .effect(
+                    "none from the snapshot itself: " + AtStart.DROPS_SNAPSHOT_BEYOND_END.words())
                 .exhibit(
                     snapshot.file(),
                     0,

@@ -47,16 +47,14 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         replica.highWatermark(),
         FindingKind.HIGH_WATERMARK_BEYOND_LOG_END,
         "the checkpointed high watermark is beyond the log end offset",
-        "records that were replicated are missing here: the log has lost its end, or was copied"
-            + " before the checkpoint was",
+        "records that were replicated are missing here: the log has lost its end, or was copied earlier than the checkpoint",
         "if this replica becomes the leader before it has caught up, committed records are lost");
     judge(
         OffsetCheckpoint.Kind.RECOVERY_POINT,
         replica.lastStop().recoveryPoint(),
         FindingKind.RECOVERY_POINT_BEYOND_LOG_END,
         "the recovery point is beyond the log end offset",
-        "records that were flushed are missing here: the log has lost its end, or was copied before"
-            + " the checkpoint was",
+        "records that were flushed are missing here: the log has lost its end, or was copied earlier than the checkpoint",
         "if this replica becomes the leader before it has caught up, committed records may"
             + " be lost");
     judge(
@@ -71,7 +69,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         replica.cleanedTo(),
         FindingKind.CLEANER_CHECKPOINT_OUT_OF_RANGE,
         "the cleaner checkpoint is beyond the log end offset",
-        "the cleaner sets it back to the log start at its next pass",
+        "the cleaner resets it to the log start offset at its next pass",
         null);
     judgeLastStable(state);
   }
@@ -101,11 +99,11 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                     + "; a transaction that is open at the log's end begins at "
                     + open.get())
             .derived(
-                "a cleaner never passes a transaction that is open: this replica had seen its end",
+                "compaction never goes past an open transaction, so this replica once had its marker",
                 "law D")
             .sure(Confidence.INFERRED)
             .assuming(
-                "the checkpoint is of this log: the replica was not rebuilt or restored since")
+                "the checkpoint belongs to this log: the replica was not rebuilt or restored since")
             .effectOnCommitted(
                 "nothing from "
                     + Math.max(open.get(), replica.logStartOffset())

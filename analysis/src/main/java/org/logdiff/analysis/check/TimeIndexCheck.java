@@ -163,7 +163,6 @@ final class TimeIndexCheck implements IndexCheck {
     }
     findings.add(
         draft.effect(
-            "searches for a time may miss records or begin too early; retention by time may"
-                + " delete the segment too early or too late"));
+            "lookups by timestamp may miss records or begin too early, and retention.ms may delete the segment too early or too late"));
   }
 }

@@ -53,8 +53,7 @@ final class TopicIdCheck implements ReplicaCheck {
         findings
             .draft(
                 FindingKind.TOPIC_ID_MISMATCH,
-                "the topic id of the directory is not the one that the cluster has for "
-                    + topic.name())
+                "the directory's topic id differs from the cluster's for " + topic.name())
             .about(stored.hashCode())
             .observed("partition.metadata says " + stored)
             .observed("__cluster_metadata says " + topic.topicId() + created(topic.created()));
@@ -65,19 +64,17 @@ final class TopicIdCheck implements ReplicaCheck {
         .ifPresent(
             removed ->
                 draft.observed(
-                    "by it, the topic of id "
+                    "the metadata shows that the topic with id "
                         + stored
                         + " was deleted at offset "
                         + removed.offset()
                         + time(removed)));
     findings.add(
         draft
-            .derived(
-                "the directory is of another topic of that name, that was deleted or not yet there",
-                "1")
+            .derived("the directory belongs to an earlier or later topic of the same name", "1")
             .assuming("the files were copied at the same time")
             .effect(
-                "a broker serves nothing of it: "
+                "the broker serves none of its records: "
                     + AtStart.RENAMES_TO_STRAY.words()
                     + ", or refuses the partition")
             .exhibit(file, 0, 0, null, "topic id " + stored));

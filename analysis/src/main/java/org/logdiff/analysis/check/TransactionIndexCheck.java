@@ -168,7 +168,7 @@ final class TransactionIndexCheck implements BatchCheck {
       findings.add(
           wrong(numbered, abort, "the producer's " + end + " lies within the entry", "E")
               .effectOnCommitted(
-                  "data from " + entry.firstOffset() + " to that marker is dropped as if aborted"));
+                  "data from " + entry.firstOffset() + " to that marker is hidden as if aborted"));
     } else {
       judgeStableOffset(numbered, abort, before);
     }
@@ -292,13 +292,15 @@ final class TransactionIndexCheck implements BatchCheck {
             .of(entry.entry().producerId())
             .observed("an entry says: " + entry.text())
             .observed("its segment has no ABORT at " + entry.entry().lastOffset())
-            .derived("an ABORT stays at least as long as its entry", "4, transaction index B")
+            .derived(
+                "compaction keeps an ABORT at least as long as its index entry",
+                "4, transaction index B")
             .effectOnCommitted(
                 "data of producer "
                     + entry.entry().producerId()
                     + " from "
                     + entry.entry().firstOffset()
-                    + " on may be dropped as if aborted")
+                    + " on may be hidden as if aborted")
             .exhibit(
                 entry.in().file(),
                 entry.position(),

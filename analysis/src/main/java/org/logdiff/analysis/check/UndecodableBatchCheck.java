@@ -27,11 +27,12 @@ final class UndecodableBatchCheck implements ReplicaCheck {
                 FindingKind.UNDECODABLE_BATCH,
                 "the records of the batch at "
                     + batch.baseOffset()
-                    + " cannot be read although its checksum holds")
+                    + " cannot be read although its checksum is valid")
             .at(batch.baseOffset())
             .observed(trouble)
-            .derived("it was written like this: the checksum covers these bytes", null)
-            .effect("consumers stop at this offset, or skip it if told so; a cleaner stops too")
+            .derived("the checksum covers these bytes, so the batch was written like this", null)
+            .effect(
+                "consumers fail at this offset unless they seek past it, and compaction stops too")
             .exhibit(batch, "the batch"));
   }
 }

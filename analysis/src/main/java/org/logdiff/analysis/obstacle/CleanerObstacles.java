@@ -157,7 +157,9 @@ public final class CleanerObstacles {
           new Obstacle(
               Kind.DAMAGED_BATCH,
               bytes,
-              "The cleaner gives the partition up if it cannot read " + refusal.get() + ".",
+              "The cleaner marks the partition as uncleanable if it cannot read "
+                  + refusal.get()
+                  + ".",
               untilRebuilt));
     }
     Optional<DuePass> due = DuePass.missed(replica, 0, config, new Times());
@@ -175,7 +177,8 @@ public final class CleanerObstacles {
           new Obstacle(
               Kind.STALLED_CLEANER,
               bytes,
-              missed + ": the cleaner has died, is disabled, or has given the partition up.",
+              missed
+                  + ": the cleaner has died, is disabled, or has marked the partition as uncleanable.",
               "Nothing is compacted until the broker's cleaner runs again.",
               due.get().setting());
     } else {

@@ -61,7 +61,7 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
             + " is damaged at position "
             + SlimCopies.originalPosition(segment.log().path(), span.position())
                 .orElse(span.position())
-            + ": a cleaner that meets damage gives the partition up");
+            + ": the cleaner marks a damaged partition as uncleanable");
   }
 
   private static UncleanableBatch tooLarge(long offset, long sizeBytes, long largestBytes) {

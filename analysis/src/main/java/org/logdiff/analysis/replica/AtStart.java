@@ -8,16 +8,16 @@ public enum AtStart {
   CUTS_TORN_BATCH("the broker truncates the incomplete batch when it starts"),
   CUTS_DAMAGE("the broker truncates it when it starts"),
   OVERLOOKS_DAMAGE("the broker does not check it when it starts, and appends after it"),
-  TAKES_SHORT_LOG("a broker that starts with this copies it anew from the leader"),
+  TAKES_SHORT_LOG("at startup the broker fetches it again from the leader"),
   FINISHES_SWAP("at its next start the broker puts them in place of the segments that they cover"),
   DELETES_LEFTOVERS("the broker deletes them, at its next start at the latest"),
-  DROPS_LOG("a broker that starts with it drops the whole log"),
-  DROPS_DAMAGED_SNAPSHOT("a broker that starts drops it and replays from the one before"),
+  DROPS_LOG("at startup the broker deletes the whole log"),
+  DROPS_DAMAGED_SNAPSHOT("at startup the broker deletes it and replays from the previous one"),
   DROPS_SNAPSHOT_BEYOND_END("the broker drops it when it starts"),
   OVERLOOKS_INDEX_ENTRY("after a clean shutdown the broker does not notice when it starts"),
-  BUILDS_OFFSET_INDEX("the broker builds it anew when it starts"),
-  MAKES_EMPTY_TIME_INDEX("a broker that starts makes an empty one"),
-  RENAMES_TO_STRAY("when it starts it takes the directory for a stray one");
+  BUILDS_OFFSET_INDEX("the broker rebuilds it when it starts"),
+  MAKES_EMPTY_TIME_INDEX("at startup the broker creates an empty one"),
+  RENAMES_TO_STRAY("at startup it marks the directory as stray");
 
   private final String words;
 

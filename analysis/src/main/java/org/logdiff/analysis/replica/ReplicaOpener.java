@@ -72,7 +72,7 @@ public final class ReplicaOpener {
             found.add(
                 open(
                     source,
-                    "segments that came or went while they were opened",
+                    "segments that were created or deleted while they were opened",
                     "a broker is changing "
                         + source.directory()
                         + "; read a copy, or stop the broker"));

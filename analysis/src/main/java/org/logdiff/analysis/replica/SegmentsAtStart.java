@@ -191,8 +191,7 @@ final class SegmentsAtStart {
           new NotExamined(
               replica,
               swap.log().path().getFileName().toString(),
-              "files of a replacement of which not all was written; "
-                  + AtStart.DELETES_LEFTOVERS.words(),
+              "files of an unfinished segment replacement; " + AtStart.DELETES_LEFTOVERS.words(),
               false));
     }
     for (SegmentFiles old : repeated) {
@@ -200,8 +199,7 @@ final class SegmentsAtStart {
           new NotExamined(
               replica,
               old.log().path().getFileName().toString(),
-              "copied while a cleaner made it one with a segment before it, which was copied too"
-                  + " and has all that is left of it",
+              "copied while compaction merged it into an earlier segment, which was copied too and has its remaining records",
               false));
     }
     return notes;

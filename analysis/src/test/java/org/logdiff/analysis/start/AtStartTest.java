@@ -81,7 +81,7 @@ class AtStartTest {
   void noOtherClassSaysWhatABrokerDoesWhenItStarts() throws IOException {
     Pattern claim =
         Pattern.compile(
-            "\"[^\"\n]*(broker that starts|(?<!will use it )when (it|its broker|the broker) starts|at its next start)");
+            "\"[^\"\n]*(broker that starts|(?<!will use it )when (it|its broker|the broker) starts|at its next start|at startup (it|the broker))");
     Set<String> saying = new TreeSet<>();
     try (Stream<Path> files =
         Files.walk(Samples.directory().resolve("../../analysis/src/main/java"))) {

@@ -115,7 +115,7 @@ final class Lz4Frame implements Decompressor {
       throw new MalformedPayload(String.format("frame flags %02x %02x", flg & 0xff, bd & 0xff));
     }
     if ((flg & INDEPENDENT_BLOCKS_MASK) == 0) {
-      throw new MalformedPayload("dependent blocks, which Kafka does not read");
+      throw new MalformedPayload("linked blocks, which Kafka does not support");
     }
     boolean hasContentSize = (flg & CONTENT_SIZE_MASK) != 0;
     int checksumAt = from + CONTENT_SIZE_POSITION + (hasContentSize ? Long.BYTES : 0);

@@ -186,7 +186,7 @@ final class MessageSetCursor {
         return "crc " + LegacyMessage.crc(bytes, from) + ", computed " + crc32.getValue();
       }
       if (LegacyMessage.compressionId(bytes, from) != Compression.NONE.id()) {
-        return "compressed within a compressed message";
+        return "a compressed message inside a compressed message";
       }
     }
     String malformed = locate(from, to);

@@ -61,7 +61,7 @@ final class Payload {
       return "unknown compression codec " + compressionId;
     }
     if (compression.get() == Compression.ZSTD) {
-      return "zstd, which only magic 2 has";
+      return "zstd, which needs magic 2";
     }
     Decompressor decompressor =
         compression.get() == Compression.LZ4 && magic == 0

@@ -531,7 +531,7 @@ public final class SegmentCursor {
         DamageKind.ORDER,
         "partitionLeaderEpoch",
         Integer.toString(epoch),
-        previousEpoch + " to " + followingEpoch + ", as the batches around it",
+        previousEpoch + " to " + followingEpoch + ", like the batches around it",
         size);
   }
 
@@ -617,7 +617,7 @@ public final class SegmentCursor {
     return messages.lastOffset() == storedOffset()
         ? null
         : wrongOffset(
-            DamageKind.FIELD, "offset", messages.lastOffset() + ", as of the last record", size);
+            DamageKind.FIELD, "offset", messages.lastOffset() + ", as in the last record", size);
   }
 
   /** Of a message that was not opened. */

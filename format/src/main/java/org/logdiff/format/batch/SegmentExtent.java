@@ -38,7 +38,7 @@ public record SegmentExtent(
       long baseOffset, long nextOffset, long endPosition, long largestTimestamp) {
     if (missingSegment.isPresent()) {
       return Optional.of(
-          "the segment of base offset " + missingSegment.getAsLong() + ", whose indexes are there");
+          "the segment of base offset " + missingSegment.getAsLong() + ", whose index files exist");
     }
     return lastTimed
         .filter(entry -> entry.timestamp() > largestTimestamp)

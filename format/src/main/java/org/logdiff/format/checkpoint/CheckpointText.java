@@ -55,7 +55,7 @@ record CheckpointText(OptionalInt version, List<TextLine> entries) {
     TextLine last = lines.get(lines.size() - 1);
     if (!last.isEnded()) {
       // Its last number may be cut, and would still look like one.
-      damages.add(last.damage(DamageKind.TRUNCATED, "line", "a line that is ended"));
+      damages.add(last.damage(DamageKind.TRUNCATED, "line", "a line with a newline at its end"));
     }
     return Optional.of(new CheckpointText(version, entries));
   }

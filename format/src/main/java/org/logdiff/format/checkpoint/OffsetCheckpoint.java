@@ -117,13 +117,13 @@ public record OffsetCheckpoint(SortedMap<TopicPartition, Long> offsets) {
       return false;
     }
     if (!TopicPartition.isLegalTopic(partition.topic())) {
-      damages.add(line.damage(DamageKind.FIELD, "topic", "a name that Kafka allows"));
+      damages.add(line.damage(DamageKind.FIELD, "topic", "a legal topic name"));
     }
     if (partition.partition() < 0 || offset < 0) {
       damages.add(line.damage(DamageKind.FIELD, "entry", "numbers of 0 or more"));
     }
     if (offsets.put(partition, offset) != null) {
-      damages.add(line.damage(DamageKind.FIELD, "entry", "each partition once"));
+      damages.add(line.damage(DamageKind.FIELD, "entry", "no partition twice"));
     }
     return true;
   }

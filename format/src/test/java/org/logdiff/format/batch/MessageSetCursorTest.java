@@ -206,7 +206,8 @@ class MessageSetCursorTest {
   void aCompressedMessageWithinACompressedOneIsRefused(int magic) {
     byte[] inner = RawMessage.wrapper(0, magic, Compression.GZIP, RawMessage.plain(0, 1, "a", "1"));
     byte[] message = RawMessage.wrapper(0, magic, Compression.GZIP, inner);
-    assertTrouble("message 0 of the set: compressed within a compressed message", message);
+    assertTrouble(
+        "message 0 of the set: a compressed message inside a compressed message", message);
     assertEquals(Optional.empty(), readByKafka(message));
   }
 
@@ -215,7 +216,7 @@ class MessageSetCursorTest {
     byte[] set = RawMessage.plain(0, 1, "a", "1");
     byte[] zstd = RawMessage.compress(2, Compression.ZSTD, set);
     assertTrouble(
-        "zstd, which only magic 2 has", RawMessage.of(0, 1, Compression.ZSTD.id(), 0, null, zstd));
+        "zstd, which needs magic 2", RawMessage.of(0, 1, Compression.ZSTD.id(), 0, null, zstd));
     for (int id = 5; id < 8; id++) {
       assertTrouble("unknown compression codec " + id, RawMessage.of(0, 1, id, 0, null, zstd));
     }
@@ -420,7 +421,7 @@ class MessageSetCursorTest {
       Damage damage =
           assertInstanceOf(Span.Damaged.class, log.write(message).scan(0).get(0)).damages().get(0);
       assertEquals(DamageKind.FIELD, damage.kind());
-      assertEquals("2, as of the last record", damage.expected());
+      assertEquals("2, as in the last record", damage.expected());
     }
   }
 

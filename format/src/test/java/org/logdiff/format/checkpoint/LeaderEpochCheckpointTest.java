@@ -82,7 +82,8 @@ class LeaderEpochCheckpointTest {
     assertEquals(
         damaged(
             List.of(new EpochEntry(0, 0), new EpochEntry(3, 105)),
-            new Damage(DamageKind.TRUNCATED, "line", 8, 5, "3 105", "a line that is ended")),
+            new Damage(
+                DamageKind.TRUNCATED, "line", 8, 5, "3 105", "a line with a newline at its end")),
         decode("0\n2\n0 0\n3 105"));
   }
 
