@@ -208,12 +208,17 @@ public final class Assessment {
     return replicas.stream().filter(AssessedReplica::lacksSomething).toList();
   }
 
+  /** Whether somebody is about to start its broker. */
+  public boolean isAboutToStart(AssessedReplica replica) {
+    return stopped.stream().anyMatch(replica.broker()::isSame);
+  }
+
   /**
    * Whether its broker is stopped, or so far behind that it is treated so. A partition without a
    * leader may need any of its replicas to get one.
    */
   public boolean isStopped(AssessedReplica replica) {
-    return stopped.stream().anyMatch(replica.broker()::isSame)
+    return isAboutToStart(replica)
         || (placement().leader() >= 0 && placement().isOutOfIsr(replica.broker()))
         || allFindings.stream()
             .anyMatch(

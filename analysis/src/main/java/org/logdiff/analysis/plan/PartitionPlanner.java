@@ -99,7 +99,7 @@ final class PartitionPlanner {
 
   private void repair(AssessedReplica replica, List<Finding> lacks) {
     boolean isBehind = lacks.stream().anyMatch(each -> KindMeaning.of(each).isOfReplicaBehind());
-    if (isBehind) {
+    if (isBehind || (hasSource && assessment.isAboutToStart(replica))) {
       actions.add(KEEP_STOPPED, replica, lacks);
     }
     if (assessment.isMetadataLog()) { // c
@@ -245,7 +245,6 @@ final class PartitionPlanner {
             .replica(need.replica())
             .filter(replica -> need.reason() == RecordAtRisk.Reason.BEHIND)
             .filter(replica -> !actions.has(REBUILD_BY_REASSIGNMENT, replica))
-            .filter(replica -> !actions.has(START_BROKER, replica))
             .ifPresent(replica -> actions.add(CATCH_UP, replica, List.of()));
       }
     }

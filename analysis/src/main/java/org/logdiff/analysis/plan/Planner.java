@@ -1,5 +1,6 @@
 package org.logdiff.analysis.plan;
 
+import static org.logdiff.analysis.plan.ClusterAction.CATCH_UP;
 import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
 import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
 import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
@@ -77,6 +78,8 @@ public final class Planner {
   private Plan plan() {
     List<Action> sorted = new ArrayList<>(actions);
     sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
+    // A broker starts with all its partitions, and so only once they are all ready for that.
+    sorted.removeIf(action -> action.type() == CATCH_UP && stopped.contains(nameOf(action)));
     sorted.sort(
         Comparator.comparing(Action::phase)
             .thenComparing(action -> action.type().getClass().getName())

@@ -155,6 +155,7 @@ record ClusterWords(Subject subject) {
         subject.findings().stream()
             .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START);
     String onlyHere = subject.partitions(target -> target.replica().is(ReplicaState.ONLY_COPY));
+    String wrong = subject.partitions(target -> target.replica().lacksSomething());
     String behind =
         subject.partitions(
             target ->
@@ -165,6 +166,12 @@ record ClusterWords(Subject subject) {
                 + (mayRun ? "or restart " : "")
                 + (isOfQuorum() ? "any node" : subject.broker())
                 + " yet")
+        .say(
+            wrong.isEmpty() || !behind.isEmpty()
+                ? ""
+                : "Once it is back in the ISR, it can become the leader of "
+                    + wrong
+                    + ", and consumers get what is wrong there.")
         .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
         .say(
             onlyHere.isEmpty()
