@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.words.Advice;
@@ -25,6 +24,7 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.RescueJson;
+import org.logdiff.cli.key.KeyArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.OnePartitionOptions;
@@ -108,7 +108,8 @@ final class ExportCommand extends ConsoleCommand {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "Only this key: text, 0x and hex digits, or /REGEX/. May be repeated.")
+      description =
+          "Only this key: text, 0x and hex digits, a report's sha256:..., or /REGEX/. May be repeated.")
   private List<String> keys = new ArrayList<>();
 
   @Option(names = "--latest", description = "Only the latest value of each key.")
@@ -278,11 +279,9 @@ final class ExportCommand extends ConsoleCommand {
 
   private KeyFilter keyFilter(String key) {
     try {
-      return KeyFilter.parse(key);
-    } catch (PatternSyntaxException e) {
-      throw problem("--key: '" + key + "' is not a regular expression: " + e.getDescription());
+      return KeyArgument.parse(key, Optional.empty());
     } catch (IllegalArgumentException e) {
-      throw problem("--key: '" + key + "' is not an even number of hex digits");
+      throw problem("--key: " + e.getMessage());
     }
   }
 }

@@ -18,6 +18,8 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.snapshot.ProducerEntry;
+import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /**
  * Opens a replica: all segments first, then the directory is listed again. If a broker has changed
@@ -49,6 +51,25 @@ public final class ReplicaOpener {
   public static Optional<Replica> open(
       ReplicaSource source,
       Optional<Boolean> isTiered,
+      List<NotExamined> notes,
+      List<String> failures)
+      throws IOException {
+    return open(source, isTiered, false, notes, failures);
+  }
+
+  /**
+   * As above, but with nothing on the heap that grows with the log: without the entries of the
+   * transaction indexes, and with only the open transactions of each producer snapshot.
+   */
+  public static Optional<Replica> openLean(
+      ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
+    return open(source, Optional.empty(), true, notes, failures);
+  }
+
+  private static Optional<Replica> open(
+      ReplicaSource source,
+      Optional<Boolean> isTiered,
+      boolean isLean,
       List<NotExamined> notes,
       List<String> failures)
       throws IOException {
@@ -86,7 +107,14 @@ public final class ReplicaOpener {
           PartitionDirectory latest = isSame ? again.get() : directory.get();
           Replica replica =
               describe(
-                  source, isTiered, latest, SegmentsAtStart.of(latest), segments, found, failures);
+                  source,
+                  isTiered,
+                  isLean,
+                  latest,
+                  SegmentsAtStart.of(latest),
+                  segments,
+                  found,
+                  failures);
           notes.addAll(found);
           return Optional.of(replica);
         }
@@ -125,6 +153,7 @@ public final class ReplicaOpener {
   private static Replica describe(
       ReplicaSource source,
       Optional<Boolean> isTiered,
+      boolean isLean,
       PartitionDirectory directory,
       SegmentsAtStart atStart,
       List<Segment> segments,
@@ -145,7 +174,7 @@ public final class ReplicaOpener {
           requireWhole(source, fetched, segments),
           segments,
           logEnd,
-          abortedTransactions(atStart, files),
+          isLean ? List.of() : abortedTransactions(atStart, files),
           notes);
     }
     long logStart = logStart(source, firstOffset, logEnd, notes);
@@ -156,7 +185,7 @@ public final class ReplicaOpener {
       boolean isDeleting = logDir.isInUse() && !directory.leftoverSegments().isEmpty();
       earlier.ifPresent(offsets -> notes.add(offsets.note(source.name(), isDeleting)));
     }
-    List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files);
+    List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
     Inventory inventory =
         FileInventory.of(source, atStart.segments(), !snapshots.isEmpty(), epochs)
             .with(EvidenceKind.FILE_TIMES, FileInventory.hasFileTimes(segments, last), false)
@@ -175,7 +204,7 @@ public final class ReplicaOpener {
         inventory,
         epochs,
         snapshots,
-        abortedTransactions(atStart, files),
+        isLean ? List.of() : abortedTransactions(atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
             logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
@@ -289,7 +318,7 @@ public final class ReplicaOpener {
   }
 
   private static List<Replica.SnapshotAt> snapshots(
-      PartitionDirectory directory, SegmentsAtStart atStart, SmallFiles files) {
+      PartitionDirectory directory, SegmentsAtStart atStart, SmallFiles files, boolean isLean) {
     List<Replica.SnapshotAt> snapshots = new ArrayList<>();
     for (LogFile file : directory.producerSnapshots()) {
       if (atStart.isReplaced(file.name().offset().orElse(-1))) {
@@ -297,6 +326,7 @@ public final class ReplicaOpener {
       }
       files
           .whole(file.path(), () -> PartitionDirectory.readProducerSnapshot(file))
+          .map(state -> isLean ? onlyOpen(state) : state)
           .ifPresent(
               state ->
                   snapshots.add(
@@ -304,6 +334,13 @@ public final class ReplicaOpener {
     }
     snapshots.sort(Comparator.comparingLong(Replica.SnapshotAt::offset));
     return snapshots;
+  }
+
+  private static ProducerSnapshot onlyOpen(ProducerSnapshot state) {
+    return new ProducerSnapshot(
+        state.version(),
+        state.crc(),
+        state.producerEntries().stream().filter(ProducerEntry::hasOpenTransaction).toList());
   }
 
   private static List<Replica.AbortedIn> abortedTransactions(

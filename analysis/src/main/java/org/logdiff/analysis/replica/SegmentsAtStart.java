@@ -35,7 +35,7 @@ import org.logdiff.format.layout.SegmentFiles;
  *
  * <p>Source: {@code LogLoader.load} and {@code removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0.
  */
-final class SegmentsAtStart {
+public final class SegmentsAtStart {
   private final List<SegmentFiles> segments = new ArrayList<>();
   private final List<SegmentFiles> swaps;
   private final List<SegmentFiles> droppedSwaps;
@@ -82,7 +82,7 @@ final class SegmentsAtStart {
    *
    * @throws IOException if a {@code .swap} log cannot be read
    */
-  static SegmentsAtStart of(PartitionDirectory directory) throws IOException {
+  public static SegmentsAtStart of(PartitionDirectory directory) throws IOException {
     return new SegmentsAtStart(directory);
   }
 
@@ -159,7 +159,7 @@ final class SegmentsAtStart {
   }
 
   /** The segments, by base offset. */
-  List<SegmentFiles> segments() {
+  public List<SegmentFiles> segments() {
     return segments;
   }
 

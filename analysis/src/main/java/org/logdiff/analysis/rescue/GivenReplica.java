@@ -4,14 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
@@ -43,14 +39,10 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.index.AbortedTxn;
-import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
-import org.logdiff.format.layout.SegmentFiles;
 
 /**
  * The replica that somebody wants records from: in a log dir, a directory of any name, one that the
@@ -66,8 +58,7 @@ final class GivenReplica implements Closeable {
   private final GivenConfig givenConfig;
   private final Progress progress;
   private final Optional<KafkaUuid> topicId;
-  private final List<AbortedTxn> aborted;
-  private final Set<Long> wholeTransactionIndexes = new HashSet<>();
+  private final IndexedAborts aborts;
   private final long storedEndOffset;
   private ClusterMetadataLog metadata;
   private ReplicaConfig config;
@@ -80,20 +71,19 @@ final class GivenReplica implements Closeable {
       Found found,
       Optional<PartitionDirectory> files,
       GivenConfig givenConfig,
-      Progress progress)
+      Progress progress,
+      List<NotExamined> notes)
       throws IOException {
     this.replica = replica;
     this.found = found;
     this.givenConfig = givenConfig;
     this.progress = progress;
-    aborted = new ArrayList<>(replica.abortedEntries());
-    if (files.isPresent()) {
-      readTransactionIndexes(files.get());
-      topicId = files.get().partitionMetadata().value().map(PartitionMetadata::topicId);
-    } else {
-      topicId = Optional.empty();
-    }
-    aborted.sort(Comparator.comparingLong(AbortedTxn::lastOffset));
+    aborts =
+        files.isPresent() ? new IndexedAborts(replica, files.get(), notes) : new IndexedAborts();
+    topicId =
+        files.isPresent()
+            ? files.get().partitionMetadata().value().map(PartitionMetadata::topicId)
+            : Optional.empty();
     storedEndOffset = storedEndOffset(replica);
   }
 
@@ -128,7 +118,7 @@ final class GivenReplica implements Closeable {
       Optional<Replica> replica =
           isSegment
               ? loneSegment(path, failures)
-              : ReplicaOpener.open(found.get().source(), notes, failures);
+              : ReplicaOpener.openLean(found.get().source(), notes, failures);
       if (replica.isEmpty()) {
         if (!isSegment) {
           failures.add(path + ": holds no .log file");
@@ -137,7 +127,8 @@ final class GivenReplica implements Closeable {
       }
       Optional<PartitionDirectory> files =
           isSegment ? Optional.empty() : PartitionDirectory.list(path);
-      return Optional.of(new GivenReplica(replica.get(), found.get(), files, config, progress));
+      return Optional.of(
+          new GivenReplica(replica.get(), found.get(), files, config, progress, notes));
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
       return Optional.empty();
@@ -310,29 +301,6 @@ final class GivenReplica implements Closeable {
     return OptionalLong.empty();
   }
 
-  /** Adds those whose segment is missing, and notes which ones were read to their last byte. */
-  private void readTransactionIndexes(PartitionDirectory files) throws IOException {
-    for (LogFile orphan : files.orphanIndexes()) {
-      if (orphan.name().kind() == LogFileName.Kind.TRANSACTION_INDEX) {
-        PartitionDirectory.readTransactionIndex(orphan)
-            .value()
-            .ifPresent(index -> aborted.addAll(index.entries()));
-      }
-    }
-    Map<Path, Long> entries =
-        replica.abortedTransactions().stream()
-            .collect(Collectors.groupingBy(Replica.AbortedIn::file, Collectors.counting()));
-    for (SegmentFiles segment : files.segments()) {
-      segment
-          .transactionIndex()
-          .filter(file -> entries.containsKey(file.path()))
-          .filter(
-              file ->
-                  entries.get(file.path()) * TransactionIndex.ENTRY_SIZE_BYTES == file.sizeBytes())
-          .ifPresent(file -> wholeTransactionIndexes.add(segment.baseOffset()));
-    }
-  }
-
   /** A number that no segment of this log could reach is itself damaged. */
   private static long storedEndOffset(Replica replica) {
     long limit = replica.logEndOffset() + Integer.MAX_VALUE;
@@ -378,26 +346,21 @@ final class GivenReplica implements Closeable {
     return topicId;
   }
 
-  /** The entries of its transaction indexes, by the offset of the ABORT. */
-  List<AbortedTxn> aborted() {
-    return aborted;
+  IndexedAborts aborts() {
+    return aborts;
   }
 
-  /**
-   * Whether an ABORT at these offsets would be in {@link #aborted}. That a segment has no {@code
-   * .txnindex} proves nothing: it may have been lost or left out of the copy.
-   */
+  /** Whether an ABORT at these offsets would be among {@link #aborts}. */
   boolean indexesEachAbortIn(Hole hole) {
     int last = replica.segmentOf(hole.lastOffset());
     boolean isFlushed =
         last + 1 < replica.segments().size()
             || replica.lastStop().wasClean().orElse(false)
-            || (!aborted.isEmpty()
-                && aborted.get(aborted.size() - 1).lastOffset() > hole.lastOffset());
+            || aborts.hasMarkerAbove(hole.lastOffset());
     return hole.kind() != Hole.Kind.MISSING
         && isFlushed
         && replica.segments().subList(replica.segmentOf(hole.firstOffset()), last + 1).stream()
-            .allMatch(segment -> wholeTransactionIndexes.contains(segment.baseOffset()));
+            .allMatch(segment -> aborts.isWhole(segment.baseOffset()));
   }
 
   /** How far the log went at least, by the checkpoints and producer snapshots. */

@@ -13,9 +13,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.format.index.AbortedTxn;
 
 /**
  * Decides how a transaction has ended whose marker may have been in a hole, and where a marker must
@@ -79,9 +79,9 @@ final class LostMarkers {
    */
   Outcome outcomeOf(TransactionRun run, Outcomes.Producer producer, Outcome next)
       throws IOException {
-    Optional<AbortedTxn> abort = abortOf(run, Long.MAX_VALUE);
+    Optional<OffsetRange> abort = abortOf(run, Long.MAX_VALUE);
     if (abort.isPresent()) {
-      long at = abort.get().lastOffset();
+      long at = abort.get().last();
       if (at >= run.nextOffset || (run.holes.isEmpty() && next == Outcome.ABORTED)) {
         return next;
       }
@@ -158,35 +158,11 @@ final class LostMarkers {
   }
 
   /** The entry that covers the run's last batch, if its ABORT lies below an offset. */
-  private Optional<AbortedTxn> abortOf(TransactionRun run, long belowOffset) {
-    return nextAbort(run, belowOffset).filter(entry -> entry.firstOffset() <= run.lastOffset);
-  }
-
-  private Optional<AbortedTxn> nextAbort(TransactionRun run, long belowOffset) {
-    List<AbortedTxn> entries = given.aborted();
-    for (int i = firstAbortAbove(run.lastOffset);
-        i < entries.size() && entries.get(i).lastOffset() < belowOffset;
-        i++) {
-      if (entries.get(i).producerId() == run.producerId) {
-        return Optional.of(entries.get(i));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private int firstAbortAbove(long offset) {
-    List<AbortedTxn> entries = given.aborted();
-    int low = 0;
-    int high = entries.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (entries.get(middle).lastOffset() <= offset) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+  private Optional<OffsetRange> abortOf(TransactionRun run, long belowOffset) {
+    return given
+        .aborts()
+        .next(run.producerId, run.lastOffset)
+        .filter(entry -> entry.first() <= run.lastOffset && entry.last() < belowOffset);
   }
 
   private boolean goesOn(TransactionRun run, Outcomes.Producer producer) {
@@ -215,8 +191,10 @@ final class LostMarkers {
   private boolean hasEnded(TransactionRun run) {
     return run.hasEnded
         || (run.hasNext() && run.nextEpoch - run.epoch > (run.nextMarker == null ? 0 : 1))
-        || nextAbort(run, Long.MAX_VALUE)
-            .filter(later -> later.firstOffset() <= run.nextOffset)
+        || given
+            .aborts()
+            .next(run.producerId, run.lastOffset)
+            .filter(later -> later.first() <= run.nextOffset)
             .isPresent();
   }
 
@@ -288,16 +266,11 @@ final class LostMarkers {
 
   private OptionalLong freeOffset(long first, long last) {
     for (long offset = first; offset <= last; offset++) {
-      if (!isAbortIndexedAt(offset) && !restored.containsKey(offset)) {
+      if (!given.aborts().hasMarkerAt(offset) && !restored.containsKey(offset)) {
         return OptionalLong.of(offset);
       }
     }
     return OptionalLong.empty();
-  }
-
-  private boolean isAbortIndexedAt(long offset) {
-    int entry = firstAbortAbove(offset - 1);
-    return entry < given.aborted().size() && given.aborted().get(entry).lastOffset() == offset;
   }
 
   private Outcome restore(
@@ -313,7 +286,8 @@ final class LostMarkers {
         offset.getAsLong(),
         new RestoredMarker(
             offset.getAsLong(),
-            isAbortIndexedAt(offset.getAsLong()) || (run.absentOffsets == 1 && hasEnded(run)),
+            given.aborts().hasMarkerAt(offset.getAsLong())
+                || (run.absentOffsets == 1 && hasEnded(run)),
             run.producerId,
             (short) (run.epoch + (isBumped ? 1 : 0)),
             producer.coordinatorEpoch,

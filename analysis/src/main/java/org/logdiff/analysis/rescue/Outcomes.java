@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.OffsetRange;
@@ -21,18 +22,20 @@ import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * How each transaction of a log has ended, by its markers. Where a marker may have been lost,
- * {@link LostMarkers} decides. Keeps 16 bytes for each aborted transaction, and an entry for each
- * transactional producer.
+ * {@link LostMarkers} decides.
  */
 final class Outcomes {
+  /** Of producers between their transactions, those that wrote last. The others prove less. */
+  private static final int REMEMBERED_PRODUCERS = 100_000;
+
   private final GivenReplica given;
   private final LostMarkers lost;
   private final InheritedTransactions inherited;
   private final RecordCursor records = new RecordCursor();
-  private final Map<Long, Producer> producers = new HashMap<>();
+  private final Map<Long, Producer> producers = new LinkedHashMap<>(16, 0.75f, true);
   private final Set<Producer> active = new LinkedHashSet<>();
-  private final Map<Long, OffsetRanges> aborted = new HashMap<>();
-  private final Map<Long, OffsetRanges> unknown = new HashMap<>();
+  private final ProducerRanges aborted = new ProducerRanges();
+  private final ProducerRanges unknown = new ProducerRanges();
   private final Map<Long, Long> openFrom = new HashMap<>();
   private final List<UnendedTransaction> unended = new ArrayList<>();
   private int nextSnapshot;
@@ -89,19 +92,14 @@ final class Outcomes {
     if (!batch.isTransactional()) {
       return Outcome.COMMITTED;
     }
-    if (has(aborted, batch)) {
+    if (aborted.has(batch.producerId(), batch.baseOffset())) {
       return Outcome.ABORTED;
     }
-    if (has(unknown, batch)) {
+    if (unknown.has(batch.producerId(), batch.baseOffset())) {
       return Outcome.UNKNOWN;
     }
     Long open = openFrom.get(batch.producerId());
     return open != null && open <= batch.baseOffset() ? Outcome.OPEN : Outcome.COMMITTED;
-  }
-
-  private static boolean has(Map<Long, OffsetRanges> byProducer, RecordBatchHeader batch) {
-    OffsetRanges ranges = byProducer.get(batch.producerId());
-    return ranges != null && ranges.intersects(batch.baseOffset(), batch.baseOffset());
   }
 
   boolean hasTransactions() {
@@ -209,6 +207,12 @@ final class Outcomes {
       settle(producer, outcome);
     }
     producer.coordinatorEpoch = marker.get().coordinatorEpoch().orElse(0);
+    Iterator<Producer> oldestFirst = producers.values().iterator();
+    while (producers.size() - active.size() > REMEMBERED_PRODUCERS) {
+      if (!active.contains(oldestFirst.next())) {
+        oldestFirst.remove();
+      }
+    }
   }
 
   private void data(RecordBatchHeader header) {
@@ -269,9 +273,9 @@ final class Outcomes {
   private void note(TransactionRun run, Outcome outcome) {
     switch (outcome) {
       case COMMITTED -> {}
-      case ABORTED -> add(aborted, run);
+      case ABORTED -> aborted.add(run.producerId, run.firstOffset, run.lastOffset);
       case UNKNOWN -> {
-        add(unknown, run);
+        unknown.add(run.producerId, run.firstOffset, run.lastOffset);
         unended.add(unended(run, outcome, lost.doubtAbout(run)));
       }
       case OPEN -> {
@@ -287,11 +291,5 @@ final class Outcomes {
 
   private static UnendedTransaction unended(TransactionRun run, Outcome outcome, String why) {
     return new UnendedTransaction(run.producerId, run.firstOffset, run.lastOffset, outcome, why);
-  }
-
-  private static void add(Map<Long, OffsetRanges> byProducer, TransactionRun run) {
-    byProducer
-        .computeIfAbsent(run.producerId, id -> OffsetRanges.firstOf(Integer.MAX_VALUE))
-        .add(run.firstOffset, run.lastOffset);
   }
 }

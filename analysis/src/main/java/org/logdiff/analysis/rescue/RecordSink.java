@@ -14,5 +14,7 @@ public interface RecordSink {
   String take(RecordBatchHeader batch, RecordCursor record);
 
   /** False once nobody reads on. */
-  boolean wantsMore();
+  default boolean wantsMore() {
+    return true;
+  }
 }

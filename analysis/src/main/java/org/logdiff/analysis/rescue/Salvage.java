@@ -3,7 +3,6 @@ package org.logdiff.analysis.rescue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.logdiff.analysis.plan.words.RescueWords;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.ReplacementStart;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
@@ -28,6 +28,7 @@ import org.logdiff.format.TopicPartition;
 public final class Salvage {
   private static final String METADATA_TOPIC = "__cluster_metadata";
   private static final int NAMED_TRANSACTIONS = 10;
+  private static final int NAMED_HOLES = 3;
 
   private final SalvageRequest request;
   private final GivenReplica given;
@@ -36,7 +37,12 @@ public final class Salvage {
   private final Destination destination;
   private final List<NotExamined> notes;
   private final Map<String, String> unused = new LinkedHashMap<>();
-  private final Map<OtherReplica, String> differences = new HashMap<>();
+  private final Map<OtherReplica, String> differences = new LinkedHashMap<>();
+
+  /** The others, without those that have missed a tombstone or a marker. */
+  private final List<OtherReplica> witnesses;
+
+  private DonorComparison comparison = DonorComparison.NOT_MADE;
 
   private Salvage(
       SalvageRequest request,
@@ -47,6 +53,7 @@ public final class Salvage {
     this.given = given;
     this.others = others;
     this.notes = notes;
+    witnesses = new ArrayList<>(others);
     partition = given.partition().orElseThrow();
     destination = Destination.of(given, request.topicId());
   }
@@ -95,7 +102,7 @@ public final class Salvage {
 
   private Optional<SalvageReport> write(
       SalvageOutput output, Progress progress, List<String> failures) throws IOException {
-    Draft draft = filled(draft(List.of()));
+    Draft draft = filled(progress);
     failures.addAll(refusals(draft));
     if (!failures.isEmpty()) {
       return Optional.empty();
@@ -119,14 +126,22 @@ public final class Salvage {
     return new Draft(
         given,
         donors,
-        new LostMarkers(given, others, request.outcomes()),
+        new LostMarkers(given, witnesses, request.outcomes()),
         destination.isNewTopic());
   }
 
   /** With each other replica in turn, as long as something is lost. */
-  private Draft filled(Draft alone) throws IOException {
-    Draft best = alone;
-    for (OtherReplica other : others) {
+  private Draft filled(Progress progress) throws IOException {
+    Draft best = draft(List.of());
+    if (!best.lost.isEmpty() && !others.isEmpty() && given.mayBeCompacted()) {
+      comparison = DonorComparison.of(request, partition, progress);
+      for (OtherReplica other : others) {
+        comparison.objectionTo(other).ifPresent(why -> differences.put(other, why));
+      }
+      differences.forEach((other, why) -> unused.put(other.name(), why));
+      best = witnesses.removeAll(differences.keySet()) ? draft(List.of()) : best;
+    }
+    for (OtherReplica other : witnesses) {
       if (best.lost.isEmpty()) {
         break;
       }
@@ -144,6 +159,11 @@ public final class Salvage {
       }
     }
     return best;
+  }
+
+  /** Whether it is only as right as the one replica that has filled it. */
+  private boolean restsOnDonor(Draft draft) {
+    return draft.isFilled && given.mayBeCompacted() && !comparison.hasWitness();
   }
 
   private String whyNotFilled(OtherReplica other, Draft draft) {
@@ -172,12 +192,8 @@ public final class Salvage {
     List<UnendedTransaction> unknown = unended(draft, Outcome.UNKNOWN);
     for (UnendedTransaction transaction : unknown.stream().limit(NAMED_TRANSACTIONS).toList()) {
       refusals.add(
-          "nothing proves how the transaction at offsets %d-%d (producer %d) has ended: %s"
-              .formatted(
-                  transaction.firstOffset(),
-                  transaction.lastOffset(),
-                  transaction.producerId(),
-                  transaction.why()));
+          "nothing proves how the transaction that begins at offset %d (producer %d) has ended: %s"
+              .formatted(transaction.firstOffset(), transaction.producerId(), transaction.why()));
     }
     if (!unknown.isEmpty()) {
       refusals.add(
@@ -217,6 +233,7 @@ public final class Salvage {
       Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
     draft.doubtAboutGaps.ifPresent(notes::add);
+    noteTrust(draft);
     for (long offset : draft.markers.unusedStatements()) {
       notes.add(
           new NotExamined(
@@ -256,6 +273,32 @@ public final class Salvage {
         errors,
         replacement(draft, start),
         notes);
+  }
+
+  private void noteTrust(Draft draft) {
+    String donors = Words.and(draft.donors.stream().map(OtherReplica::name).toList());
+    List<String> compacted =
+        draft.holes.stream()
+            .filter(hole -> hole.kind() == Hole.Kind.COMPACTED)
+            .map(hole -> hole.firstOffset() + "-" + hole.lastOffset())
+            .toList();
+    if (!compacted.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "offsets " + Words.some(compacted, NAMED_HOLES),
+              "damaged here, and taken for compacted away, as on " + donors,
+              false,
+              true));
+    }
+    if (restsOnDonor(draft)) {
+      notes.add(
+          new NotExamined(
+              null,
+              "whether " + donors + " has missed a tombstone or a marker where this one is damaged",
+              "the new directory would inherit that; only a third replica after --beside can tell",
+              false));
+    }
   }
 
   private static boolean isMadeGood(Hole hole, Map<Long, RestoredMarker> restored) {
@@ -302,7 +345,7 @@ public final class Salvage {
         destination.topicId().isPresent(),
         given.isSetAside(),
         brokers,
-        isForAll ? nodesNotGiven() : Optional.of(List.of()),
+        isForAll || restsOnDonor(draft) ? nodesNotGiven() : Optional.of(List.of()),
         objections,
         !destination.isNewTopic()
             && given.mayBeCompacted()
@@ -332,6 +375,7 @@ public final class Salvage {
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
+    nodes.sort(null);
     given.nodeId().ifPresent(nodes::remove);
     others.forEach(other -> other.given().nodeId().ifPresent(nodes::remove));
     return Optional.of(nodes);

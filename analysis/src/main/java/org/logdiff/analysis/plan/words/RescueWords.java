@@ -114,10 +114,11 @@ public final class RescueWords {
   public static String undecided(long firstOffset, int count, boolean isNewTopic) {
     return ("nothing was written, since a guess could expose aborted records or hide committed"
             + " ones. Add the other brokers with --beside, for their replicas and"
-            + " __transaction_state; or, if you know the outcome, add --outcome %d=commit,"
+            + " __transaction_state; or, if you know the outcome, add --outcome %d=commit%s"
             + " %1$d=abort%s%s")
         .formatted(
             firstOffset,
+            isNewTopic ? " or" : ",",
             isNewTopic ? "" : " or " + firstOffset + "=open",
             count > 1 ? ", and likewise for the other " + (count - 1) : "");
   }
@@ -153,6 +154,10 @@ public final class RescueWords {
                   "Note its settings, then change them while a broker is running.",
                   TOOLS.describeConfig(List.of(topic)),
                   TOOLS.alterConfig(List.of(topic), noRetention(), List.of()))
+              .say(
+                  "If none is running, start none with the old directory. From Kafka 3.9 on,"
+                      + " log.initial.task.delay.ms=3600000 in server.properties gives you an hour"
+                      + " after the last step to do this.")
               .build());
     }
     steps.add(replace());
@@ -304,7 +309,7 @@ public final class RescueWords {
             Command.of("logdiff start " + BrokerFiles.LOG_DIR))
         .say(
             (isNewTopic
-                    ? "Consumer groups lost their offsets with the topic, and begin by"
+                    ? "If the topic was deleted, its consumer groups lost their offsets, and begin by"
                         + " auto.offset.reset. "
                     : "")
                 + (replacement.topic() == Replacement.Topic.DELETED || replacement.expires()

@@ -1,0 +1,85 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/**
+ * Whether the replicas that could fill holes in a compacted log are right themselves. One that has
+ * missed a tombstone or a marker would hand on deleted or aborted records, and the damaged replica
+ * cannot contradict it where it has its holes.
+ */
+final class DonorComparison {
+  private static final Set<FindingKind> LOSSES =
+      EnumSet.of(
+          FindingKind.LOST_TOMBSTONE,
+          FindingKind.LOST_ABORT_MARKER,
+          FindingKind.LOST_COMMIT_MARKER,
+          FindingKind.LOST_END_MARKER,
+          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
+          FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
+          FindingKind.UNEXPLAINED_LOSS);
+  private static final long MEMORY_BYTES = 512 << 20;
+  private static final int LISTED_FINDINGS = 1000;
+
+  static final DonorComparison NOT_MADE = new DonorComparison(List.of());
+
+  private final List<PartitionReport> reports;
+
+  private DonorComparison(List<PartitionReport> reports) {
+    this.reports = reports;
+  }
+
+  static DonorComparison of(SalvageRequest request, TopicPartition partition, Progress progress) {
+    List<List<Path>> all = new ArrayList<>(request.beside());
+    all.add(0, request.directories());
+    return new DonorComparison(
+        Comparison.run(
+                new ComparisonRequest(
+                        all,
+                        List.of(partition.toString()),
+                        List.of(),
+                        1,
+                        MEMORY_BYTES,
+                        LISTED_FINDINGS)
+                    .with(request.config(), false),
+                progress)
+            .partitions());
+  }
+
+  /** Whether each donor was held against another one. */
+  boolean hasWitness() {
+    return reports.stream().anyMatch(report -> report.replicas().size() > 2);
+  }
+
+  /** Why nothing is to be taken from it; also if it is open which replica has a loss. */
+  Optional<String> objectionTo(OtherReplica donor) throws IOException {
+    for (PartitionReport report : reports) {
+      for (ReplicaSummary replica : report.replicas()) {
+        if (!ReadOnlyFile.isSame(replica.directory(), donor.given().replica().directory())) {
+          continue;
+        }
+        for (Finding finding : report.findings()) {
+          if (LOSSES.contains(finding.kind())
+              && (finding.replica() == null || finding.replica().equals(replica.name()))) {
+            return Optional.of("the comparison of the replicas finds " + finding.kind().id());
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}
