@@ -1,8 +1,10 @@
 package org.logdiff.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,6 +20,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +76,7 @@ class RescueCommandsTest {
           assertEquals(Files.readAllLines(file), lines, file::toString);
           assertEquals(
               console.err().contains("Skipped the transaction") ? 3 : 0, status, console::err);
+          assertFalse(console.err().contains("damaged"), console::err);
         }
       }
     }
@@ -93,6 +102,74 @@ class RescueCommandsTest {
   @Test
   void aReplicaThatMissedATombstoneHasTheDeletedValueAlone() {
     assertEquals("1 ", onlyOn("lost-tombstone", "kafka2", "kafka1"));
+  }
+
+  /** The captures' TRUTH.md name these offsets as written to broker 1 alone. */
+  @Test
+  void aTailThatIsCutOffIsWhatItsReplicaHasAlone() {
+    assertEquals("3 ", onlyOn("diverged-tail", "kafka1", "kafka2"));
+    assertEquals("2 3 ", onlyOn("unclean-election", "kafka1", "kafka2"));
+  }
+
+  @Test
+  void aFormRefusesByOffsetAndWritesTheRestUnchanged() throws IOException {
+    Header[] header = {new RecordHeader("h", bytes("1"))};
+    MemoryRecords batch =
+        MemoryRecords.withRecords(
+            Compression.NONE,
+            new SimpleRecord(1, bytes("k"), bytes("plain")),
+            new SimpleRecord(1, bytes("k"), bytes("two\nlines")),
+            new SimpleRecord(1, bytes("k"), new byte[] {(byte) 0xff}),
+            new SimpleRecord(1, bytes("k"), bytes("<null>")),
+            new SimpleRecord(1, bytes("k"), bytes("headed"), header),
+            new SimpleRecord(1, bytes("k"), (byte[]) null),
+            new SimpleRecord(1, bytes("k"), bytes("")),
+            new SimpleRecord(1, bytes("a<|>b"), bytes("v")));
+    Path segment = Files.createDirectory(temporary.resolve("lone")).resolve("saved.log");
+    Files.write(segment, Utils.toArray(batch.buffer()));
+
+    assertEquals(
+        "<null><|>k<|>plain\nh<:>1<|>k<|>headed\n<null><|>k<|><null>\n<null><|>k<|>\n",
+        refusing(segment, "console-producer", 1, 2, 3, 7));
+    assertEquals(
+        "k<|>plain<end>\nk<|>two\nlines<end>\nk<|>\u00ff<end>\nk<|><null><end>\nk<|><end>\n",
+        refusing(segment, "kcat", 4, 6, 7));
+    assertEquals(8, refusing(segment, "json").lines().count());
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+
+  /** What is written, a character for each byte. */
+  private String refusing(Path segment, String form, Integer... offsets) throws IOException {
+    Path out = temporary.resolve(form);
+    TestConsole console = TestConsole.pipe();
+    assertEquals(
+        offsets.length == 0 ? 0 : 1,
+        Program.run(
+            console.console, "export", segment.toString(), "--as", form, "--out", out.toString()),
+        console::err);
+    assertEquals(
+        List.of(offsets),
+        Pattern.compile("Refused offset (\\d+): ")
+            .matcher(console.out())
+            .results()
+            .map(found -> Integer.valueOf(found.group(1)))
+            .toList(),
+        console::out);
+    return Files.readString(out, ISO_8859_1);
+  }
+
+  @Test
+  void aStrayDirectoryIsExportedByItsPathAndNamedBesideItsSuccessor() {
+    String stray = "misplaced-0.08c9be0ca1224be3bfb0c8916d16b3e6-stray";
+    TestConsole console = TestConsole.pipe();
+    assertEquals(0, Program.run(console.console, "export", "samples/usage/kafka1/" + stray));
+    assertEquals(20, console.out().lines().count());
+    TestConsole ofLogDir = TestConsole.pipe();
+    Program.run(ofLogDir.console, "export", "samples/usage/kafka1", "-p", "misplaced-0");
+    assertTrue(ofLogDir.err().contains(stray), ofLogDir::err);
   }
 
   private static String onlyOn(String name, String broker, String other) {

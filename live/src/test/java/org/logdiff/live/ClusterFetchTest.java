@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -31,7 +33,11 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.rescue.Export;
+import org.logdiff.analysis.rescue.ExportReport;
+import org.logdiff.analysis.rescue.ExportRequest;
 import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -316,6 +322,50 @@ class ClusterFetchTest {
     assertEquals(List.of(), fetched.failures());
     assertTrue(blamed(onDisks).containsAll(blamed(fetched)), () -> "blamed: " + blamed(fetched));
     assertEquals(onDisks.verdict() == Verdict.CONSISTENT, fetched.verdict() == Verdict.CONSISTENT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "healthy-transactions-tv0",
+        "lost-abort-marker-tv2-killed",
+        "stuck-lso-tv2-killed"
+      })
+  void aWholeCopyIsExportedAsConsumersGotIt(String name) throws IOException {
+    Sample sample = Samples.named(name);
+    List<List<Path>> logDirs = sample.brokers().stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    firstRead();
+    for (int node = 1; node <= 3; node++) {
+      List<String> offsets = new ArrayList<>();
+      ExportRequest request =
+          new ExportRequest(
+              fetch.addedTo(request(List.of())).directories().get(node - 1),
+              Optional.of("foo-0"),
+              IsolationLevel.READ_COMMITTED,
+              false,
+              0,
+              Long.MAX_VALUE,
+              Long.MIN_VALUE,
+              Long.MAX_VALUE,
+              List.of(),
+              false,
+              List.of());
+      try (Export export = Export.open(request, Progress.NONE, new ArrayList<>()).orElseThrow()) {
+        ExportReport report =
+            export.run(
+                (batch, record) -> {
+                  offsets.add(Long.toString(record.offset()));
+                  return null;
+                });
+        assertFalse(report.hasLoss() || report.toString().contains("damaged"), report::toString);
+      }
+      assertEquals(
+          Files.readAllLines(sample.consumed("kafka" + node, "read_committed")).stream()
+              .map(line -> line.split("\t", 2)[0])
+              .toList(),
+          offsets);
+    }
   }
 
   /** The nodes with an error. */
