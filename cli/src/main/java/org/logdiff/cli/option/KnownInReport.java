@@ -115,7 +115,8 @@ public final class KnownInReport {
         partition.replica(),
         unknown,
         partition.findingsNotListed(),
-        notes);
+        notes,
+        partition.placement());
   }
 
   private List<Finding> unknown(List<Finding> findings) {
