@@ -19,7 +19,7 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.start.StartReport;
 import org.logdiff.cli.fleet.FleetSummary;
-import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.text.NotExaminedLines;
 import org.logdiff.cli.text.Phrases;
 import org.logdiff.cli.text.Times;
 
@@ -82,7 +82,7 @@ public record RunSummary(
         "start",
         switch (report.answer()) {
           case SAFE ->
-              KnownInReport.hasLeftOut(report.notExamined()) ? "no new errors" : "safe to start";
+              NotExaminedLines.countKnown(report.notExamined()) ? "no new errors" : "safe to start";
           case NOT_SAFE -> "not safe to start";
           case UNDETERMINED -> "undetermined";
         },

@@ -15,11 +15,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.start.StartReport;
+import org.logdiff.cli.text.NotExaminedLines;
 
 /** Takes known findings out of the report of {@code check} or {@code start}. */
 public final class KnownInReport {
-  private static final String LEFT_OUT = "left out by --known";
-
   private final Set<String> known;
   private long leftOut;
 
@@ -83,17 +82,16 @@ public final class KnownInReport {
         report.assessments().stream().map(each -> each.with(own -> own.without(hidden))).toList());
   }
 
-  /** Whether a report with these notes lacks findings, so that its verdict must not say "safe". */
-  public static boolean hasLeftOut(List<NotExamined> notes) {
-    return notes.stream().anyMatch(note -> note.why().equals(LEFT_OUT));
-  }
-
   private List<NotExamined> withCount(List<NotExamined> notes) {
     List<NotExamined> all = new ArrayList<>(notes);
     if (leftOut > 0) {
       all.add(
           new NotExamined(
-              null, leftOut + (leftOut == 1 ? " finding" : " findings"), LEFT_OUT, false, true));
+              null,
+              leftOut + (leftOut == 1 ? " finding" : " findings"),
+              NotExaminedLines.KNOWN,
+              false,
+              true));
     }
     return all;
   }

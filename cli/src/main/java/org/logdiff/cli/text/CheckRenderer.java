@@ -18,7 +18,6 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
-import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.text.Summary.Paragraph;
 
 /** A check for people: one screen; or that, a line for each replica that is OK, and the proof. */
@@ -75,7 +74,7 @@ public final class CheckRenderer {
                 ? tally
                 : (isOpen
                         ? "undetermined"
-                        : KnownInReport.hasLeftOut(report.notExamined())
+                        : NotExaminedLines.countKnown(report.notExamined())
                             ? "no new errors"
                             : "no errors")
                     + (tally.isEmpty() ? "" : ", " + tally))

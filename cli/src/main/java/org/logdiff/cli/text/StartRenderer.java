@@ -22,7 +22,6 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.KeyDisclosure;
-import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.text.Summary.Paragraph;
 
 /** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
@@ -113,7 +112,7 @@ public final class StartRenderer {
       verdict =
           (isOpen
                   ? "undetermined"
-                  : KnownInReport.hasLeftOut(report.notExamined())
+                  : NotExaminedLines.countKnown(report.notExamined())
                       ? "no new errors"
                       : "safe to start")
               + tally
