@@ -23,6 +23,7 @@ final class KraftNode {
   private final int controllerPort = freePort();
   private final Map<String, String> settings = new TreeMap<>();
   private String classPath;
+  private Path classArchives;
   private int compilerTier = 1;
   private long recoveryWaitMs;
   private Process process;
@@ -114,7 +115,30 @@ final class KraftNode {
 
   void start() throws IOException {
     recoveryWaitMs = 0;
-    process = java(List.of("kafka.Kafka", settingsFile()));
+    List<String> words = new ArrayList<>(List.of("kafka.Kafka", settingsFile()));
+    if (classArchives != null) {
+      words.add(
+          0,
+          Files.exists(classArchive())
+              ? "-XX:SharedArchiveFile=" + classArchive()
+              : "-XX:ArchiveClassesAtExit=" + ownClassArchive());
+    }
+    process = java(words);
+  }
+
+  /** Much of a start is the loading of classes, so nodes that are alike share the first one's. */
+  KraftNode sharingClassesIn(Path folder) {
+    classArchives = folder;
+    return this;
+  }
+
+  private Path classArchive() {
+    return classArchives.resolve(
+        "%s-%x.jsa".formatted(settings.get("process.roles"), classPath.hashCode()));
+  }
+
+  private Path ownClassArchive() {
+    return logDir.resolveSibling(logDir.getFileName() + ".jsa");
   }
 
   /**
@@ -147,6 +171,9 @@ final class KraftNode {
       if (!process.waitFor(WAIT_MS, TimeUnit.MILLISECONDS)) {
         kill();
         throw new IOException(logDir + ": the node does not stop");
+      }
+      if (Files.exists(ownClassArchive()) && !Files.exists(classArchive())) {
+        Files.move(ownClassArchive(), classArchive());
       }
     }
   }

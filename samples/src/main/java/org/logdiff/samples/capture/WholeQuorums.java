@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.Uuid;
  * before a start stays in {@code DIRECTORY/RELEASE/states}; some are kept in {@code
  * samples/quorums}.
  *
- * <pre>WholeQuorums EMPTY_DIRECTORY [RELEASE/SCENARIO...]</pre>
+ * <pre>WholeQuorums EMPTY_DIRECTORY [RELEASE[/SCENARIO]...]</pre>
  */
 public final class WholeQuorums {
   private static final String CLUSTER = "Zk3dX0pTQ1aYwq5Rr7m9Ag";
@@ -69,29 +70,42 @@ public final class WholeQuorums {
                 "single", WholeQuorums::singleNode,
                 "three", WholeQuorums::threeVoters,
                 "times", WholeQuorums::recoveryTimes));
-    List<String> asked = Arrays.asList(arguments).subList(1, arguments.length);
     List<String> wrong = new ArrayList<>();
-    for (String release : List.of("4.4", "3.9")) {
-      for (Map.Entry<String, Scenario> scenario : scenarios.entrySet()) {
-        String name = release + "/" + scenario.getKey();
-        if (asked.isEmpty() || asked.contains(name)) {
-          System.out.println(name);
-          Path work = Files.createDirectories(Path.of(arguments[0], name)).toAbsolutePath();
-          WholeQuorums quorums = new WholeQuorums(work, release, wrong);
-          try {
-            scenario.getValue().run(quorums);
-          } catch (IllegalStateException | ExecutionException e) {
-            System.out.println("  " + e.getMessage());
-            wrong.add(name + ": " + e.getMessage());
-          } finally {
-            quorums.close();
-          }
-        }
+    for (String name :
+        selected(scenarios.keySet(), List.of(arguments).subList(1, arguments.length))) {
+      System.out.println(name);
+      String[] parts = name.split("/", -1);
+      Path work = Files.createDirectories(Path.of(arguments[0], name)).toAbsolutePath();
+      WholeQuorums quorums = new WholeQuorums(work, parts[0], wrong);
+      try {
+        scenarios.get(parts[1]).run(quorums);
+      } catch (IllegalStateException | ExecutionException | IOException e) {
+        System.out.println("  " + e.getMessage());
+        wrong.add(name + ": " + e.getMessage());
+      } finally {
+        quorums.close();
       }
     }
     if (!wrong.isEmpty()) {
       throw new IllegalStateException("not as expected: " + wrong);
     }
+    System.out.println("All went as expected.");
+  }
+
+  /** As {@code RELEASE/SCENARIO}, in the order in which they were asked for. */
+  private static List<String> selected(Set<String> scenarios, List<String> asked) {
+    List<String> all =
+        Stream.of("4.4", "3.9")
+            .flatMap(release -> scenarios.stream().map(name -> release + "/" + name))
+            .toList();
+    List<String> selected = new ArrayList<>(asked.isEmpty() ? all : List.of());
+    for (String word : asked) {
+      if (!selected.addAll(
+          all.stream().filter(name -> (name + "/").startsWith(word + "/")).toList())) {
+        throw new IllegalArgumentException(word + " is neither a release nor one of " + all);
+      }
+    }
+    return selected.stream().distinct().toList();
   }
 
   /** The jars that the release's oracle has resolved, and this program's for logging. */
@@ -375,7 +389,7 @@ public final class WholeQuorums {
   }
 
   private KraftNode node(int id, String roles) throws IOException {
-    return new KraftNode(id, roles, work, classPath(release));
+    return new KraftNode(id, roles, work, classPath(release)).sharingClassesIn(work.getParent());
   }
 
   /** The records are written after a restart, so that their leader epoch is above a new topic's. */
