@@ -62,6 +62,15 @@ public final class Seeds {
     for (int i = 0; i < Slim.FILES.size(); i++) {
       seeds.add(Slim.class, i, joined(i, slim.get(Slim.FILES.get(i))));
     }
+    seeds.originals(Nodes.class, Nodes.of(samples));
+    seeds.originals(Fetched.class, Fetched.of(samples));
+  }
+
+  private void originals(Class<?> target, Replacements files) throws IOException {
+    List<byte[]> originals = files.originals();
+    for (int i = 0; i < originals.size(); i++) {
+      add(target, i, joined(i, originals.get(i)));
+    }
   }
 
   private void file(Path file) throws IOException {
