@@ -3,6 +3,8 @@ package org.logdiff.analysis.replica;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -18,11 +20,15 @@ final class FileInventory {
 
   private FileInventory() {}
 
+  /**
+   * @param isLegacy whether the log ends in a message format that has no producers and no epochs
+   */
   static Inventory of(
       ReplicaSource source,
       List<SegmentFiles> segments,
       boolean hasSnapshots,
-      LeaderEpochs epochs) {
+      LeaderEpochs epochs,
+      boolean isLegacy) {
     LogDir logDir = source.logDir();
     // Only the active segment may lack its indexes, which are made when first used.
     boolean hasIndexes =
@@ -32,7 +38,9 @@ final class FileInventory {
                 .allMatch(files -> files.offsetIndex().isPresent());
     boolean isEmpty = segments.stream().allMatch(files -> files.log().sizeBytes() == 0);
     boolean mayHaveNoSnapshot =
-        isEmpty || (hasIndexes && segments.size() == 1 && !logDir.stoppedCleanly().orElse(false));
+        isEmpty
+            || isLegacy
+            || (hasIndexes && segments.size() == 1 && !logDir.stoppedCleanly().orElse(false));
     Inventory inventory =
         Inventory.NOTHING_KNOWN
             .with(EvidenceKind.SEGMENT_BORDERS, Availability.PRESENT)
@@ -41,9 +49,9 @@ final class FileInventory {
             .with(
                 EvidenceKind.TRANSACTION_INDEXES,
                 segments.stream().anyMatch(files -> files.transactionIndex().isPresent()),
-                hasIndexes || isEmpty)
+                hasIndexes || isEmpty || isLegacy)
             .with(EvidenceKind.PRODUCER_SNAPSHOTS, hasSnapshots, mayHaveNoSnapshot)
-            .with(EvidenceKind.LEADER_EPOCHS, !epochs.entries().isEmpty(), isEmpty)
+            .with(EvidenceKind.LEADER_EPOCHS, !epochs.entries().isEmpty(), isEmpty || isLegacy)
             .with(
                 EvidenceKind.CLEAN_SHUTDOWN_MARKER,
                 logDir.stoppedCleanly().orElse(false),
@@ -69,6 +77,26 @@ final class FileInventory {
     }
     DirectoryEntry file = writtenMs < 0 ? null : ReadOnlyFile.describe(written.log().path());
     return file != null && Math.abs(file.lastModifiedMs() - writtenMs) < SAME_TIME_MS;
+  }
+
+  /**
+   * Whether the last batch has a message format from before Kafka 0.11. An earlier segment is read
+   * to its end only if it begins with one.
+   *
+   * @param last of the active segment
+   */
+  static boolean endsInLegacyFormat(List<Segment> segments, LogEnd.Last last) throws IOException {
+    int written = segments.size() - 1;
+    if (segments.get(written).sizeBytes() > 0) {
+      return last.isLegacy();
+    }
+    while (written > 0 && segments.get(written).sizeBytes() == 0) {
+      written--;
+    }
+    Segment segment = segments.get(written);
+    SegmentCursor first = SegmentCursor.ofHeaders();
+    first.open(segment.log(), segment.baseOffset());
+    return first.next() == SpanKind.BATCH && first.isLegacy() && LogEnd.lastOf(segment).isLegacy();
   }
 
   private static Availability entry(Optional<OffsetCheckpoint> checkpoint, ReplicaSource source) {

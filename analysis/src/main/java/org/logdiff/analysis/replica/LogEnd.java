@@ -19,8 +19,9 @@ public final class LogEnd {
   /**
    * @param offset after the last batch
    * @param timestampMs of the last batch; -1 without one
+   * @param isLegacy whether that batch has a message format from before Kafka 0.11
    */
-  record Last(long offset, long timestampMs) {}
+  record Last(long offset, long timestampMs, boolean isLegacy) {}
 
   static Last lastOf(Segment segment) throws IOException {
     return last(segment.log(), segment.baseOffset(), segment.index());
@@ -53,21 +54,26 @@ public final class LogEnd {
     if (from > 0) {
       cursor.open(log, baseOffset, from, log.sizeBytes(), baseOffset);
       if (cursor.next() == SpanKind.BATCH) {
-        return drain(cursor, cursor.nextOffset(), cursor.maxTimestamp());
+        return drain(
+            cursor, new Last(cursor.nextOffset(), cursor.maxTimestamp(), cursor.isLegacy()));
       }
     }
     cursor.open(log, baseOffset);
-    return drain(cursor, baseOffset, -1);
+    return drain(cursor, new Last(baseOffset, -1, false));
   }
 
-  private static Last drain(SegmentCursor cursor, long end, long timestampMs) throws IOException {
-    long last = end;
-    long lastMs = timestampMs;
+  private static Last drain(SegmentCursor cursor, Last before) throws IOException {
+    long last = before.offset();
+    long lastMs = before.timestampMs();
+    boolean isLegacy = before.isLegacy();
     for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
       last = Math.max(last, cursor.expectedOffset());
-      lastMs = kind == SpanKind.BATCH ? cursor.maxTimestamp() : lastMs;
+      if (kind == SpanKind.BATCH) {
+        lastMs = cursor.maxTimestamp();
+        isLegacy = cursor.isLegacy();
+      }
     }
-    return new Last(last, lastMs);
+    return new Last(last, lastMs, isLegacy);
   }
 
   private static long lastIndexedPosition(ReadOnlyFile log, Optional<OffsetIndexLookup> index)

@@ -187,7 +187,12 @@ public final class ReplicaOpener {
     }
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
     Inventory inventory =
-        FileInventory.of(source, atStart.segments(), !snapshots.isEmpty(), epochs)
+        FileInventory.of(
+                source,
+                atStart.segments(),
+                !snapshots.isEmpty(),
+                epochs,
+                FileInventory.endsInLegacyFormat(segments, last))
             .with(EvidenceKind.FILE_TIMES, FileInventory.hasFileTimes(segments, last), false)
             .with(
                 EvidenceKind.REMOTE_SEGMENTS,

@@ -127,7 +127,6 @@ class ReplicaViewTruthTest {
     ReplicaTransactions listed =
         ReplicaTransactions.of(
             replica, TransactionFilter.ALL, Integer.MAX_VALUE, bytes -> {}, notes);
-    notes.removeIf(note -> note.what().equals("producer snapshots")); // Kafka has them from 0.11 on
     assertEquals(List.of(), notes);
     assertEquals(0, listed.notListed());
     boolean isCommitted = isolation == IsolationLevel.READ_COMMITTED;

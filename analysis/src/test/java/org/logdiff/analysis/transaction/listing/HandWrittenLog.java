@@ -158,6 +158,8 @@ final class HandWrittenLog {
     }
     Path partition = Files.createDirectories(directory.resolve("foo-0"));
     Files.write(partition.resolve("%020d.log".formatted(0)), bytes);
+    // With its index, one segment of a running broker is known to have no producer snapshot yet.
+    Files.write(partition.resolve("%020d.index".formatted(0)), new byte[0]);
     ByteArrayOutputStream entries = new ByteArrayOutputStream();
     index.forEach(entry -> entries.writeBytes(entry.array()));
     Files.write(partition.resolve("%020d.txnindex".formatted(0)), entries.toByteArray());
@@ -169,11 +171,8 @@ final class HandWrittenLog {
             TopicPartition.parse("foo-0").orElseThrow());
     List<String> failures = new ArrayList<>();
     try (Replica replica = ReplicaOpener.open(source, notes, failures).orElseThrow()) {
-      ReplicaTransactions listed =
-          ReplicaTransactions.of(
-              replica, TransactionFilter.ALL, Integer.MAX_VALUE, read -> {}, notes);
-      notes.removeIf(note -> note.what().equals("producer snapshots")); // none is written here
-      return listed;
+      return ReplicaTransactions.of(
+          replica, TransactionFilter.ALL, Integer.MAX_VALUE, read -> {}, notes);
     }
   }
 }
