@@ -15,7 +15,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** Opens the segments of a partition directory, with what the files around each log say of it. */
-final class SegmentOpener {
+public final class SegmentOpener {
   private final PartitionDirectory directory;
   private final List<SegmentFiles> segments;
 
@@ -85,7 +85,7 @@ final class SegmentOpener {
    * Base offsets of segments of which indexes are left and no log, ascending. A log that a broker
    * is about to delete is not missing.
    */
-  static List<Long> orphanedBaseOffsets(PartitionDirectory directory) {
+  public static List<Long> orphanedBaseOffsets(PartitionDirectory directory) {
     List<Long> leftovers =
         directory.leftoverSegments().stream().map(SegmentFiles::baseOffset).toList();
     return directory.orphanIndexes().stream()

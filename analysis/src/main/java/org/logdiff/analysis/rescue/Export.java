@@ -11,7 +11,9 @@ import java.util.function.BooleanSupplier;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
@@ -314,6 +316,17 @@ public final class Export implements Closeable {
               true));
     }
     pass.walk.doubtAboutGaps().ifPresent(notes::add);
+    if (outcomes != null && isCommitted) {
+      outcomes.missingEvidence().ifPresent(notes::add);
+    }
+    // A broker deletes the segments below the log start, but not a part of one.
+    if (written > 0 && given.replica().segmentOf(firstWritten) == 0) {
+      UnknownEvidence.note(
+              given.replica(),
+              "records that were deleted with kafka-delete-records.sh may be included",
+              EvidenceKind.LOG_START_CHECKPOINT)
+          .ifPresent(notes::add);
+    }
     Map<String, List<OffsetRange>> refusals = new LinkedHashMap<>();
     refused.forEach((why, offsets) -> refusals.put(why, offsets.toList()));
     return new ExportReport(

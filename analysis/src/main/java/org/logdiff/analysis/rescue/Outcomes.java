@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.UnknownEvidence;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.format.batch.ControlRecord;
@@ -109,6 +112,16 @@ final class Outcomes {
   /** Those that are open or unknown, by first offset. */
   List<UnendedTransaction> unended() {
     return unended;
+  }
+
+  /** What could tell an outcome that is unknown, and was not copied. */
+  Optional<NotExamined> missingEvidence() {
+    return UnknownEvidence.note(
+            given.replica(),
+            "the broker's own files may tell how the unknown transactions ended",
+            EvidenceKind.TRANSACTION_INDEXES,
+            EvidenceKind.PRODUCER_SNAPSHOTS)
+        .filter(note -> unended.stream().anyMatch(each -> each.outcome() == Outcome.UNKNOWN));
   }
 
   /** Whether an offset lies within one of them. */

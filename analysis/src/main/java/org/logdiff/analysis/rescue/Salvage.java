@@ -234,6 +234,7 @@ public final class Salvage {
       throws IOException {
     draft.doubtAboutGaps.ifPresent(notes::add);
     noteTrust(draft);
+    draft.outcomes.missingEvidence().ifPresent(notes::add);
     for (long offset : draft.markers.unusedStatements()) {
       notes.add(
           new NotExamined(

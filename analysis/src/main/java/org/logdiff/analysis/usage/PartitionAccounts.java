@@ -18,10 +18,12 @@ import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.KafkaUuid;
@@ -215,6 +217,12 @@ final class PartitionAccounts {
       return;
     }
     try (Replica replica = open(place)) {
+      UnknownEvidence.note(
+              replica,
+              "compacted segments may be counted as waiting for the cleaner",
+              EvidenceKind.CLEANER_CHECKPOINT)
+          .filter(note -> !survey.notes().contains(note))
+          .ifPresent(survey.notes()::add);
       compaction.enter(
           replica, survey.profile(), census, survey.progressOf(account.name, log.bytes()));
     }

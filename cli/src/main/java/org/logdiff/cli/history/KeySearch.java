@@ -22,10 +22,12 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * The result of a search for a key.
@@ -131,8 +133,22 @@ public record KeySearch(
     SlimCopies.holding(replica.directory())
         .ifPresent(copy -> gaps.add(replica.broker() + ": " + copy.remark()));
     try {
-      return LogExtent.of(replica.directory(), replica.storedLogStart())
-          .orElse(new LogExtent(0, 0));
+      LogExtent extent =
+          LogExtent.of(replica.directory(), replica.storedLogStart()).orElse(new LogExtent(0, 0));
+      if (extent.isLocal(replica.storedLogStart())) {
+        gaps.add(
+            "%s on %s: offsets below %d are in tiered storage, or their segments were not copied"
+                .formatted(replica.partition(), replica.broker(), extent.startOffset()));
+      }
+      for (long base :
+          PartitionDirectory.list(replica.directory())
+              .map(SegmentOpener::orphanedBaseOffsets)
+              .orElse(List.of())) {
+        gaps.add(
+            "%s on %s: the segment at offset %d is missing; only its indexes are there"
+                .formatted(replica.partition(), replica.broker(), base));
+      }
+      return extent;
     } catch (IOException e) {
       gaps.add(replica.directory() + ": " + OutputFile.reason(e));
       return new LogExtent(0, 0);

@@ -41,10 +41,11 @@ public final class UsageWords {
                 "partition",
                 "partitions")
             + ".";
+    String end = report.assumed().isEmpty() ? "." : ", by assumed settings.";
     if (excess == 0) {
-      return held + (isKnown ? " None is expired or superseded." : " None is expired.");
+      return held + (isKnown ? " None is expired or superseded" : " None is expired") + end;
     }
-    return held + (isKnown ? " " : " At least ") + Figures.bytes(excess) + " could go.";
+    return held + (isKnown ? " " : " At least ") + Figures.bytes(excess) + " could go" + end;
   }
 
   /** As of when all is said. */
