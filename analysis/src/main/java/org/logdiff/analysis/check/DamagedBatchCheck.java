@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
+import org.logdiff.analysis.evidence.MissingSegment;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.scan.TailCase;
@@ -17,7 +18,8 @@ final class DamagedBatchCheck extends DamageCheck {
   @Override
   boolean isOfKind(WalkedSpan span) {
     return !OffsetOrderCheck.isOutOfOrder(span.damage())
-        && !OffsetOverflowCheck.isOverflow(span.damage());
+        && !OffsetOverflowCheck.isOverflow(span.damage())
+        && MissingSegment.behind(context().replica(), span.file(), span.damage()).isEmpty();
   }
 
   @Override

@@ -92,7 +92,7 @@ final class PartitionCheckup {
       ReplicaFindings findings = new ReplicaFindings(context);
       damaged.drafts(context).forEach(findings::add);
       UnreadSpans unread = new UnreadSpans(replica.name());
-      Damages bytes = new Damages();
+      Damages bytes = new Damages(findings);
       List<ReplicaCheck> checks = checks(findings, listing.get());
       checks.add(unread);
       checks.add(bytes);
@@ -175,11 +175,27 @@ final class PartitionCheckup {
 
   /** Counts damaged bytes. */
   private static final class Damages implements ReplicaCheck {
+    private final ReplicaFindings findings;
     private long total;
 
+    Damages(ReplicaFindings findings) {
+      this.findings = findings;
+    }
+
     @Override
-    public void span(WalkedSpan span) {
-      total += span.damage() == null ? 0 : span.length();
+    public void span(WalkedSpan span) throws IOException {
+      if (span.damage() == null) {
+        return;
+      }
+      total += span.length();
+      CheckContext context = findings.context();
+      Optional<MissingSegment> missing =
+          MissingSegment.behind(context.replica(), span.file(), span.damage());
+      if (missing.isPresent()) {
+        findings.add(
+            MissingSegmentFinding.of(
+                context.partition(), context.topicId(), context.replica(), missing.get()));
+      }
     }
   }
 

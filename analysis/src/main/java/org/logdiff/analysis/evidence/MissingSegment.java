@@ -1,6 +1,7 @@
 package org.logdiff.analysis.evidence;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.Damage;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -23,6 +25,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
 public record MissingSegment(OffsetRange offsets, Trace trace) {
   /** What speaks for it. */
   public enum Trace {
+    /** Its indexes are there. */
+    INDEXES,
     /**
      * A producer snapshot lies there without its segment, and the cleaner's checkpoint is that
      * offset.
@@ -50,9 +54,30 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
   public static List<MissingSegment> of(Replica replica) throws IOException {
     List<MissingSegment> missing = new ArrayList<>();
     for (int segment : loneSnapshots(replica).mapToInt(replica::segmentOf).distinct().toArray()) {
-      gapAfter(replica, segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
+      if (replica.segments().get(segment).extent().missingSegment().isEmpty()) {
+        gapAfter(replica, segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
+      }
     }
     return missing;
+  }
+
+  /**
+   * The one that the scan of a log has met: it tells of indexes without their log as of damage
+   * without a length, at the end of the log before them. Empty for all other damage.
+   */
+  public static Optional<MissingSegment> behind(Replica replica, Path log, Damage damage) {
+    if (damage.length() > 0) {
+      return Optional.empty();
+    }
+    return replica.segments().stream()
+        .filter(segment -> segment.log().path().equals(log))
+        .flatMap(segment -> segment.extent().missingSegment().stream().boxed())
+        .findFirst()
+        .map(
+            base ->
+                new OffsetRange(
+                    base, replica.segments().get(replica.segmentOf(base) + 1).baseOffset() - 1))
+        .map(offsets -> new MissingSegment(offsets, Trace.INDEXES));
   }
 
   /**

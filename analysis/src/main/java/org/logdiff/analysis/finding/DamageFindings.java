@@ -1,8 +1,10 @@
 package org.logdiff.analysis.finding;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.evidence.MissingSegment;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.CutShort;
@@ -33,10 +35,15 @@ final class DamageFindings {
     this.tails = tails;
   }
 
-  Finding finding(DamagedStretches.Stretch stretch) {
+  Finding finding(DamagedStretches.Stretch stretch) throws IOException {
     DifferenceScan.DamagedSpan span = stretch.first();
     Replica replica = context.replicas().get(span.replica());
     Damage damage = span.damage();
+    Optional<MissingSegment> missing = MissingSegment.behind(replica, span.file(), damage);
+    if (missing.isPresent()) {
+      return MissingSegmentFinding.of(
+          context.partition(), context.topicId(), replica, missing.get());
+    }
     long position =
         SlimCopies.originalPosition(span.file(), damage.position()).orElse(damage.position());
     Optional<TailCase> tail = tails.caseOf(stretch.source());

@@ -30,6 +30,8 @@ public final class MissingSegmentFinding {
         "the producer snapshot of offset " + offsets.first() + " lies there without its segment";
     String trace =
         switch (missing.trace()) {
+          case INDEXES ->
+              "indexes of the segment at " + offsets.first() + " are there, and no .log";
           case SNAPSHOT_AT_CHECKPOINT ->
               snapshot + ", and the cleaner has come only up to that offset";
           case RECEIVED_AND_NOT_CLEANED ->

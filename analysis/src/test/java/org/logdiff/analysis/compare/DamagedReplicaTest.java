@@ -114,7 +114,7 @@ class DamagedReplicaTest {
   @Test
   void aLogIsGoneAndItsIndexesAreThere() throws IOException {
     Files.delete(directory.resolve(MIDDLE));
-    onlyFinding("damaged-batch");
+    onlyFinding("missing-segment");
     assertTrue(notesLeavingOpen().contains(MIDDLE));
   }
 
