@@ -52,18 +52,22 @@ class CoverageTest {
 
   /** A broker with foo-0 and its small files, except those that match. */
   private Path copy(String broker, String to, String without) throws IOException {
-    Path from = LOST.resolve(broker);
+    return copy(LOST.resolve(broker), folder.resolve(to), without);
+  }
+
+  private static Path copy(Path from, Path parent, String without) throws IOException {
+    Path broker = parent.resolve(from.getFileName());
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String name = from.relativize(file).toString();
         if (name.matches("(foo-0/|__cluster_metadata-0/)?[^/]*") && !name.matches(without)) {
-          Path target = folder.resolve(to).resolve(broker).resolve(name);
+          Path target = broker.resolve(name);
           Files.createDirectories(target.getParent());
           Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
         }
       }
     }
-    return folder.resolve(to).resolve(broker);
+    return broker;
   }
 
   @Test
@@ -221,6 +225,36 @@ class CoverageTest {
   }
 
   @Test
+  void aLogWhoseIndexesRemainIsMissingAndNotDamaged() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(folder);
+    Path broker = sample.broker("kafka2");
+    Files.delete(broker.resolve("foo-0/00000000000000000592.log"));
+
+    for (JsonNode report :
+        List.of(
+            JsonRun.of(sample.directory(), "-p", "foo-0"),
+            JsonRun.of("check", broker, "-p", "foo-0"))) {
+      List<JsonNode> findings = report.findParents("severity");
+      assertEquals(1, findings.size(), findings::toString);
+      assertEquals("missing-segment", findings.get(0).path("id").asText());
+      assertTrue(findings.get(0).path("summary").asText().startsWith("offsets 592 to 672"));
+    }
+    assertRun(3, "foo-0/00000000000000000592.log: missing", run("start", broker));
+    assertRun(3, "the segment at offset 592 is missing", run("key", "x", broker, "-p", "foo-0"));
+  }
+
+  @Test
+  void usageAndExportSayWhichCheckpointsTheyDidWithout() throws IOException {
+    Path whole = copy("kafka1", "whole", "");
+    Path bare = copy("kafka1", "bare", "[^/]*-checkpoint");
+    assertRun(0, "cleaner-offset-checkpoint (kafka1): missing or unusable", run("usage", bare));
+    assertRun(0, "log-start-offset-checkpoint: missing or", run("export", bare, "-p", "foo-0"));
+    assertFalse(run("usage", whole).words().contains("in this copy"));
+    assertFalse(run("export", whole, "-p", "foo-0").words().contains("in this copy"));
+    assertRun(0, ", by assumed settings.", run("usage", copy("kafka1", "zk", "__.*")));
+  }
+
+  @Test
   void onZooKeeperADescriptionTellsWhetherAShortLogCanLead() throws IOException {
     Sample sample = Samples.named("lost-tombstone-magic1-gzip").copyTo(folder);
     Path broker = sample.broker("kafka1");
@@ -231,6 +265,38 @@ class CoverageTest {
     }
     assertEquals("not-safe", startWithIsr(broker, "1,3"));
     assertEquals("safe", startWithIsr(broker, "2,3"));
+  }
+
+  /**
+   * The others' stored high watermarks lag, so the files alone fit a copy that was made earlier.
+   */
+  @Test
+  void aDescriptionTellsAReplicaThatIsDownFromOneThatWasCopiedEarlier() throws IOException {
+    Sample sample = Samples.named("tombstone-gone-before-catch-up");
+    Path cluster = folder.resolve("zk");
+    for (String broker : List.of("kafka1", "kafka2", "kafka3")) {
+      Path copy = copy(sample.broker(broker), cluster, "__.*");
+      Files.writeString(copy.resolve("replication-offset-checkpoint"), "0\n1\nfoo 0 0\n");
+    }
+    Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
+
+    JsonNode alone = JsonRun.of(cluster).at("/partitions/0");
+    JsonNode described = JsonRun.of(cluster, "--config", description).at("/partitions/0");
+
+    assertEquals("[]", alone.path("wrong").toString());
+    assertEquals("[\"kafka2\"]", described.path("wrong").toString());
+    assertEquals("tombstone-gone-before-catch-up", described.at("/findings/0/id").asText());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.9.0.1", "0.10.2.2"})
+  void whatAnOldBrokerDoesNotWriteIsNotMissingFromTheCopy(String release) {
+    Path broker = Samples.named("healthy-message-formats-" + release).broker("kafka1");
+    for (String command : List.of("txns", "check", "clean")) {
+      Run run = run(command, broker, "-p", "magic0-gzip-0", "--verbose");
+      assertEquals(0, run.status(), run.out());
+      assertFalse(run.words().contains("in this copy"), run.out());
+    }
   }
 
   private String startWithIsr(Path broker, String isr) throws IOException {
@@ -262,6 +328,7 @@ class CoverageTest {
     assertRun(0, "tiered storage, local log start offset", run("clean", one));
     assertRun(0, "It is in tiered storage", run("clean", one, "--explain", "0"));
     assertRun(0, "local offsets", run("check", one));
+    assertRun(3, "offsets below 16 are in tiered storage", run("key", "x", one));
     assertRun(0, "local log start", run("shell", one, "-c", "cd foo-0; ls"));
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -73,6 +74,42 @@ class LessEvidenceLawTest {
       broken.add("turns green without a word");
     }
     assertEquals(List.of(), broken, sample.directory() + " " + selection + ", " + omissions);
+  }
+
+  static LongStream everyFourthSeed() {
+    return seeds().filter(seed -> seed % 4 == 0);
+  }
+
+  /** It is made before or after the copies, so its leader and ISR can be any. */
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("everyFourthSeed")
+  void aDescriptionInPlaceOfTheMetadataBlamesNoCorrectReplica(long seed) throws IOException {
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    List<Sample> samples = Samples.all().stream().filter(s -> s.brokers().size() > 1).toList();
+    Sample sample = samples.get(random.nextInt(samples.size())).copyTo(folder.resolve("copy"));
+    List<String> partitions = partitionsOfUsers(sample.brokers().get(0));
+    String partition = partitions.get(random.nextInt(partitions.size()));
+    Answer whole = answer(sample.brokers(), List.of("-p", partition));
+    List<String> nodes =
+        new ArrayList<>(whole.partitions.at("/0/replicas").findValuesAsText("nodeId"));
+    Collections.shuffle(nodes, random);
+    List<String> isr = nodes.subList(0, 1 + random.nextInt(nodes.size()));
+    String description =
+        "Topic: %s\tLeader: %s\tReplicas: %s\tIsr: %s"
+            .formatted(
+                partition.replaceFirst("-(\\d+)$", "\tPartition: $1"),
+                isr.get(0),
+                String.join(",", nodes),
+                String.join(",", isr));
+    Path file = Files.writeString(folder.resolve("topics.txt"), description);
+    for (Path broker : sample.brokers()) {
+      Omissions.remove(broker, "__cluster_metadata-0");
+    }
+
+    Answer less = answer(sample.brokers(), List.of("-p", partition, "--config", file.toString()));
+
+    assertEquals(
+        List.of(), blamed(less.partitions.get(0), whole), sample.directory() + " " + description);
   }
 
   static Stream<Arguments> commandsAndSeeds() {

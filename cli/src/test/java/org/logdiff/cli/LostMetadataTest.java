@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** What is told of nodes whose metadata is lost, on the states that whole nodes were started on. */
@@ -61,6 +63,46 @@ class LostMetadataTest {
     assertEquals(List.of("kafka1", "controller100"), quorum.findValuesAsText("name"));
     assertEquals(List.of("true", "false"), quorum.findValuesAsText("latest"));
     assertEquals(List.of("false", "true"), quorum.findValuesAsText("electable"));
+  }
+
+  @Test
+  void theDefaultScreensTellItToo() {
+    Path state = STATES.resolve("4.4/controller-formatted");
+    String broker = state.resolve("kafka1").toString();
+    String controller = state.resolve("controller100").toString();
+    for (String screen :
+        List.of(screen(broker, controller), screen("start", broker, "--beside", controller))) {
+      assertTrue(screen.contains("The latest metadata log is on kafka1 (epoch"), screen);
+      assertTrue(screen.contains("Can be elected: controller100."), screen);
+    }
+  }
+
+  private static String screen(String... arguments) {
+    TestConsole test = TestConsole.pipe();
+    Program.run(test.console, arguments);
+    return test.out();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4.4/controller-formatted, undetermined", "3.9/sound-static, safe"})
+  void aControllerAloneIsSafeOnlyIfItKnowsABroker(String state, String answer) throws IOException {
+    Path controller = STATES.resolve(state).resolve("controller100");
+    assertEquals(answer, JsonRun.of("start", controller).path("answer").asText());
+  }
+
+  @Test
+  void aVoterThatWasFetchedFromHasNotLostItsMetadataLog() throws IOException {
+    Path state = copy("3.9/sound-static");
+    Path voter = state.resolve("controller100");
+    Files.move(voter.resolve(METADATA), folder.resolve("kept"));
+    assertEquals("not-safe", start(state, "kafka1").path("answer").asText());
+
+    FetchManifest fetched =
+        new FetchManifest(1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), List.of());
+    Files.write(voter.resolve(FetchManifest.FILE_NAME), fetched.toJson());
+    JsonNode started = start(state, "kafka1");
+    assertEquals("safe", started.path("answer").asText());
+    assertTrue(started.path("notExamined").toString().contains("the KRaft quorum"));
   }
 
   @Test

@@ -184,7 +184,7 @@ final class Omissions {
       String files = base + (isWhole ? ".(log|.*index)" : ".log");
       remove(directory, files);
       did("without " + broker.getFileName() + "/" + partition + "/" + files, "missing|behind");
-      ownErrors.addAll(List.of("missing-segment", "damaged-batch", "start-loses-records"));
+      ownErrors.addAll(List.of("missing-segment", "start-loses-records"));
     }
   }
 
@@ -221,7 +221,7 @@ final class Omissions {
   }
 
   /** Returns whether there was any. */
-  private static boolean remove(Path directory, String paths) throws IOException {
+  static boolean remove(Path directory, String paths) throws IOException {
     boolean isAny = false;
     for (Path path : below(directory)) {
       if (directory.relativize(path).toString().matches("(" + paths + ")(/.*)?")) {

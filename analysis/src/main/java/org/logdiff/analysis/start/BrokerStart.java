@@ -16,6 +16,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -27,6 +28,8 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -89,6 +92,9 @@ final class BrokerStart {
       }
     }
     own.unknownEnds().ifPresent(notes::add);
+    for (LoadedLog log : logs) {
+      noteMissingSegments(log);
+    }
     inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
@@ -115,6 +121,28 @@ final class BrokerStart {
             .toList();
     return new StartReport.StartedBroker(
         name, processStarts(), started, logs, all, compared.errorsOf(nodeId()));
+  }
+
+  /**
+   * The broker deletes such indexes and serves the log with its gap. Source: {@code
+   * LogLoader.loadSegmentFiles}, Kafka 4.2.1. A missing end is a short log, and a gap in the
+   * metadata log has a finding of its own.
+   */
+  private void noteMissingSegments(LoadedLog log) throws IOException {
+    if (log.use() != LoadedLog.Use.SERVED || log.partition().equals(PartitionStart.METADATA)) {
+      return;
+    }
+    PartitionDirectory.list(log.directory()).stream()
+        .flatMap(directory -> SegmentOpener.orphanedBaseOffsets(directory).stream())
+        .filter(base -> base < log.logEndOffset())
+        .map(
+            base ->
+                new NotExamined(
+                    name,
+                    log.partition() + "/" + LogFileName.of(LogFileName.Kind.LOG, base),
+                    "missing, though its indexes are there. If the broker lacks it too, it would serve the log without these records: restore the file, or compare the replicas",
+                    base >= log.logStartOffset()))
+        .forEach(notes::add);
   }
 
   private void add(String partition, Finding finding) {
@@ -153,6 +181,14 @@ final class BrokerStart {
       return;
     }
     boolean isMissing = log.isEmpty() || raft.filter(RaftLog::isEmpty).isPresent();
+    if (!isMissing && !own.hasData() && metadata.isSilent() && metadata.isReadToTheEnd()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether it was reformatted",
+              "no broker has ever registered in its metadata log. Unless the cluster is new, its brokers would lose their topics: give their log dirs with --beside",
+              true));
+    }
     Set<Hazard.Cause> unserved = setAsideUnknownTopics();
     if ((isMissing && !quorum.canRefill(name) && !unserved.contains(Hazard.Cause.METADATA_IS_GONE))
         || unserved.contains(Hazard.Cause.TOPIC_NOT_CONFIRMED)) {

@@ -72,8 +72,7 @@ final class HazardWords {
               + hazard.seen()
               + ", which may be all that is left of them"
               + NEVER_HAD;
-      case DELETED_TOPIC ->
-          "the start destroys the last " + hazard.seen() + ", whose topic was deleted";
+      case DELETED_TOPIC -> "the start destroys the last " + hazard.seen();
       case MARKED_FOR_DELETION ->
           "the start destroys " + hazard.seen() + " of a deleted topic or a moved replica";
       case TOPIC_IS_GONE -> setAside(hazard) + ": their topic ids are no longer in the metadata";

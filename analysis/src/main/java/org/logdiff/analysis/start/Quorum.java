@@ -269,7 +269,7 @@ final class Quorum {
     }
     String why =
         isBegunAnew(leader)
-            ? " was reformatted: its metadata log begins after that of %s ends"
+            ? " was reformatted: its metadata log was first written after that of %s was last written"
             : leader.log().isEmpty()
                 ? " has an empty metadata log, or none, and can be elected without %s"
                 : " can be elected, and lacks committed changes that %s has";

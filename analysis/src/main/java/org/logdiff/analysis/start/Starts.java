@@ -164,6 +164,15 @@ public final class Starts {
       return List.of();
     }
     Quorum quorum = cluster.quorum();
+    if (quorum.copies().size() == 1
+        && all.stream().anyMatch(node -> FetchManifest.isIn(node.first()))) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the KRaft quorum",
+              "metadata logs are not fetched; give the controllers' log dirs with --beside",
+              false));
+    }
     if (quorum.hazard().isPresent()
         || all.stream().anyMatch(node -> quorum.hazardOf(node.name()).isPresent())) {
       notes.add(

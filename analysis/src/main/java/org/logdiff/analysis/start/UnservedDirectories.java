@@ -93,25 +93,34 @@ final class UnservedDirectories {
                   cause,
                   logDir,
                   null,
-                  "%s of %s (%d %s)"
+                  "%s of %s (%d %s%s)"
                       .formatted(
                           RecordCount.total(all.stream().map(Unserved::count).toList()),
                           Words.some(List.copyOf(topics), TOPICS_NAMED),
                           all.size(),
-                          all.size() == 1 ? "directory" : "directories"),
+                          all.size() == 1 ? "directory" : "directories",
+                          deletedAt(all)),
                   all.stream().map(each -> describe(each.count())).toList(),
                   null));
         });
     return hazards;
   }
 
+  /** Of the latest deletion, which is the one that may have been a mistake. */
+  private String deletedAt(List<Unserved> all) {
+    SortedSet<Instant> times = new TreeSet<>();
+    all.forEach(each -> deletedAt(each.count()).ifPresent(times::add));
+    return times.isEmpty()
+        ? ""
+        : (times.size() == 1 ? ", deleted at " : ", the last deleted at ") + times.last();
+  }
+
+  private Optional<Instant> deletedAt(RecordCount count) {
+    return count.topicId().flatMap(this::removal).map(at -> Instant.ofEpochMilli(at.timestampMs()));
+  }
+
   private String describe(RecordCount count) {
-    return count
-        + count
-            .topicId()
-            .flatMap(this::removal)
-            .map(at -> "; the topic was deleted at " + Instant.ofEpochMilli(at.timestampMs()))
-            .orElse("");
+    return count + deletedAt(count).map(at -> "; the topic was deleted at " + at).orElse("");
   }
 
   private Optional<RecordPoint> removal(KafkaUuid topicId) {

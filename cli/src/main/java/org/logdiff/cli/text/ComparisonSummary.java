@@ -69,7 +69,7 @@ public final class ComparisonSummary {
     if (keys != null) {
       impacts(keys).ifPresent(paragraphs::add);
     }
-    Stream.of(premises(), known(), lagging())
+    Stream.of(quorum(), premises(), known(), lagging())
         .flatMap(Optional::stream)
         .map(Paragraph::new)
         .forEach(paragraphs::add);
@@ -215,6 +215,14 @@ public final class ComparisonSummary {
                     + (hints.isEmpty() ? "" : " (" + String.join("; ", hints) + ")")
                     + ":",
                 points));
+  }
+
+  /** Where the metadata log was asked for by itself, or something is wrong with it. */
+  private Optional<String> quorum() {
+    return (partitions.size() == 1 ? partitions : unwell)
+        .stream()
+            .flatMap(each -> QuorumLines.inSentences(each.background().quorum()).stream())
+            .findFirst();
   }
 
   /** What the operator has stated, where it made a difference or was contradicted. */

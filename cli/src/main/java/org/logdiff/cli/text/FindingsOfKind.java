@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -45,10 +46,16 @@ final class FindingsOfKind implements Cause {
           ? Urgency.START_DESTROYS_DATA
           : Urgency.OTHER_ERROR;
     }
-    if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT) {
+    if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT || mayLackMetadata()) {
       return Urgency.LEAVES_VERDICT_OPEN;
     }
     return first.severity() == Severity.WARNING ? Urgency.WARNING : Urgency.INFO;
+  }
+
+  private boolean mayLackMetadata() {
+    return findings.stream()
+        .map(placed -> placed.finding().detail().hazard())
+        .anyMatch(hazard -> hazard != null && hazard.cause() == Hazard.Cause.TOPIC_NOT_CONFIRMED);
   }
 
   @Override
@@ -58,6 +65,9 @@ final class FindingsOfKind implements Cause {
     if (first.mayBeOfIncompleteCopy() || first.kind() == FindingKind.MISSING_SEGMENT) {
       return Optional.of(
           "Segments are missing: either the copy is incomplete, or the broker has lost them.");
+    }
+    if (mayLackMetadata()) {
+      return Optional.of("If no controller has its topics, starting " + who + " would lose them.");
     }
     return Optional.ofNullable(
         switch (first.kind()) {

@@ -1,9 +1,13 @@
 package org.logdiff.cli.text;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.MetadataCopy.Joining;
 import org.logdiff.analysis.report.Words;
 
 /** Whose metadata log is the latest, and who can be elected. */
@@ -36,6 +40,45 @@ final class QuorumLines {
   static String inShort(List<MetadataCopy> copies) {
     return named("; latest on ", copies, MetadataCopy::isLatest)
         + named("; can be elected: ", copies, copy -> Boolean.TRUE.equals(copy.canBeElected()));
+  }
+
+  /** For one screen; empty unless there are logs to compare. */
+  static Optional<String> inSentences(List<MetadataCopy> copies) {
+    if (copies.size() < 2) {
+      return Optional.empty();
+    }
+    List<String> sentences = new ArrayList<>();
+    copies.stream()
+        .filter(MetadataCopy::isLatest)
+        .findFirst()
+        .map(
+            latest ->
+                "The latest metadata log is on %s (epoch %d, log end offset %d)."
+                    .formatted(
+                        named("", copies, MetadataCopy::isLatest),
+                        latest.lastEpoch(),
+                        latest.logEndOffset()))
+        .ifPresent(sentences::add);
+    String electable = named("", copies, copy -> Boolean.TRUE.equals(copy.canBeElected()));
+    if (!electable.isEmpty()) {
+      sentences.add("Can be elected: " + electable + ".");
+    } else if (copies.stream().anyMatch(copy -> Boolean.TRUE.equals(copy.isVoter()))) {
+      sentences.add("These voters alone cannot elect a leader.");
+    } else {
+      sentences.add("None of these nodes is a voter.");
+    }
+    Stream.of(
+            named("Would exit on joining: ", copies, copy -> copy.joining() == Joining.FAILS),
+            named("Would hang on joining: ", copies, copy -> copy.joining() == Joining.HANGS),
+            named(
+                "Would truncate on joining: ",
+                copies,
+                copy ->
+                    copy.joining() == Joining.TRUNCATES
+                        || copy.joining() == Joining.MIXES_HISTORIES))
+        .filter(fate -> !fate.isEmpty())
+        .forEach(fate -> sentences.add(fate + "."));
+    return Optional.of(String.join(" ", sentences));
   }
 
   private static String named(String title, List<MetadataCopy> copies, Predicate<MetadataCopy> is) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.Finding;
@@ -58,6 +59,17 @@ public final class StartRenderer {
         page.blank();
       }
       screen.head(summary);
+    }
+    // Among brokers alone, the latest copy matters only if one must be restored.
+    boolean matters =
+        report.quorum().stream().anyMatch(copy -> Boolean.TRUE.equals(copy.isVoter()))
+            || report.assessments().stream().anyMatch(Assessment::isMetadataLog);
+    Optional<String> quorum = QuorumLines.inSentences(report.quorum()).filter(any -> matters);
+    if (quorum.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
+      if (!all.isEmpty()) {
+        page.blank();
+      }
+      page.paragraph(2, quorum.get());
     }
     if (!report.otherErrors().isEmpty() && detail != Detail.QUIET) {
       page.blank();
@@ -119,7 +131,8 @@ public final class StartRenderer {
               + (others == 0
                   ? ""
                   : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
-              + ".";
+              + "."
+              + (isOpen ? causes.consequence() : "");
     }
     List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, false));
     List<String> preferred =
@@ -167,15 +180,14 @@ public final class StartRenderer {
             ? "clean"
             : "unclean";
     List<String> sentences = new ArrayList<>();
-    sentences.add(
-        "Its last shutdown was "
-            + shutdown
-            + "."
-            + (broker.mustNotStart()
-                ? ""
-                : " The simulated start loads "
-                    + Phrases.count(broker.logs().size(), "log", "logs")
-                    + "."));
+    // A controller leaves no clean shutdown marker.
+    if (!broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))) {
+      sentences.add("Its last shutdown was " + shutdown + ".");
+    }
+    if (!broker.mustNotStart()) {
+      sentences.add(
+          "The simulated start loads " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
+    }
     recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
     return sentences;
   }
