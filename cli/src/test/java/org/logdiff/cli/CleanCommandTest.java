@@ -197,7 +197,7 @@ class CleanCommandTest {
     assertTrue(test.err().contains("cannot write " + inAFile + ": "), test::err);
     assertFalse(test.err().contains(BROKER.toString()), test::err);
     String text = test.out().replaceAll("\\s+", " ");
-    assertTrue(text.contains("the cleaner's pass was not replayed"), text);
+    assertTrue(text.contains("the cleaner's pass was not simulated"), text);
   }
 
   @Test
@@ -209,7 +209,7 @@ class CleanCommandTest {
     Files.write(log, bytes);
     assertEquals(2, run(broker));
     String text = test.out().replaceAll("\\s+", " ");
-    assertTrue(text.contains("the cleaner's pass cannot be replayed"), text);
+    assertTrue(text.contains("the cleaner's pass cannot be simulated"), text);
     assertTrue(text.contains("00000000000000000592.log at byte "), text);
   }
 

@@ -227,7 +227,8 @@ class StartCommandTest {
     TestConsole ofWrong = new TestConsole();
     assertEquals(1, Program.run(ofWrong.console, "start", wrong, "--beside", right));
     assertTrue(
-        ofWrong.out().contains("kafka2: would start, but has errors in foo-0"), ofWrong.out());
+        ofWrong.out().contains("kafka2: NOT SAFE TO START as it is: it has errors in foo-0"),
+        ofWrong.out());
     TestConsole ofRight = new TestConsole();
     assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));
     assertTrue(ofRight.out().contains("kafka1: safe to start, but the other"), ofRight.out());

@@ -114,7 +114,7 @@ public final class KeyFindings {
             replica.name()
                 + " missed the tombstone at offset "
                 + tombstone
-                + ": the deleted key reappears (offset "
+                + ", and still has the deleted value (offset "
                 + judgement.offset()
                 + ")")
         .at(tombstone)
@@ -208,7 +208,7 @@ public final class KeyFindings {
                     + replica.name()
                     + " fetched it; the replica will diverge as soon as it returns"
                 : replica.name()
-                    + " missed a tombstone: the deleted key reappears (offset "
+                    + " missed a tombstone, and still has the deleted value (offset "
                     + judgement.offset()
                     + ")")
         .confidence(Confidence.INFERRED)

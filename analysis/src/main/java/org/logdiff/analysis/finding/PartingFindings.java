@@ -104,7 +104,7 @@ public final class PartingFindings {
         builder(
                 kind,
                 parting,
-                "%s has %s (%s) that a later leader lacks; it truncates them when it starts"
+                "%s truncates %s (%s) when it starts, because a later leader lacks them"
                     .formatted(holder.name(), records, offsets))
             .reasoning(steps)
             .effects(

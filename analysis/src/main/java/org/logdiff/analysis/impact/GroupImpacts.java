@@ -59,10 +59,8 @@ final class GroupImpacts {
               NamedText.of(
                   "Group ",
                   name,
-                  " is still a "
-                      + failure.was().inWords()
-                      + " on this replica when the record of a ",
-                  type.inWords() + at + " is loaded");
+                  " is still a " + failure.was().inWords() + " here, so loading fails at its ",
+                  type.inWords() + " record" + at);
           case STILL_IN_USE, NO_MEMBER_EPOCH ->
               NamedText.of(
                   "The tombstone" + at + " deletes a part of " + type.inWords() + " ",

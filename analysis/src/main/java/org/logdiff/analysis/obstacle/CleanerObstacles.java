@@ -140,11 +140,11 @@ public final class CleanerObstacles {
     return new Obstacle(
             Kind.OPEN_TRANSACTION,
             bytes,
-            "The open transaction of producer %d at offset %d blocks %s."
+            "The open transaction of producer id %d at offset %d blocks %s."
                 .formatted(open.producerId(), open.firstOffset(), blocked),
-            "It was last written to at "
+            "Its last record is from "
                 + Figures.time(open.lastTimestampMs())
-                + ", and only its COMMIT or ABORT lifts the block. See logdiff txns --open.")
+                + ". Only its marker lifts the block, but do not abort it before logdiff txns --open has shown whether it was committed.")
         .at(open.firstOffset());
   }
 

@@ -197,7 +197,7 @@ final class BrokerStart {
               name,
               "whether the cluster still has its metadata",
               (isMissing
-                      ? "its __cluster_metadata-0 is empty or missing, which is harmless on a broker but loses all topics on a sole controller. If metadata.log.dir is elsewhere, add it after a comma. Otherwise give --config server.properties, and"
+                      ? "its __cluster_metadata-0 is empty or missing, which is harmless on a broker but loses all topics on a sole controller. If metadata.log.dir is elsewhere, give it too, as LOG_DIR,METADATA_DIR. Otherwise give --config server.properties, and"
                       : "it has directories of topics that its metadata log lacks. Give")
                   + " the other nodes' log dirs with --beside",
               true));

@@ -38,7 +38,7 @@ final class HazardWords {
       case REPEATED_TRANSACTIONS -> "the broker most likely does not start: " + hazard.seen();
       case MALFORMED_PARTITION_FILE, MALFORMED_CHECKPOINT ->
           hazard.seen()
-              + ", so the log dir goes offline; the broker then exits if that is its only one, or if it has to write there at startup";
+              + ", so the log dir goes offline, and the broker may exit (always, if it has no other log dir)";
       case RECOVERY_TRUNCATES ->
           "at startup, log recovery finds an invalid batch and truncates the log, which deletes "
               + offsets;
@@ -76,7 +76,8 @@ final class HazardWords {
       case MARKED_FOR_DELETION ->
           "the start destroys " + hazard.seen() + " of a deleted topic or a moved replica";
       case TOPIC_IS_GONE -> setAside(hazard) + ": their topic ids are no longer in the metadata";
-      case TOPIC_NOT_CONFIRMED -> "unless the controllers know these topics, " + setAside(hazard);
+      case TOPIC_NOT_CONFIRMED ->
+          "if the cluster's metadata lacks their topics, " + setAside(hazard);
       case MAY_LEAD_WITH_SHORT_LOG ->
           "the log has lost "
               + offsets
@@ -84,9 +85,9 @@ final class HazardWords {
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
           "the log has lost " + offsets + "; as a follower, the broker fetches them again";
       case INDEX_HIDES_END ->
-          "this index is wrong, so the broker overlooks "
+          "this index is wrong, so the broker does not see "
               + offsets
-              + " and reuses them; if it is the leader, the followers truncate them too";
+              + " and gives those offsets to new records; if it is the leader, the followers truncate their copies too";
       case OFFSETS_GO_BACK ->
           "offsets go backwards in the log, so after the start new records reuse " + offsets;
       case APPENDS_BEHIND_DAMAGE ->

@@ -158,7 +158,7 @@ public final class Starts {
       notes.add(
           new NotExamined(
               all.get(0).name(),
-              "what it truncates as a follower, and the KRaft quorum",
+              "truncation as a follower, and the KRaft quorum",
               "give the other nodes' log dirs with --beside",
               false));
       return List.of();

@@ -145,24 +145,27 @@ public final class Causes {
     if (grave.isEmpty()) {
       return Optional.empty();
     }
-    boolean isOpen =
+    List<PlacedFinding> open =
         causes.stream()
             .filter(Causes::isGrave)
             .flatMap(cause -> cause.findings().stream())
-            .anyMatch(
+            .filter(
                 placed ->
                     placed.isOnlyProbable()
                         || (placed.finding().replica() == null
-                            && placed.finding().readings().size() > 1));
+                            && placed.finding().readings().size() > 1))
+            .toList();
+    List<String> where = PlacedFinding.partitions(open);
     Confidence least =
         grave.stream().map(Finding::confidence).max(Comparator.naturalOrder()).orElseThrow();
     return Optional.of(
-        isOpen
+        !open.isEmpty()
             ? "the files fit more than one cause"
+                + (where.isEmpty() || isInOnePartition() ? "" : " in " + Phrases.partitions(where))
             : switch (least) {
               case OBSERVED -> "read directly from the files";
               case DERIVED -> "follows from the files by Kafka's rules";
-              case INFERRED -> "follows from the files, though some details are inferred";
+              case INFERRED -> "follows from the files, under assumptions that --verbose lists";
             });
   }
 

@@ -13,6 +13,7 @@ import org.logdiff.analysis.cleaner.SegmentTotals;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -77,11 +78,11 @@ public final class CleaningRenderer {
   private static String outcome(CleaningReport report) {
     List<PassResult> passes = report.passes();
     if (passes.isEmpty()) {
-      return "the cleaner's pass was not replayed";
+      return "the cleaner's pass was not simulated";
     }
     PassResult first = passes.get(0);
     if (first.obstacle().isPresent()) {
-      return "the cleaner's pass cannot be replayed";
+      return "the cleaner's pass cannot be simulated";
     }
     if (first.range().choice() == CleaningRange.Choice.NOT_COMPACTED
         && policy(report).certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
@@ -90,7 +91,10 @@ public final class CleaningRenderer {
     return first.isPass()
         ? "the next cleaner pass would remove "
             + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
-        : "the cleaner would not compact it now";
+        : report.obstacles().stream()
+                .anyMatch(each -> each.id().equals(Obstacle.Kind.OPEN_TRANSACTION.id()))
+            ? "compaction is blocked"
+            : "the cleaner would not compact it now";
   }
 
   private static long sum(PassResult pass, ToLongFunction<SegmentTotals> number) {
@@ -132,9 +136,9 @@ public final class CleaningRenderer {
     List<ConfigValue> values = report.config();
     page.paragraph(
         INDENT,
-        "Replayed as of "
+        "Only simulated, as of "
             + Times.readable(report.atMs())
-            + " with the cleaner of Kafka "
+            + ", by the rules of Kafka "
             + report.profile().versions()
             + (report.isProfileKnown()
                 ? "."
@@ -164,7 +168,7 @@ public final class CleaningRenderer {
     if (pass.obstacle().isPresent()) {
       page.paragraph(
           INDENT,
-          "The pass cannot be replayed, and a broker may stop cleaning this partition here: "
+          "The pass cannot be simulated, and a broker may stop cleaning this partition here: "
               + pass.obstacle().get());
       return;
     }
@@ -235,7 +239,7 @@ public final class CleaningRenderer {
           ratio
               + ", not above min.cleanable.dirty.ratio. To see what a pass would do, add"
               + " --config min.cleanable.dirty.ratio=0.";
-      case NOTHING_DIRTY -> "So there is nothing to compact.";
+      case NOTHING_DIRTY -> "So nothing can be compacted now.";
       case NOT_COMPACTED ->
           "The log is not compacted with "
               + policy.inWords()

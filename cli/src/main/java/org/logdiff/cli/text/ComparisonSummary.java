@@ -183,8 +183,8 @@ public final class ComparisonSummary {
             .toList();
     Set<Impact.Kind> told = EnumSet.noneOf(Impact.Kind.class);
     List<String> points = new ArrayList<>();
-    // Each further cause takes the room of one.
-    int most = namesPartitions ? Math.max(1, MOST_IMPACTS + 1 - causes.paragraphCount()) : 1;
+    // Each cause takes the room of one.
+    int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
     boolean hidesNames = false;
     for (Map.Entry<String, Impact> each : all) {
       Impact impact = each.getValue();

@@ -102,7 +102,7 @@ final class FindingsOfKind implements Cause {
   public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
     List<String> replicas = PlacedFinding.replicas(findings);
     List<String> partitions = PlacedFinding.partitions(findings);
-    int shown = first.severity() == Severity.ERROR ? ERRORS_SHOWN : 1;
+    int shown = urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1;
     List<String> points =
         findings.stream()
             .limit(shown)

@@ -88,7 +88,7 @@ final class MissedRecords implements Cause {
       return Optional.of(
           broker
               + (meaning == KindMeaning.AT_RISK ? " may " : " will " + probably)
-              + "diverge when it catches up.");
+              + "diverge if it rejoins as it is.");
     }
     PlacedFinding gravest = findings.get(0);
     Symptom symptom = Symptom.of(gravest);
@@ -103,12 +103,15 @@ final class MissedRecords implements Cause {
     }
     String when =
         gravest.assessment() == null
-            ? "While %s is the leader, "
+            ? "If %s is or becomes the leader, "
             : isLeaderKnown(gravest)
                 ? "Latent for now: if %s becomes the leader, "
                 : "Possibly happening now: if %s is the leader, ";
     return Optional.of(
-        when.formatted(broker) + (isOnlyProbable ? "most likely " : "") + symptom.words() + ".");
+        when.formatted(broker)
+            + (isOnlyProbable ? "most likely " : "")
+            + (isLeaderKnown(gravest) ? symptom.future() : symptom.words())
+            + ".");
   }
 
   @Override
@@ -124,14 +127,15 @@ final class MissedRecords implements Cause {
     }
     return new Paragraph(
         Style.PLAIN,
-        Stream.of(what(namesPartitions), isPresent ? when() : untilReturn(), whoIsCorrect())
+        Stream.of(
+                what(namesPartitions, isFirst), isPresent ? when() : untilReturn(), whoIsCorrect())
             .filter(sentence -> !sentence.isEmpty())
             .collect(Collectors.joining(" ")),
         points);
   }
 
-  private String what(boolean namesPartitions) {
-    String likely = isOnlyProbable ? "Most likely cause: " : "";
+  private String what(boolean namesPartitions, boolean isFirst) {
+    String likely = !isOnlyProbable ? "" : isFirst ? "Most likely cause: " : "Less certain: ";
     if (findings.size() == 1 && meaning == KindMeaning.MISSED) {
       return likely
           + (namesPartitions ? (isOnlyProbable ? "in " : "In ") + partitions.get(0) + ", " : "")
@@ -176,7 +180,13 @@ final class MissedRecords implements Cause {
     return (areMore ? "at least " : "")
         + Words.and(
             byName.entrySet().stream()
-                .map(each -> Phrases.count(each.getValue(), each.getKey(), each.getKey() + "s"))
+                .map(
+                    each ->
+                        Phrases.count(each.getValue(), each.getKey(), each.getKey() + "s")
+                            + (meaning == KindMeaning.MISSED
+                                    && each.getKey().equals("transaction marker")
+                                ? " of unknown outcome"
+                                : ""))
                 .toList());
   }
 
@@ -185,7 +195,7 @@ final class MissedRecords implements Cause {
       case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP, TOMBSTONE_AT_RISK -> "tombstone";
       case LOST_ABORT_MARKER -> "ABORT marker";
       case LOST_COMMIT_MARKER -> "COMMIT marker";
-      default -> "COMMIT or ABORT marker";
+      default -> "transaction marker";
     };
   }
 
@@ -196,7 +206,12 @@ final class MissedRecords implements Cause {
       Fault fault = placed.finding().fault();
       events.add(fault == null || fault.event() == null ? LifeEvent.UNKNOWN : fault.event());
     }
-    String it = findings.size() == 1 ? "it" : "them";
+    String it =
+        findings.size() > 1
+            ? "them"
+            : name(findings.get(0).finding().kind()).equals("tombstone")
+                ? "the tombstone"
+                : "the marker";
     Optional<String> outages = outages();
     if (events.equals(EnumSet.of(LifeEvent.MADE_ANEW))) {
       return "It was reassigned or rebuilt, and fetched from a leader that already lacked "
@@ -288,14 +303,20 @@ final class MissedRecords implements Cause {
         assessments.stream()
             .map(each -> each.correct().size())
             .allMatch(count -> count == 0 || count == correct.size());
+    List<String> everywhere = new ArrayList<>(correct);
+    for (Assessment each : assessments) {
+      if (!each.correct().isEmpty()) {
+        everywhere.retainAll(each.correct().stream().map(AssessedReplica::name).toList());
+      }
+    }
     return (isEachAlike
             ? Words.and(correct) + are(correct) + " correct"
-            : "Each partition has a correct replica")
+            : everywhere.isEmpty()
+                ? "Each partition has a correct replica"
+                : Words.and(everywhere) + are(everywhere) + " correct in all of them")
         + (without.isEmpty()
             ? "."
-            : ", except that no replica of "
-                + Phrases.partitions(without)
-                + " is known to be correct.");
+            : ", but in " + Phrases.partitions(without) + " they may be wrong too.");
   }
 
   private static String are(List<String> names) {
@@ -347,9 +368,9 @@ final class MissedRecords implements Cause {
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
       return Optional.of(
-          "The brokers were down"
+          "The files show no leader"
               + asOf
-              + ", so none was the leader."
+              + ": the brokers were stopped."
               + (preferred == 0
                   ? ""
                   : " "
@@ -397,18 +418,26 @@ final class MissedRecords implements Cause {
         .forEach(
             (symptom, alike) ->
                 points.add(
-                    "Now, "
-                        + words(symptom, alike)
+                    "Happening now"
                         + (partitions.size() == 1
-                            ? "."
-                            : " in " + Phrases.partitions(PlacedFinding.partitions(alike)) + ".")));
+                            ? ""
+                            : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
+                        + ": "
+                        + symptom.words()
+                        + place(symptom, alike)
+                        + "."));
   }
 
   /** One line for all other partitions. */
   private Optional<String> symptomsLater() {
     List<PlacedFinding> others = findings.stream().filter(placed -> !placed.isOnLeader()).toList();
     List<String> clauses = new ArrayList<>();
-    symptoms(others).forEach((symptom, alike) -> clauses.add(words(symptom, alike)));
+    symptoms(others)
+        .forEach(
+            (symptom, alike) ->
+                clauses.add(
+                    (isLeaderKnown(others.get(0)) ? symptom.future() : symptom.words())
+                        + place(symptom, alike)));
     if (clauses.isEmpty()) {
       return partitions.size() == 1 || others.isEmpty()
           ? Optional.empty()
@@ -422,25 +451,21 @@ final class MissedRecords implements Cause {
     if (!isLeaderKnown(others.get(0))) {
       return Optional.of(
           (partitions.size() == 1 ? "" : "Affected: " + names + ". ")
-              + "While "
+              + "If "
               + broker
               + " is the leader, "
               + effects);
     }
     return Optional.of(
-        (partitions.size() == 1
-                ? ""
-                : others.size() == findings.size()
-                    ? "Affected: " + names + ". "
-                    : "It is not the leader of " + names + ". ")
-            + "If it becomes the leader, "
+        (partitions.size() == 1 ? "If " : "Latent in " + names + ": if ")
+            + broker
+            + " becomes the leader, "
             + effects);
   }
 
-  private String words(Symptom symptom, List<PlacedFinding> alike) {
-    return symptom.words()
-        + (symptom == Symptom.STUCK && partitions.size() == 1
-            ? " at offset " + Symptom.stuckAt(alike.get(0).finding()).orElseThrow()
-            : "");
+  private String place(Symptom symptom, List<PlacedFinding> alike) {
+    return symptom == Symptom.STUCK && partitions.size() == 1
+        ? " at offset " + Symptom.stuckAt(alike.get(0).finding()).orElseThrow()
+        : "";
   }
 }

@@ -11,26 +11,26 @@ final class NextCommand {
     return Optional.ofNullable(
         switch (gravest.finding().kind()) {
           case LOST_TOMBSTONE, DISPUTED_VALUE ->
-              "To list the keys, add --keys FILE. For one key's history, run logdiff key.";
+              "Tip: --keys - lists the keys, and logdiff key KEY DIR... shows one's history.";
           case LOST_ABORT_MARKER,
               LOST_COMMIT_MARKER,
               LOST_END_MARKER,
               OPEN_ON_ALL_REPLICAS,
               LATE_TRANSACTIONAL_DATA ->
-              "To see the transactions, run logdiff txns DIR -p " + gravest.partition();
+              "Tip: logdiff txns DIR -p " + gravest.partition() + " lists transactions.";
           case TOMBSTONE_AT_RISK,
               MARKER_AT_RISK,
               TOMBSTONE_GONE_BEFORE_CATCH_UP,
               MARKER_GONE_BEFORE_CATCH_UP ->
-              "To see what else compaction is about to remove, run logdiff risk.";
+              "Tip: logdiff risk DIR... shows what else compaction is about to remove.";
           case START_LOSES_RECORDS,
               BROKER_DOES_NOT_START,
               LOG_DIR_GOES_OFFLINE,
               ONLY_COPY,
               POSSIBLY_COMMITTED_TAIL ->
-              "To simulate the broker's whole start, run logdiff start.";
+              "Tip: logdiff start DIR simulates the whole start, and starts nothing.";
           case DAMAGED_BATCH, MISSING_SEGMENT ->
-              "To verify the broker's other files, run logdiff check.";
+              "Tip: logdiff check DIR verifies the broker's other files.";
           default -> null;
         });
   }

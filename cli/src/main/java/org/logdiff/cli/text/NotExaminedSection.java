@@ -46,7 +46,7 @@ final class NotExaminedSection {
   void render(NotExaminedLines gaps, Detail detail, int room) throws IOException {
     List<String> open = gaps.open();
     if (!open.isEmpty()) {
-      page.heading(2, Style.WARNING, "Could not be checked, so " + consequence + ":");
+      page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
     }
     for (String line : open.subList(0, Math.min(open.size(), MOST_OPEN))) {
       page.item(2, "- ", line);

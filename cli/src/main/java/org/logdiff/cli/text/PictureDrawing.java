@@ -65,7 +65,8 @@ final class PictureDrawing {
     Assessment assessment = placed.assessment();
     page.blank();
     if (!isOfOnlyPartition) {
-      page.heading(INDENT, Style.FAINT, "For example, in " + assessment.partition() + ":");
+      page.heading(
+          INDENT, Style.FAINT, "An example of the evidence, from " + assessment.partition() + ":");
     }
     render(picture.replicas().stream().map(name -> label(name, assessment)).toList(), rows);
   }

@@ -35,7 +35,7 @@ final class PlanSection {
     page.heading(
         INDENT,
         Style.STRONG,
-        isFull ? "What to do" : "What to do (add --plan for the checks and commands)");
+        isFull ? "What to do" : "What to do, in order (--plan adds names, checks and commands)");
     if (isFull) {
       if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
         page.paragraph(

@@ -59,7 +59,7 @@ public final class ReadersSection {
     groups.remove(GroupStanding.Standing.NOT_YET);
     if (groups.isEmpty()) {
       return isKnown
-          ? Optional.of("Committed offsets show no consumer group that has read wrong data.")
+          ? Optional.of("Going by committed offsets, no consumer group has read wrong data.")
           : Optional.empty();
     }
     return groups.entrySet().stream()
@@ -73,8 +73,24 @@ public final class ReadersSection {
                     }
                     + (each.getValue().size() == 1 ? "group " : "groups ")
                     + Words.some(each.getValue(), GROUPS_IN_SHORT)
+                    + (partitions.size() == 1
+                        ? ""
+                        : " (in " + where(partitions, each.getKey()) + ")")
                     + ".")
         .reduce((one, other) -> one + " " + other);
+  }
+
+  private static String where(List<PartitionReport> partitions, GroupStanding.Standing standing) {
+    return Words.some(
+        partitions.stream()
+            .filter(
+                each ->
+                    each.background().readers() != null
+                        && each.background().readers().stream()
+                            .anyMatch(reader -> reader.standing() == standing))
+            .map(PartitionReport::partition)
+            .toList(),
+        2);
   }
 
   static void render(List<GroupStanding> readers, Page page) throws IOException {

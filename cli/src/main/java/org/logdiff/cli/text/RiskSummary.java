@@ -165,21 +165,30 @@ final class RiskSummary {
             + Words.and(record.copies().stream().map(RecordAtRisk.Copy::replica).toList())
             + "."
             + (record.earliestRemovalMs() == Long.MAX_VALUE
-                    || record.earliestRemovalMs() <= report.atMs()
                 ? ""
-                : " It can be compacted away from "
-                    + Times.readable(record.earliestRemovalMs())
-                    + "."));
+                : record.earliestRemovalMs() <= report.atMs()
+                    ? " It can be compacted away at any moment."
+                    : " It can be compacted away from "
+                        + Times.readable(record.earliestRemovalMs())
+                        + "."));
     first.risk().settings().stream()
         .filter(setting -> setting.name().equals(ConfigKey.DELETE_RETENTION_MS.kafkaName()))
         .findFirst()
         .ifPresent(
             setting ->
-                points.add(setting.name() + "=" + setting.value() + " (" + setting.from() + ")."));
+                points.add(
+                    "Tombstones and markers are kept for "
+                        + setting.name()
+                        + "="
+                        + setting.value()
+                        + " ("
+                        + setting.from()
+                        + ")."));
     boolean isBehind = first.need().reason() == RecordAtRisk.Reason.BEHIND;
     return new Paragraph(
         Style.PLAIN,
-        first.need().replica()
+        (isBehind && isTooLate() ? "Not yet lost: " : "")
+            + first.need().replica()
             + (isBehind ? " is behind and has not yet fetched " : " missed ")
             + (all.stream().anyMatch(each -> each.risk().atRiskNotListed() > 0) ? "at least " : "")
             + Words.and(counts)

@@ -101,7 +101,7 @@ public final class StartRenderer {
         + " in "
         + Phrases.partitions(PlacedFinding.partitions(errors))
         + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
-        + ". To see them, compare the same directories: logdiff DIR...";
+        + ". The plan covers them; logdiff compare on the same directories shows them.";
   }
 
   private Summary summary(
@@ -114,7 +114,7 @@ public final class StartRenderer {
       verdict = "DO NOT START." + causes.consequence();
     } else if (!broker.replicaErrors().isEmpty()) {
       verdict =
-          "would start, but has errors in "
+          "NOT SAFE TO START as it is: it has errors in "
               + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
               + "."
               + causes.consequence();
@@ -173,20 +173,20 @@ public final class StartRenderer {
 
   private List<String> startup(StartReport.StartedBroker broker) {
     if (!broker.processStarts()) {
-      return List.of("In the simulated start, the broker exits with an error.");
+      return List.of("Only simulated; nothing was started. The broker would exit with an error.");
     }
     String shutdown =
         broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
             ? "clean"
             : "unclean";
     List<String> sentences = new ArrayList<>();
+    sentences.add("Only simulated; nothing was started.");
     // A controller leaves no clean shutdown marker.
     if (!broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))) {
       sentences.add("Its last shutdown was " + shutdown + ".");
     }
     if (!broker.mustNotStart()) {
-      sentences.add(
-          "The simulated start loads " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
+      sentences.add("It would load " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
     }
     recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
     return sentences;

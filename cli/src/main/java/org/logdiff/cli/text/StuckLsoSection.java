@@ -47,7 +47,8 @@ final class StuckLsoSection {
             transaction,
             report.coordinator().stream()
                 .filter(statement -> statement.producerId() == transaction.producerId())
-                .findFirst()));
+                .findFirst(),
+            detail));
     if (report.sibling().isPresent()) {
       SiblingStatement sibling = report.sibling().get();
       page.item(
@@ -99,14 +100,14 @@ final class StuckLsoSection {
                         "completed transactions"))
             : "")
         + (stuck.nextStableOffset() == replica.logEndOffset()
-            ? ". Once it ends, consumers can read to the log end."
-            : ". Once it ends, the next open transaction holds the LSO at "
+            ? ", up to the log end."
+            : ". After it, the next open transaction holds the LSO at "
                 + stuck.nextStableOffset()
                 + ".");
   }
 
   private static String coordinator(
-      ListedTransaction transaction, Optional<CoordinatorStatement> statement) {
+      ListedTransaction transaction, Optional<CoordinatorStatement> statement, Detail detail) {
     if (statement.isEmpty()) {
       return "These log dirs have no __transaction_state entry for producer "
           + transaction.producerId()
@@ -137,9 +138,11 @@ final class StuckLsoSection {
                   ". This replica lacks that marker"
                       + (known.outcome().get().assumptions().isEmpty()
                           ? "."
-                          : ". This assumes that "
-                              + String.join("; that ", known.outcome().get().assumptions())
-                              + "."));
+                          : detail != Detail.VERBOSE
+                              ? ", under assumptions that --verbose lists."
+                              : ". This assumes that "
+                                  + String.join("; that ", known.outcome().get().assumptions())
+                                  + "."));
     }
     return who
         + "ends with the state "

@@ -11,23 +11,30 @@ import org.logdiff.format.message.InternalTopic;
 
 /** What consumers notice of a lost tombstone or marker, the gravest first. */
 enum Symptom {
-  ABORTED_READ("consumers get aborted records"),
-  COMMITTED_HIDDEN("consumers miss committed records"),
-  STUCK("read_committed consumers are stuck"),
-  OFFSETS_PENDING("an unfinished offset commit blocks consumer groups"),
-  OFFSETS_WRONG("committed offsets may be wrong"),
-  WRONG_OUTCOME("a transaction may have the wrong outcome"),
-  KEYS_BACK("consumers see deleted keys again"),
-  GROUPS_BACK("deleted groups or committed offsets are back"),
-  TRANSACTIONAL_IDS_BACK("expired transactional ids are back"),
-  OTHER_VALUES("consumers get wrong values for some keys"),
+  ABORTED_READ("consumers get aborted records", "consumers will get aborted records"),
+  COMMITTED_HIDDEN("consumers miss committed records", "consumers will miss committed records"),
+  STUCK("read_committed consumers are stuck", "read_committed consumers will get stuck"),
+  OFFSETS_PENDING(
+      "an unfinished offset commit blocks consumer groups",
+      "an unfinished offset commit will block consumer groups"),
+  OFFSETS_WRONG("committed offsets may be wrong", "committed offsets may be wrong"),
+  WRONG_OUTCOME(
+      "a transaction may have the wrong outcome", "a transaction may get the wrong outcome"),
+  KEYS_BACK("consumers see deleted keys again", "consumers will see deleted keys again"),
+  GROUPS_BACK("deleted groups or offsets are back", "deleted groups or offsets will be back"),
+  TRANSACTIONAL_IDS_BACK(
+      "expired transactional ids are back", "expired transactional ids will be back"),
+  OTHER_VALUES(
+      "consumers get wrong values for some keys", "consumers will get wrong values for some keys"),
   /** The marker that decides in place of the lost one has the same outcome, or no data is left. */
-  NONE_SEEN("the replicas differ, though no effect on consumers was found");
+  NONE_SEEN("", "");
 
   private final String words;
+  private final String future;
 
-  Symptom(String words) {
+  Symptom(String words, String future) {
     this.words = words;
+    this.future = future;
   }
 
   /** A clause. */
@@ -35,11 +42,20 @@ enum Symptom {
     return words;
   }
 
+  /** The same of a broker that is not the leader yet. */
+  String future() {
+    return future;
+  }
+
   /** The gravest that the finding has while its replica is the leader. */
   static Symptom of(PlacedFinding placed) {
-    Symptom symptom = of(placed.finding());
+    return in(placed.partition(), of(placed.finding()));
+  }
+
+  /** What a symptom of ordinary topics is in this partition. */
+  static Symptom in(String name, Symptom symptom) {
     InternalTopic topic =
-        TopicPartition.parse(placed.partition())
+        TopicPartition.parse(name)
             .flatMap(partition -> InternalTopic.of(partition.topic()))
             .orElse(null);
     // No consumer reads these: a coordinator does.

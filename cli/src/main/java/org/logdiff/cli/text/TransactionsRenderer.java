@@ -72,15 +72,25 @@ public final class TransactionsRenderer {
             + (open == 0
                 ? "no transaction is open."
                 : Phrases.count(open, "transaction is open.", "transactions are open."))
-            + (report.standstill().isEmpty()
-                ? ""
-                : " Consumers with read_committed "
-                    + (StuckLsoSection.isStuck(report) ? "are stuck" : "wait")
-                    + " at offset "
-                    + replica.lastStableOffset()
-                    + (StuckLsoSection.isStuck(report)
-                        ? " while " + replica.name() + " is the leader."
-                        : " until the oldest ends.")));
+            + consequence(report));
+  }
+
+  private static String consequence(TransactionsReport report) {
+    if (report.standstill().isEmpty()) {
+      return "";
+    }
+    ListedReplica replica = report.replica().orElseThrow();
+    if (!StuckLsoSection.isStuck(report)) {
+      return " Consumers with read_committed wait at offset "
+          + replica.lastStableOffset()
+          + " until the oldest ends.";
+    }
+    Symptom symptom = Symptom.in(report.partition().orElseThrow(), Symptom.STUCK);
+    return " The one at offset %d will not end by itself. If %s is the leader, %s."
+        .formatted(
+            report.standstill().get().transaction().data().orElseThrow().firstOffset(),
+            replica.name(),
+            symptom.words());
   }
 
   private static void replica(ListedReplica replica, Page page) throws IOException {

@@ -48,12 +48,14 @@ record ClusterWords(Subject subject) {
                   compare())
               .build();
       case COMPLETE_EVIDENCE ->
-          new AdviceBuilder("Supply what was not examined of " + subject.partitions())
+          new AdviceBuilder(
+                  "Supply the parts of " + subject.partitions() + " that could not be examined")
               .say(
                   "A replica that was not examined whole is not called correct. The report lists what was missing; supply it, and compare again.")
               .build();
       case PAUSE_COMPACTION ->
-          new AdviceBuilder("Pause compaction of " + subject.topics())
+          new AdviceBuilder(
+                  "Pause compaction of " + subject.topics() + " (by min.compaction.lag.ms)")
               .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
               .say(
                   "Set both compaction lags. A longer delete.retention.ms would not keep what has its delete horizon already.",
@@ -93,9 +95,9 @@ record ClusterWords(Subject subject) {
               .risk("A value that is written between the check and the tombstone is deleted too.");
       case CHOOSE_VALUES ->
           new AdviceBuilder(
-                  "Have the application's owner write the disputed keys of "
+                  "Have the application's owner decide each disputed key of "
                       + subject.partitions()
-                      + " again")
+                      + ", and write or delete it")
               .say(
                   "This needs no answer to which replica is correct. Run logdiff again with --disputed-keys FILE, which lists each key with what every replica has.")
               .say(
@@ -212,7 +214,8 @@ record ClusterWords(Subject subject) {
                                             end.file(), end.position() + end.length()))))
             .distinct()
             .toList();
-    return new AdviceBuilder("See whether the files of " + subject.broker() + " were copied whole")
+    return new AdviceBuilder(
+            "Check that the files of " + subject.broker() + " were copied completely")
         .say(
             "If these are copies, compare the names and sizes of the files"
                 + ofPartitions()
@@ -237,11 +240,10 @@ record ClusterWords(Subject subject) {
                 + (!options.contains("--away")
                     ? ELECTIONS
                     : options.size() == 1 ? OUTAGES : OUTAGES + " and " + ELECTIONS)
-                + ", and compare "
+                + (options.contains("--away") ? ", and compare " : "; if there was none, compare ")
                 + subject.partitions()
                 + " again with "
-                + Words.and(options)
-                + (options.contains("--away") ? "" : " if not"));
+                + Words.and(options));
     advice.say(questions.get(0).text());
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
@@ -255,7 +257,9 @@ record ClusterWords(Subject subject) {
 
   private Advice exportRecords() {
     return new AdviceBuilder(
-            "Export the records that are only on " + subject.broker() + ", to write them again")
+            "Export the records that are only on "
+                + subject.broker()
+                + ", so that they can be produced again")
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -309,9 +313,12 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder(
             isOfQuorum()
                 ? "Start the voters, and then the other nodes"
-                : "Start " + subject.broker())
+                : subject.findings().stream()
+                        .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START)
+                    ? "Simulate the start again, and only then start " + subject.broker()
+                    : "Start " + subject.broker())
         .say(
-            "Replay its start first, with the other nodes' log dirs after --beside. The replay must name nothing but what you have accepted above.",
+            "Simulate its start first, with the other nodes' log dirs after --beside. That must report nothing but what you have accepted above.",
             Command.of("logdiff start " + BrokerFiles.LOG_DIR))
         .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
         .risk(
@@ -321,7 +328,10 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice chooseReplica() {
-    return new AdviceBuilder("Choose which replica of " + subject.partitions() + " to keep")
+    return new AdviceBuilder(
+            "Choose which replica of "
+                + subject.partitions()
+                + " to keep; this loses data, so read --plan first")
         .say(
             "No replica is known to be correct, and writing keys again does not repair this. "
                 + subject.checks(COPIES_SAVED)

@@ -69,7 +69,7 @@ record FileWords(Subject subject) {
                   "If both are right, write the voters' cluster.id into meta.properties of each of its log dirs.")
               .risk("Directories of topics that the voters do not have become stray.");
       case WRITE_META_PROPERTIES ->
-          stopped("Write meta.properties of " + broker + " again")
+          stopped("Restore meta.properties of " + broker)
               .say(
                   "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
               .build();
@@ -103,18 +103,27 @@ record FileWords(Subject subject) {
               .risk(
                   "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
       case CORRECT_LOG_START ->
-          stopped("Correct the stored log start of " + subject.partitions() + " on " + broker)
+          stopped(
+                  "Correct the checkpointed log start offset of "
+                      + subject.partitions()
+                      + " on "
+                      + broker)
               .say(
                   "If the records were not meant to be deleted, correct the partition's line in log-start-offset-checkpoint.")
               .build();
       case WRITE_PARTITION_METADATA ->
-          stopped("Write partition.metadata of " + subject.partitions() + " on " + broker)
+          stopped("Restore partition.metadata of " + subject.partitions() + " on " + broker)
               .say(
                   "If this is a copy, see first whether the broker's own file is intact. If the records are of an earlier topic of that name, do nothing.")
               .say(WRITE_TOPIC_ID)
               .risk("Do not only delete the file: the directory would be taken for stray.");
       case RESTORE_MISSING_FILES ->
-          stopped("Give " + broker + " the records of " + subject.partitions() + " back")
+          stopped(
+                  "Restore the lost records of "
+                      + subject.partitions()
+                      + " on "
+                      + broker
+                      + ", or let another replica lead first")
               .say(
                   "Put the directory or its missing files back, if they were moved away or are in a backup. If they are in another log dir, give that one to logdiff too.")
               .say(
@@ -180,13 +189,21 @@ record FileWords(Subject subject) {
               .build();
       case REBUILD_INDEXES ->
           move(
-                  "Have " + broker + " rebuild indexes of " + subject.partitions(),
+                  "Make "
+                      + broker
+                      + " rebuild the indexes of "
+                      + subject.partitions()
+                      + " at its next start",
                   "Without its .index, the broker recovers a segment and builds all its indexes anew.")
               .risk(
                   "Recovery truncates a log at damage. A .timeindex or .txnindex that is moved away alone is not built anew.");
       case REBUILD_LEADER_EPOCHS ->
           move(
-                  "Have " + broker + " rebuild the leader epochs of " + subject.partitions(),
+                  "Make "
+                      + broker
+                      + " rebuild the leader epochs of "
+                      + subject.partitions()
+                      + " at its next start",
                   "Move all of these files, as far as they are there. With the recovery point left in place, the broker notes older epochs wrongly.")
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
@@ -202,14 +219,12 @@ record FileWords(Subject subject) {
   }
 
   private String files() {
-    return subject.files().isEmpty()
-        ? "the files"
-        : Subject.few(subject.files(), "files or directories");
+    return subject.files().isEmpty() ? "the files" : Words.some(subject.files(), 3);
   }
 
   private Advice restoreQuorum() {
     AdviceBuilder advice =
-        new AdviceBuilder("Give the voters the latest metadata log, and their ids")
+        new AdviceBuilder("Restore the latest metadata log on the voters, with their earlier ids")
             .say("Stop all nodes.");
     List<Hazard.Restore> restores =
         subject.findings().stream()

@@ -12,11 +12,11 @@ record NoteWords(Subject subject) {
     return switch (note) {
       case RUN_START ->
           note(
-              "See what logdiff start says of " + broker,
-              "It replays the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
+              "Run logdiff start on " + broker + ", and follow its plan",
+              "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
       case FIND_METADATA ->
           note(
-              "Look for a metadata log that has the topics of " + broker,
+              "Check which node or backup has a metadata log with the topics of " + broker,
               "It may be in metadata.log.dir, on a controller, on another broker or in a backup. If this is a copy, see whether it was left out. Give it to logdiff start with --beside: restoring it brings back all topics with their settings.",
               "Do not delete the topics' directories. They survive a start as -stray.");
       case USE_LAST_RELEASE ->
@@ -59,7 +59,9 @@ record NoteWords(Subject subject) {
               "Wait for the open transaction in " + partitions + " to end",
               "It may still be running. Its producer ends it, or the coordinator aborts it after transaction.timeout.ms. If it is still open then, run logdiff txns on new copies.");
       case LIST_TRANSACTIONS ->
-          new AdviceBuilder("See what would end the open transaction in " + partitions)
+          new AdviceBuilder(
+                  "Check with logdiff txns whether the coordinator has ended the open transaction in "
+                      + partitions)
               .say(
                   "Abort nothing before: it may have been committed.",
                   subject.directories().stream()
@@ -78,7 +80,7 @@ record NoteWords(Subject subject) {
               "If a broker has been down since then, copy its directory before it starts: it may still have the records. Write again what is missing, and then give the fingerprint to --known.");
       case ASK_ABOUT_TRANSACTION ->
           note(
-              "Check what applications have made of the transactions in " + partitions,
+              "Check how applications were affected by the transactions in " + partitions,
               "Consumers may have got part of a transaction, or records that were to be aborted. logdiff txns DIR DIR... --producer ID shows all of it.");
       case CHECK_GROUP_OFFSETS ->
           note(
@@ -102,7 +104,7 @@ record NoteWords(Subject subject) {
               "The cleaner removes them with its next pass. logdiff export reads them.");
       case CORRECT_PRODUCER_CLOCK ->
           note(
-              "Correct the clock of the producer to " + partitions,
+              "Correct the clock of the producer that writes to " + partitions,
               "Set message.timestamp.after.max.ms, so that brokers refuse such records. retention.bytes or DeleteRecords still removes the segment.");
       case CHECK_CLEANER ->
           note(

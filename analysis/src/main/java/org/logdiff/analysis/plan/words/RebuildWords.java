@@ -45,9 +45,11 @@ record RebuildWords(Subject subject) {
             subject.brokers(
                 target -> target.leaders().hasCandidateInIsr() ? List.of() : newLeader(target)));
     String title =
-        (away.isEmpty() ? "Move" : "Get " + Words.and(away) + " back into the ISR, and move")
+        (away.isEmpty()
+                ? "Move"
+                : "Get the correct replica on " + Words.and(away) + " into the ISR, and move")
             + " the leadership of "
-            + subject.partitions()
+            + subject.partitionsByName()
             + (isToOne
                 ? " to " + (away.isEmpty() ? next.get(0).name() : "it")
                 : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
@@ -139,7 +141,11 @@ record RebuildWords(Subject subject) {
     String id = node == null ? "broker" : node.toString();
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
-    return new AdviceBuilder(title() + " by reassignment, without a restart")
+    return new AdviceBuilder(
+            title()
+                + ": reassign "
+                + subject.one("it", "them")
+                + " away from that broker, and back")
         .say(
             subject.checks(
                 COPIES_SAVED,
@@ -173,9 +179,9 @@ record RebuildWords(Subject subject) {
     String broker = subject.broker();
     return new AdviceBuilder(
             title()
-                + ": stop it, move "
-                + subject.one("the directory", "the directories")
-                + " away, and start it")
+                + ": while it is stopped, move "
+                + subject.one("that partition's directory", "those partitions' directories")
+                + " away, then start it")
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(

@@ -24,6 +24,7 @@ import org.logdiff.format.TopicPartition;
  */
 record Subject(Action action, List<Action> alike) {
   private static final int NAMED = 3;
+  private static final int NAMED_IF_URGENT = 6;
   private static final int NAMED_CHARACTERS = 40;
 
   Subject(Action action) {
@@ -50,6 +51,12 @@ record Subject(Action action, List<Action> alike) {
   String partitions(Predicate<Target> which) {
     return few(
         targets().stream().filter(which).map(Target::partition).distinct().toList(), "partitions");
+  }
+
+  /** For a step that cannot wait until the reader has looked the names up. */
+  String partitionsByName() {
+    List<String> names = targets().stream().map(Target::partition).distinct().toList();
+    return names.size() <= NAMED_IF_URGENT ? Words.and(names) : partitions();
   }
 
   /** One of two words, by whether it is about one partition. */
