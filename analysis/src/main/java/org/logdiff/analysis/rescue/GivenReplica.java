@@ -353,10 +353,17 @@ final class GivenReplica implements Closeable {
   /** Whether an ABORT at these offsets would be among {@link #aborts}. */
   boolean indexesEachAbortIn(Hole hole) {
     int last = replica.segmentOf(hole.lastOffset());
+    boolean isClosed = last + 1 < replica.segments().size();
+    OptionalLong recoveryPoint = replica.lastStop().recoveryPoint();
+    // A crash can cut an index short at the end of an entry, unless it was flushed.
     boolean isFlushed =
-        last + 1 < replica.segments().size()
-            || replica.lastStop().wasClean().orElse(false)
-            || aborts.hasMarkerAbove(hole.lastOffset());
+        replica.lastStop().wasClean().orElse(false)
+            || (recoveryPoint.isPresent()
+                ? recoveryPoint.getAsLong() > hole.lastOffset()
+                : isClosed)
+            || aborts.hasMarkerIn(
+                hole.lastOffset() + 1,
+                isClosed ? replica.segments().get(last + 1).baseOffset() - 1 : Long.MAX_VALUE);
     return hole.kind() != Hole.Kind.MISSING
         && isFlushed
         && replica.segments().subList(replica.segmentOf(hole.firstOffset()), last + 1).stream()

@@ -106,8 +106,8 @@ final class IndexedAborts {
     return ranges.has(ANY_PRODUCER, offset);
   }
 
-  boolean hasMarkerAbove(long offset) {
-    return lastOffset > offset;
+  boolean hasMarkerIn(long first, long last) {
+    return ranges.reaching(ANY_PRODUCER, first).filter(at -> at.last() <= last).isPresent();
   }
 
   /** That a segment has no entries proves nothing: its file may be lost or left out of a copy. */

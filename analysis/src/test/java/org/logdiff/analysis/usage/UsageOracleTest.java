@@ -108,6 +108,7 @@ class UsageOracleTest {
                   Kind.NOT_UPLOADED,
                   SpaceAction.DELETE_RECORDS,
                   SpaceAction.LIMIT_LOCAL_BYTES,
+                  SpaceAction.RESUME_UPLOADS,
                   SpaceAction.ENABLE_DELETION,
                   SpaceAction.LOWER_DIRTY_RATIO,
                   SpaceAction.DROP_COMPACTION_LAG,
@@ -362,7 +363,8 @@ class UsageOracleTest {
         try (KafkaLog kafka = kafka(relief.settings(), copy -> {})) {
           assertEquals(relief.bytes(), kafka.retain(atMs, 0), what);
         }
-      } else if (action.type() == SpaceAction.LIMIT_LOCAL_BYTES) {
+      } else if (action.type() == SpaceAction.LIMIT_LOCAL_BYTES
+          || action.type() == SpaceAction.RESUME_UPLOADS) {
         try (KafkaLog kafka = kafka(relief.settings(), copy -> {})) {
           assertTrue(kafka.retain(atMs, Long.MAX_VALUE) >= relief.bytes(), what);
         }
