@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ class SalvageOracleTest {
   private static final boolean IS_CAMPAIGN = System.getProperty(PROPERTY) != null;
   private static final long SEED = Long.getLong("logdiff.seed", 0);
   private static final String FOO = "foo-0";
+  private static final String LOG_STARTS = "log-start-offset-checkpoint";
 
   @TempDir Path temporary;
   private final Map<String, Integer> counts = new TreeMap<>();
@@ -135,6 +137,10 @@ class SalvageOracleTest {
         return;
       }
       SalvageReport report = salvaged.get();
+      // The steps replace the directory, and leave the log start offset where it is.
+      if (Files.exists(broker.resolve(LOG_STARTS))) {
+        Files.copy(broker.resolve(LOG_STARTS), out.resolveSibling(LOG_STARTS));
+      }
       count(report.hasLoss() ? "with loss" : "without loss");
       assertTrue(
           report.logEndOffset() >= batches.get(batches.size() - 1).header().nextOffset()
@@ -145,15 +151,15 @@ class SalvageOracleTest {
               .allMatch(error -> error.matches("check: (hanging-transaction|lost-end-marker).*")),
           report.errors()::toString);
       if (!report.hasLoss() && report.replacement().objections().isEmpty()) {
-        assertEquals(exported(broker, partition, true), exported(out, partition, true), "keys");
+        assertEquals(
+            exported(broker, partition, true), exported(out.getParent(), partition, true), "keys");
         if (!report.filled().isEmpty()) {
           count("filled");
         }
       }
-      // What another replica has compacted away is no longer needed, as the keys have shown.
       Set<Long> allowed = exported(broker, partition, false);
-      if (!beside.isEmpty()) {
-        allowed.addAll(committedByTruth());
+      if (!beside.isEmpty()) { // it may have what was superseded and compacted away here
+        allowed.addAll(committedByTruth(report.logEndOffset()));
       }
       for (BrokerVersion version : BrokerVersion.values()) {
         if (IS_CAMPAIGN || version.ordinal() == seed % BrokerVersion.values().length) {
@@ -179,7 +185,8 @@ class SalvageOracleTest {
       return exported(request(sample.broker("kafka1"), partition, false, false));
     }
 
-    private Set<Long> committedByTruth() throws IOException {
+    /** All offsets but those that the capture wrote in a transaction that it did not commit. */
+    private Set<Long> committedByTruth(long logEndOffset) throws IOException {
       JsonNode truth = new ObjectMapper().readTree(sample.truthJson().toFile());
       Set<String> committed = new HashSet<>(Set.of("null"));
       for (JsonNode transaction : truth.get("transactions")) {
@@ -187,11 +194,11 @@ class SalvageOracleTest {
           committed.add(transaction.get("name").asText());
         }
       }
-      Set<Long> offsets = new TreeSet<>();
+      Set<Long> offsets = new TreeSet<>(LongStream.range(0, logEndOffset).boxed().toList());
       for (JsonNode record : truth.get("produced")) {
         if (record.get("partition").asText().equals(partition)
-            && committed.contains(record.get("transaction").asText())) {
-          offsets.add(record.get("offset").asLong());
+            && !committed.contains(record.get("transaction").asText())) {
+          offsets.remove(record.get("offset").asLong());
         }
       }
       return offsets;
