@@ -101,7 +101,7 @@ class CleanerFindingsTest {
             DIRTY + A_DAY_LATER,
             -1,
             logDir -> {},
-            "max.message.bytes=10",
+            "message.max.bytes=10",
             "log.cleaner.io.buffer.size=10");
     Finding finding = risk.findings().get(0);
     assertEquals(FindingKind.STALLED_CLEANER, finding.kind());

@@ -3,6 +3,7 @@ package org.logdiff.analysis.obstacle;
 import java.io.IOException;
 import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -21,6 +22,9 @@ import org.logdiff.format.batch.SpanKind;
  * @param observation what is there
  */
 public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observation) {
+  /** The buffer also grew up to the broker's {@code message.max.bytes}, by default this. */
+  private static final long OLD_BROKERS_LIMIT_BYTES = 1_000_012;
+
   /**
    * The first damage, or else the first batch that is too large.
    *
@@ -29,9 +33,11 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
    */
   public static Optional<UncleanableBatch> of(
       Replica replica, ReplicaConfig config, SegmentCursor batches) throws IOException {
+    ConfigValue limit = config.value(ConfigKey.MAX_MESSAGE_BYTES);
+    boolean isBrokers = limit.setAs().equals("message.max.bytes");
     long largestBytes =
         Math.max(
-            config.longValue(ConfigKey.MAX_MESSAGE_BYTES),
+            Math.max(limit.asLong(), isBrokers ? 0 : OLD_BROKERS_LIMIT_BYTES),
             config.longValue(ConfigKey.LOG_CLEANER_IO_BUFFER_SIZE)
                 / Math.max(1, config.longValue(ConfigKey.LOG_CLEANER_THREADS))
                 / 2);

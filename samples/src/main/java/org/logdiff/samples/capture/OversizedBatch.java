@@ -34,7 +34,8 @@ public final class OversizedBatch {
     ClusterSettings settings =
         ClusterSettings.withZooKeeper("0.10.2.2")
             .forApplications()
-            .with("log.cleaner.io.buffer.size", BUFFER_BYTES);
+            .with("log.cleaner.io.buffer.size", BUFFER_BYTES)
+            .with("message.max.bytes", LOWERED_BYTES);
     try (Cluster cluster = new Cluster(work, settings)) {
       cluster.formatAndStart();
       OldTools tools = new OldTools(cluster);
@@ -70,6 +71,7 @@ public final class OversizedBatch {
         Map.of(
             "cleanup.policy", "compact",
             "segment.bytes", "30000",
+            "max.message.bytes", "30000",
             "min.cleanable.dirty.ratio", "1"));
     long nowMs = System.currentTimeMillis();
     long earlierMs = nowMs - Duration.ofDays(3).toMillis();
@@ -94,7 +96,7 @@ public final class OversizedBatch {
             "usage",
             logDir.toString(),
             "--config=cleanup.policy=compact",
-            "--config=max.message.bytes=" + LOWERED_BYTES,
+            "--config=message.max.bytes=" + LOWERED_BYTES,
             "--config=log.cleaner.io.buffer.size=" + BUFFER_BYTES,
             "--json=-");
     return new ObjectMapper()
