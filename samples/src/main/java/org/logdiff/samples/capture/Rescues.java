@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,9 @@ public final class Rescues {
   private final KraftNode first;
   private final KafkaTools tools;
   private final Admin admin;
+
+  /** The last step is about the whole broker, so it waits until all topics are in place. */
+  private final Map<KraftNode, String> checks = new LinkedHashMap<>();
 
   private Rescues(Path work, List<KraftNode> nodes) throws IOException {
     this.work = work;
@@ -136,6 +140,9 @@ public final class Rescues {
       damage(node, "ledger", LOST_ABORT, true);
     }
     follow("ledger", first.logDir, nodes);
+    for (Map.Entry<KraftNode, String> check : checks.entrySet()) {
+      shell(check.getKey(), check.getValue());
+    }
     start();
 
     expected.get("events").remove(DAMAGED_OFFSET);
@@ -330,7 +337,11 @@ public final class Rescues {
         for (String command : commands(instruction)) {
           for (KraftNode node : command.contains("BROKER_LOG_DIR") ? holders : List.of(first)) {
             if (!text.contains(" on kafka") || text.contains(" on kafka" + node.id)) {
-              shell(node, command);
+              if (title.startsWith("Check ")) {
+                checks.put(node, command);
+              } else {
+                shell(node, command);
+              }
             }
           }
         }

@@ -262,7 +262,9 @@ public final class RescueWords {
     if (replacement.resetsCleaner()) {
       String entry = topic.replace(".", "\\.") + " " + replacement.partition().partition() + " ";
       advice.say(
-          "Make the cleaner begin anew there, or it could remove a tombstone and keep its value.",
+          "Make the cleaner begin anew "
+              + (brokers.size() > 1 ? "on each" : "there")
+              + ", or it could remove a tombstone and keep its value.",
           Command.of("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
               .and(BrokerFiles.LOG_DIR + "/cleaner-offset-checkpoint"));
     }
