@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * {@code docs/commands.md} has a section for each command, and the manual names no option that is
- * not there.
+ * {@code docs/commands.md} has a section or a link for each command, and the manual names no option
+ * that is not there.
  */
 class CommandsPageTest {
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
@@ -32,7 +32,10 @@ class CommandsPageTest {
     assertEquals(
         List.of("compare", "help"),
         CommandTree.names().stream()
-            .filter(name -> !page.contains("\n## logdiff " + name + "\n"))
+            .filter(
+                name ->
+                    !page.contains("\n## logdiff " + name + "\n")
+                        && !page.contains("[`" + name + "`]("))
             .toList());
   }
 

@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Assessment;
@@ -34,6 +36,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.page.FindingPage;
 import org.logdiff.format.Bytes;
 
 /**
@@ -56,11 +59,27 @@ class FindingPageStepsTest {
   void thePageHasTheStepsOfThePlan(FindingKind kind) throws IOException {
     Path page = Path.of("docs", "findings", kind.id() + ".md");
     String text = Files.readString(page);
-    String expected = text.substring(0, text.indexOf(HEADING)) + HEADING + "\n" + steps(kind);
+    String expected = text.substring(0, text.indexOf(HEADING)) + HEADING + "\n" + stepsOrLink(kind);
     if (Boolean.getBoolean("logdiff.transcripts.update")) {
       Files.writeString(page, expected);
     }
     assertEquals(expected, Files.readString(page));
+    if (!Boolean.getBoolean("logdiff.transcripts.update")) {
+      assertTrue(FindingPage.of(kind.id()).orElseThrow().markdown().endsWith(steps(kind)));
+    }
+  }
+
+  /** Steps that several findings share stand on the page of the first. */
+  private static String stepsOrLink(FindingKind kind) {
+    String steps = steps(kind);
+    FindingKind first =
+        Stream.of(FindingKind.values())
+            .filter(each -> steps(each).equals(steps))
+            .findFirst()
+            .orElseThrow();
+    return first == kind || !steps.startsWith("For example")
+        ? steps
+        : "As for [%s](%<s.md#what-to-do).\n".formatted(first.id());
   }
 
   private static String steps(FindingKind kind) {

@@ -74,7 +74,7 @@ class FindingPagesTest {
         .render(List.of(FindingPage.of(kind.id()).orElseThrow()), shown);
     assertEquals(
         lettersOf(
-            Files.readString(PAGES.resolve(kind.id() + ".md")).replaceAll("\\]\\([^)]*\\)", "]")),
+            FindingPage.of(kind.id()).orElseThrow().markdown().replaceAll("\\]\\([^)]*\\)", "]")),
         lettersOf(shown.substring(0, shown.lastIndexOf("For your own steps"))));
   }
 

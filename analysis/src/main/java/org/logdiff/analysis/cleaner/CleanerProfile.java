@@ -5,6 +5,25 @@ import java.util.Optional;
 /**
  * What differs between the cleaners of Kafka's versions. Everything else is the same in 3.9.1,
  * 4.0.2, 4.2.1 and 4.4.0.
+ *
+ * <p>The map begins where the index leads. For the map, the broker reads the first dirty segment
+ * from the position that its {@code .index} gives for the first dirty offset. An ABORT below that
+ * position is not met, so data that its producer committed later in that range does not enter the
+ * map in this pass.
+ *
+ * <p>Range, choice, map, groups and rules 1, 2, 3 and 5 (docs/semantics.md, 2) are the same in
+ * 3.9.1, 4.0.2, 4.2.1 and 4.4.0, and so are the indexes: an entry in both once more than {@code
+ * index.interval.bytes} were written since the last ({@code GeneratedLogsOracleTest}). (4.0.0 looks
+ * once for all batches that it writes at once, so its indexes may have fewer entries.)
+ *
+ * <p>Messages of magic 0 and 1 have no delete horizon and leave no empty batch. Up to 3.9 they stay
+ * in their format, and their tombstones go once the file they lie in is older, by more than {@code
+ * delete.retention.ms}, than the last file cleaned before. Small files are made one, as old as the
+ * youngest, so a tombstone may stay for ever (KAFKA-8522). From 4.0 on (KAFKA-13093), a pass writes
+ * all that it keeps as magic 2, with a delete horizon, and rule 5 applies. Either way a tombstone
+ * goes later than every older value of its key, and law T holds. A message that would have to carry
+ * the log's end (rule 4) with no record left stops the cleaners of 4.0 to 4.4: they take the
+ * partition for uncleanable.
  */
 public enum CleanerProfile {
   /** Read from {@code kafka.log.Cleaner} (LogCleaner.scala), 3.9.1. */

@@ -15,6 +15,26 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * Where an end marker was that nobody holds any more (docs/semantics.md, section 6): the candidates
  * of the table, narrowed by the replica's own snapshots.
  *
+ * <p>A {@code .log.deleted} segment that still has it counts as a witness ({@code
+ * DeletedSegments}): its marker is the transaction's end in all rows of section 5.2, observed where
+ * a replica's marker would be, and what else lies in such segments can have been no marker. They
+ * are read only if an end is missing or an outcome unproven, and what was cut off with another
+ * lineage is not believed. To a replica that is behind they are of no use: nobody fetches from them
+ * (l).
+ *
+ * <p>Else candidates are the gaps after the data and before the producer's next batch, but for
+ * those where a lost tombstone was for certain. Narrowed by:
+ *
+ * <ol>
+ *   <li>The first snapshot of the replica off a segment boundary that shows the transaction open:
+ *       the end lies there or above (not if it was away more than once).
+ *   <li>If the first gap is of just one offset and lies directly at that snapshot: taken for the
+ *       offset, as an assumption. Without such a snapshot the gap may be of another producer's
+ *       data, which the replica had received. Not if a tombstone was lost on the same replica too,
+ *       of a value outside this transaction: it may have been there as well. Only a marker without
+ *       another candidate takes its offset from the candidates of tombstones.
+ * </ol>
+ *
  * @param offset the only one, or the likeliest under the assumptions; null if several remain
  * @param showsOpen the snapshot that shows the transaction open; null without one
  */

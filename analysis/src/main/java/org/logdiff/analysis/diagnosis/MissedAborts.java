@@ -29,6 +29,12 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /**
  * The event "misled cleaner", by a missed ABORT: a replica took an aborted record for committed,
  * and its cleaner let that supersede the value.
+ *
+ * <p>Between a missed tombstone and a missed ABORT, the one that takes fewer outages of which
+ * nothing shows is told first; a tie is disputed-value. Compaction can erase every trace of a
+ * transaction. So a missed ABORT is considered wherever the partition, its snapshots or the
+ * coordinator's log show transactions in it. If the coordinator's log shows only others, it is
+ * considered where it takes fewer such outages.
  */
 final class MissedAborts {
 

@@ -27,6 +27,18 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * None can have been at work where the producer speaks protocol 2, which only brokers from 4.0 on
  * do, or where the topic was in KRaft's metadata already when the data was written, which is for
  * production from 3.3 on.
+ *
+ * <ul>
+ *   <li>KAFKA-8351. Fits if: a segment begins, on any replica, between the data and the marker's
+ *       place.
+ *   <li>KAFKA-13727. Fits if: it may be an ABORT; and the replica has an ABORT with data that its
+ *       index does not know, or its cleaner's checkpoint lies within a segment.
+ *   <li>KAFKA-14055. Fits if: the replica has a record with the key of a marker of that kind, above
+ *       the lowest candidate.
+ * </ul>
+ *
+ * <p>On all replicas at once such a bug leaves the transaction open on all (5.2, m), and nothing
+ * differs.
  */
 public final class OldCleanerBugs {
   private final PartitionContext context;

@@ -33,6 +33,17 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * Reads the outcome of transactions that nothing proves from the keys they touch
  * (docs/semantics.md, 5.1 f): the outcome that needs the fewest faults; if both need as many, the
  * one that the coordinator's clocks speak for, or else that the replica's own marker gave.
+ *
+ * <p>Where keys decide an outcome, a fault weighs:
+ *
+ * <ul>
+ *   <li>0: a value that an unclean election can have cost all who lack it.
+ *   <li>1: a lost tombstone; each further replica that would have lost the same end.
+ *   <li>2: a value that went without a place for its tombstone, or although an older value is still
+ *       there.
+ *   <li>ruled out: an end, or a tombstone that others have, lost on a replica that was in sync
+ *       (5.7).
+ * </ul>
  */
 public final class OutcomeDecisions {
   private static final int ROUNDS = 3;

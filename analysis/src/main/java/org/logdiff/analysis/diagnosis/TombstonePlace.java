@@ -18,6 +18,26 @@ import org.logdiff.analysis.scan.ProducerSequences;
 /**
  * Where a tombstone was that nobody holds any more (docs/semantics.md, section 6).
  *
+ * <p>Candidates are the gaps above every record of the key, up to the end of the witness. They are
+ * narrowed, in this order:
+ *
+ * <ol>
+ *   <li>A {@code .log.deleted} segment that still has it: observed. Not if its producer's next end,
+ *       there or in a log, is no COMMIT that fits.
+ *   <li>The first snapshot of P off a segment boundary, above the value and below the log end:
+ *       there P's log ended when it was cut off; what it never received lies there or above. Used
+ *       only if candidates remain, and not if the cluster metadata shows that the replica was away
+ *       more than once, for a broker keeps only the last such snapshot. A last stop that all
+ *       replicas share does not count.
+ *   <li>Sequences of the producer that wrote the value, assuming that it wrote the tombstone as
+ *       well: a gap is excluded if the sequence numbers are consecutive across it, or if it lies
+ *       after what the newest snapshot has as that producer's last batch.
+ * </ol>
+ *
+ * <p>One candidate left: that is the offset. Else the set is given; at most 1,000 ranges, of which
+ * the last covers all others if there are more. Then the finding says so, and no offset is taken
+ * for exact ({@code Candidates}).
+ *
  * @param within candidates within the log of the replica that lost it
  * @param beyond candidates at or past its log end
  * @param offset the only one, or the only one under the assumptions; empty if several remain

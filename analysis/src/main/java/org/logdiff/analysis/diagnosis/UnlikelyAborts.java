@@ -15,6 +15,11 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /**
  * Under the older protocol, a lost ABORT explains any value of a transaction that only some
  * replicas have. Finds those that the replicas' absences speak against.
+ *
+ * <p>One absence loses any number of tombstones, but only the ends of the transactions that were
+ * open when it began. So if the ABORTs that keys speak for would take three absences or more, and
+ * lost tombstones on the same replica explain those keys too, its own markers stand ({@code
+ * UnlikelyAborts}).
  */
 final class UnlikelyAborts {
   /**

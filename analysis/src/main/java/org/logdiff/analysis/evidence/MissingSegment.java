@@ -20,6 +20,21 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * cleaner leaves such stretches too, and so does a follower that copies a cleaned log; so there
  * must be a trace that fits neither (docs/semantics.md, 5.5).
  *
+ * <p>These are the traces:
+ *
+ * <ul>
+ *   <li>Indexes without their {@code .log}. Seen by: {@code check}, {@code start} and the
+ *       comparison.
+ *   <li>A producer snapshot without its segment, at the cleaner's checkpoint. Seen by: {@code
+ *       check} and the comparison.
+ *   <li>Such a snapshot above the checkpoint, and the next snapshot names a batch of the stretch.
+ *       Seen by: the same.
+ *   <li>Such a snapshot with no transaction open, and all other replicas have batches there. Seen
+ *       by: the comparison, if something is suspicious.
+ *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
+ *       have batches there. Seen by: the same.
+ * </ul>
+ *
  * @param offsets from the base that the missing segment seems to have had, to below the next one's
  */
 public record MissingSegment(OffsetRange offsets, Trace trace) {

@@ -24,6 +24,12 @@ import org.logdiff.analysis.witness.PartitionEvent;
 /**
  * Adds to a finding the absences in which its replica can have missed what it lacks. Offsets and
  * leader epochs rule absences out; producers' clocks only choose among the rest.
+ *
+ * <p>"Since" is the absence from the ISR in which the thing was lost. For an offset beyond the
+ * replica's log end that is the absence that still lasts; it is never one that ended before the
+ * offset's leader epoch began. Timestamps choose among the others. The time of a marker or
+ * tombstone is its own timestamp, which a gravestone keeps, or else that of the coordinator's
+ * decision. A metadata snapshot shows that a node was out of the ISR, but not since when.
  */
 public final class AbsencesOfLoss {
   private static final int TOLD = 3;

@@ -13,6 +13,27 @@ import org.logdiff.analysis.witness.GroupPosition;
 /**
  * A group's step across wrong records, and what it shows (docs/semantics.md, "Who has read it").
  *
+ * <p>The first row that fits counts:
+ *
+ * <ul>
+ *   <li>None lies beyond the records. The group: not yet.
+ *   <li>The later is from before the loss; or the wrong replica did not lead from 5 minutes before
+ *       the earlier until the later. The group: spared.
+ *   <li>Both are from after the loss, and the wrong replica led all that time. The group: has read.
+ *   <li>The later is from after the loss, and lies just behind an aborted record; or just behind a
+ *       deleted value, and the earlier is left. The group: has read.
+ *   <li>Else. The group: may have read.
+ * </ul>
+ *
+ * <p>If the replica was copied after the loss, each broker from which it can have inherited the
+ * fault counts as it does: a group that read while such a broker led is not spared ({@code
+ * CopySources}).
+ *
+ * <p>A share group's acknowledgement counts as two commits at one time. Offsets sent in a
+ * transaction count from its COMMIT on. Times are those of the group coordinator and of the
+ * controller. {@code OffsetCommitValue.leaderEpoch} is the epoch of the last record read, not of
+ * who served it; it only shows group-ahead-of-log.
+ *
  * @param before null if no earlier position is left; the same as {@code after} for an
  *     acknowledgement
  */

@@ -37,6 +37,16 @@ import org.logdiff.analysis.report.Verdict;
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and
  * three for the tombstones and markers that somebody still needs, each in as many rounds as the
  * table's budget wants.
+ *
+ * <p>What a replica Q needs:
+ *
+ * <ul>
+ *   <li>a tombstone at t, if t is the latest record of its key anywhere, Q's own latest is an older
+ *       value, and Q either covers t and lacks it (lost, row c of 5.1), or ends at or below t and
+ *       could be given it (behind, row e, also while every source still has it).
+ *   <li>a full marker at m, if Q has a batch of its transaction and lacks m: covers it (row i of
+ *       5.2), or ends at or below m and could be given it (row l, likewise).
+ * </ul>
  */
 public final class PartitionRiskAssessment {
   private static final List<ConfigKey> SETTINGS =

@@ -21,7 +21,17 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.format.snapshot.ProducerEntry;
 
-/** Computes MCCO and MXFO of each replica (docs/semantics.md, 8). */
+/**
+ * Computes MCCO and MXFO of each replica (docs/semantics.md, 8).
+ *
+ * <p>All bounds are exclusive. MCCO of a replica: the lowest offset at which a key occurs for the
+ * second time, else the log end; every record that is there counts, whatever its transaction. MXFO:
+ * the lowest offset of a batch of transactional data, even an empty one, or of an open transaction,
+ * be it that only a snapshot still knows it; else the log end. Where something cannot be read,
+ * neither lies above it. MTRO is the lowest MCCO, MXRO the lowest MXFO. Below them a tombstone or a
+ * marker has done its work on every replica that received it. Above them most are still harmless,
+ * since nobody lacks them; so what is at risk is looked for record by record.
+ */
 final class RemovalBounds {
   private final ExaminedPartition partition;
   private final List<ReplicaSummary> summaries;

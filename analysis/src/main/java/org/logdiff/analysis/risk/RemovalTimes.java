@@ -10,6 +10,12 @@ import org.logdiff.analysis.config.ReplicaConfig;
  * When at the earliest a replica's cleaner can remove what it has: what is stamped, with the first
  * pass after its horizon; what is not, {@code delete.retention.ms} after the first pass that can
  * stamp it. A pass needs a segment to clean that is older than {@code min.compaction.lag.ms}.
+ *
+ * <p>Tombstones of magic 0 and 1 may go with the next pass, for brokers up to 3.9 go by the files'
+ * times. A marker does not go as long as a value of its transaction is the latest record of its key
+ * on that replica (law M). If that holds for all copies it is not at risk; such are counted. A
+ * removal that is a thousand years away counts as never: while compaction is paused, what is needed
+ * is kept, and not at risk unless a replica that is behind could follow one that lacks it already.
  */
 final class RemovalTimes {
   /** Not as long as the configuration stays as it is. */

@@ -11,6 +11,9 @@ import org.logdiff.format.TopicPartition;
 /**
  * How a transaction ended, by the markers in its other partitions (docs/semantics.md, "Siblings").
  *
+ * <p>Protocol 2 shows in a COMMIT one epoch above data at e or e + 1, or in an ABORT one above data
+ * at e together with data at e + 1, unless data of either epoch has a COMMIT of its own epoch.
+ *
  * @param own the transaction's traces there that end with its marker; not empty
  * @param isProven by epochs; else only clocks say that they are of this transaction
  */

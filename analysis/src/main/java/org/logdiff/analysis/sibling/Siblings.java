@@ -18,6 +18,10 @@ import org.logdiff.format.layout.PartitionDirectory;
 /**
  * Asks the other partitions of a transaction. Each new question reads segments, so it is for those
  * that stay open. Serves several threads.
+ *
+ * <p>A segment is read if a producer snapshot around it names the producer at a fitting epoch, or
+ * if it has 64 KiB at most. So a producer is missed that came and expired within one larger
+ * segment. One partition asks 100 questions at most.
  */
 public final class Siblings {
   /** The default of transaction.max.timeout.ms. */

@@ -21,6 +21,21 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * Accounts for each transaction that is open at the end of a replica's log, where the ledger does
  * not: neither a cleaner nor a log start ends a transaction, so the last stable offset can stand
  * still for one of which little or nothing is left (docs/semantics.md, 5.2 r and s).
+ *
+ * <p>In row r it is not enough that another replica does not have the transaction open. That one
+ * may have forgotten it: it was copied, or started without a snapshot, after the log start had
+ * passed the data. The end is shown by
+ *
+ * <ul>
+ *   <li>a later marker or gravestone of the producer, or another replica that has removed the data;
+ *   <li>another replica's snapshot that has the producer at a later epoch, or with that data and
+ *       nothing open; or two of its snapshots, of which only the earlier has the transaction open;
+ *   <li>if some replica does not have it open: Q's own cleaner, which has passed it, or the
+ *       coordinator's log, if the partition goes on after that entry. This is inferred.
+ * </ul>
+ *
+ * <p>If Q lacks the snapshot of its active segment, an older one that its cleaner has passed proves
+ * nothing: row s.
  */
 public final class InheritedLosses {
   /** The default of transaction.max.timeout.ms. */

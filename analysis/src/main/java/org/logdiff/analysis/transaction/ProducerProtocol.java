@@ -6,6 +6,11 @@ import java.util.BitSet;
  * At which epochs a producer's batches in one partition show transaction protocol 2, under which an
  * epoch has one transaction only (docs/semantics.md, section 4). It is no property of the producer
  * id: that outlives upgrades of the client and of the brokers.
+ *
+ * <p>An end at the epoch of its data shows the older protocol. A COMMIT one above its data shows
+ * protocol 2, and so does any end one above that data of its own epoch follows, unless the older
+ * protocol shows at either epoch. The producer is *seen to speak protocol 2* at e if that shows at
+ * e+1 or below, and it cannot have gone back since.
  */
 final class ProducerProtocol {
   /** Epochs of data that a COMMIT one above follows, or an end one above and then data at that. */

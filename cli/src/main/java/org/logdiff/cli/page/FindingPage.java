@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.node.Node;
@@ -19,9 +20,13 @@ import org.logdiff.analysis.report.FindingKind;
 /**
  * The page of a kind of finding: {@code docs/findings/<id>.md}, which the program carries with it.
  *
- * @param markdown as it was written
+ * @param markdown as it was written, but with the steps that it shares with another page
  */
 public record FindingPage(FindingKind kind, String markdown) {
+  private static final String STEPS = "## What to do\n";
+  private static final Pattern SHARED_STEPS =
+      Pattern.compile(STEPS + "\nAs for \\[[a-z-]+]\\(([a-z-]+\\.md)#");
+
   /** In the order of the kinds. */
   public static List<FindingPage> all() {
     return Arrays.stream(FindingKind.values()).map(FindingPage::of).toList();
@@ -69,12 +74,21 @@ public record FindingPage(FindingKind kind, String markdown) {
   }
 
   private static FindingPage of(FindingKind kind) {
-    String name = kind.id() + ".md";
+    String text = read(kind.id() + ".md");
+    Matcher shared = SHARED_STEPS.matcher(text);
+    if (shared.find()) {
+      String other = read(shared.group(1));
+      text = text.substring(0, shared.start()) + other.substring(other.indexOf(STEPS));
+    }
+    return new FindingPage(kind, text);
+  }
+
+  private static String read(String name) {
     try (InputStream page = FindingPage.class.getResourceAsStream(name)) {
       if (page == null) {
         throw new IllegalStateException("built without the page " + name);
       }
-      return new FindingPage(kind, new String(page.readAllBytes(), StandardCharsets.UTF_8));
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException("the page " + name + " cannot be read", e);
     }
