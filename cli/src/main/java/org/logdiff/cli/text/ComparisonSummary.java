@@ -261,7 +261,12 @@ public final class ComparisonSummary {
     List<String> behind = new ArrayList<>();
     List<String> open = new ArrayList<>();
     for (PartitionReport partition : partitions) {
-      List<ReplicaSummary> late = PartitionSection.behind(partition);
+      // One that is in the ISR was only read earlier than the others.
+      List<Integer> isr = partition.background().placement().isr();
+      List<ReplicaSummary> late =
+          PartitionSection.behind(partition).stream()
+              .filter(replica -> replica.nodeId() == null || !isr.contains(replica.nodeId()))
+              .toList();
       late.forEach(replica -> brokers.add(replica.name()));
       if (!late.isEmpty()) {
         behind.add(partition.partition());
