@@ -77,6 +77,9 @@ public final class GenerateReplicas {
       for (int partition = 0; partition < options.partitions(); partition++) {
         new ReplicaWriter(options, replica, partition).write(files);
       }
+      if (options.shape() == Shape.CLUSTER) {
+        new InternalTopics(options, files).write();
+      }
       files.write();
     }
   }

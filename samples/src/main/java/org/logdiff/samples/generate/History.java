@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * a cleaner, and the newest version of each key is the one before the end of the log.
  */
 final class History {
-  private static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
+  static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
 
   private static final long MOST_DISTANCE = 5_000;
 

@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 
 /** The small files of a log dir and of its partitions, as after a clean stop. */
 final class LogDirFiles {
-  private static final String TOPIC = "foo";
+  static final String TOPIC = "foo";
   private static final long CLUSTER = 0x6c6f67646966L;
 
   private final Path logDir;
@@ -28,13 +29,18 @@ final class LogDirFiles {
   }
 
   /** Makes the directory of a partition, with the files that do not depend on the log. */
-  Path newPartition(int partition) throws IOException {
-    Path directory = Files.createDirectories(logDir.resolve(TOPIC + "-" + partition));
+  Path newPartition(String topic, int partition) throws IOException {
+    Path directory = Files.createDirectories(logDir.resolve(topic + "-" + partition));
     Files.writeString(directory.resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
     Files.writeString(
-        directory.resolve("partition.metadata"),
-        "version: 0\ntopic_id: " + new Uuid(CLUSTER, ~seed) + "\n");
+        directory.resolve("partition.metadata"), "version: 0\ntopic_id: " + topicId(topic) + "\n");
     return directory;
+  }
+
+  Uuid topicId(String topic) {
+    return topic.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
+        ? Uuid.METADATA_TOPIC_ID
+        : new Uuid(CLUSTER + topic.hashCode() - TOPIC.hashCode(), ~seed);
   }
 
   /**
@@ -42,10 +48,10 @@ final class LogDirFiles {
    *
    * @param firstDirtyOffset -1 if no cleaner came
    */
-  void add(int partition, long endOffset, long firstDirtyOffset) {
-    ends.add(TOPIC + " " + partition + " " + endOffset);
+  void add(String topic, int partition, long endOffset, long firstDirtyOffset) {
+    ends.add(topic + " " + partition + " " + endOffset);
     if (firstDirtyOffset >= 0) {
-      cleanedTo.add(TOPIC + " " + partition + " " + firstDirtyOffset);
+      cleanedTo.add(topic + " " + partition + " " + firstDirtyOffset);
     }
   }
 

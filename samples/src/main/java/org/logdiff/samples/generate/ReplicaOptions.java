@@ -49,8 +49,10 @@ public record ReplicaOptions(
     require(versions >= 1 && tombstoneEvery >= 1 && producers >= 1, "counts of at least 1");
     require(records >= 100L * recordsPerBatch, "at least 100 batches");
     require(valueBytes >= 0, "more bytes than keys and batch headers take");
-    require(shape != Shape.TRANSACTIONS || versions == 1, "one version of each key");
-    require(shape != Shape.TRANSACTIONS || !losesTombstone, "no lost tombstone in transactions");
+    require(
+        !shape.hasTransactions() || shape == Shape.UNEVEN || versions == 1,
+        "one version of each key");
+    require(!shape.hasTransactions() || !losesTombstone, "no lost tombstone in transactions");
   }
 
   private static void require(boolean holds, String what) {
@@ -63,26 +65,30 @@ public record ReplicaOptions(
   static ReplicaOptions of(Arguments arguments) {
     Shape shape = Shape.named(arguments.text("shape", "equal"));
     int keyBytes = (int) arguments.number("key-bytes", 16);
-    int perBatch = shape == Shape.SINGLE ? 1 : (int) arguments.number("records-per-batch", 100);
-    long records = arguments.number("records", 1_000_000);
+    int perBatch =
+        shape == Shape.SINGLE
+            ? 1
+            : (int) arguments.number("records-per-batch", shape.isChangelog() ? 2 : 100);
+    long records = arguments.number("records", shape == Shape.CLUSTER ? 1000 : 1_000_000);
     long bytes = arguments.number("bytes", 0);
     long overhead = keyBytes + RECORD_OVERHEAD_BYTES + BATCH_HEADER_BYTES / perBatch;
     long valueBytes =
         bytes == 0 ? arguments.number("value-bytes", 100) : bytes / records - overhead;
     boolean isRewritten = shape == Shape.REWRITTEN;
+    int producers = shape.isChangelog() ? 4 : shape == Shape.TRANSACTIONS ? 1000 : 10;
     return new ReplicaOptions(
         Path.of(arguments.text("directory", "")),
         shape,
         arguments.number("seed", 1),
-        (int) arguments.number("replicas", 2),
-        (int) arguments.number("partitions", 1),
+        (int) arguments.number("replicas", shape.isChangelog() ? 3 : 2),
+        (int) arguments.number("partitions", shape == Shape.CLUSTER ? 2000 : 1),
         records,
         (int) valueBytes,
         keyBytes,
-        (int) arguments.number("versions", shape == Shape.BEHIND ? 2 : 1),
+        (int) arguments.number("versions", shape == Shape.BEHIND || shape == Shape.UNEVEN ? 2 : 1),
         perBatch,
         (int) arguments.number("tombstone-every", isRewritten ? perBatch : 1000),
-        (int) arguments.number("producers", shape == Shape.TRANSACTIONS ? 1000 : 10),
+        (int) arguments.number("producers", producers),
         arguments.number("segment-bytes", 1L << 30),
         CompressionType.forName(arguments.text("codec", "none")),
         arguments.flag("lost-tombstone"));

@@ -3,6 +3,7 @@ package org.logdiff.samples.generate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.BitSet;
 
 /** Writes what one broker holds of a partition, as its cleaner has left it. */
 final class ReplicaWriter {
@@ -20,19 +21,43 @@ final class ReplicaWriter {
   private final long cleanedBatches;
   private final long cleanedRecords;
 
+  /** By number of data batch, as far as the cleaner has got: its records supersede none. */
+  private final BitSet aborted = new BitSet();
+
   ReplicaWriter(ReplicaOptions options, int replica, int partition) {
     this.options = options;
     this.replica = replica;
     this.partition = partition;
     history = new History(options, partition);
-    batches = WrittenBatches.of(options);
+    batches = WrittenBatches.of(options, partition);
     encoder = new BatchEncoder(options, history);
-    cleanedBatches = batches.count() - batches.count() / UNCLEANED_ONE_OF - 1;
-    cleanedRecords = cleanedBatches * options.recordsPerBatch();
+    if (options.shape() == Shape.UNEVEN) {
+      cleanedBatches = batches.count() * (options.replicas() - replica) / (options.replicas() + 1);
+      cleanedRecords = noteAborted();
+    } else {
+      cleanedBatches = batches.count() - batches.count() / UNCLEANED_ONE_OF - 1;
+      cleanedRecords = cleanedBatches * options.recordsPerBatch();
+    }
+  }
+
+  /** Gives the number of records that were written up to where the cleaner has got. */
+  private long noteAborted() {
+    WrittenBatches all = WrittenBatches.of(options, partition);
+    WrittenBatch batch = all.next();
+    for (; batch.number() < cleanedBatches; batch = all.next()) {
+      if (batch.abortedBy() != Long.MAX_VALUE) {
+        aborted.set(dataBatchOf(batch.firstRecord()));
+      }
+    }
+    return batch.firstRecord();
+  }
+
+  private int dataBatchOf(long record) {
+    return Math.toIntExact(record / options.recordsPerBatch());
   }
 
   void write(LogDirFiles files) throws IOException {
-    Path directory = files.newPartition(partition);
+    Path directory = files.newPartition(LogDirFiles.TOPIC, partition);
     long endOffset = 0;
     long cleanedTo = 0;
     try (SegmentWriter segments = new SegmentWriter(directory, options.segmentBytes())) {
@@ -46,7 +71,7 @@ final class ReplicaWriter {
       }
     }
     boolean isCleaned = options.shape().isCleaned(replica);
-    files.add(partition, endOffset, isCleaned ? cleanedTo : -1);
+    files.add(LogDirFiles.TOPIC, partition, endOffset, isCleaned ? cleanedTo : -1);
   }
 
   private void write(WrittenBatch batch, SegmentWriter segments) throws IOException {
@@ -71,8 +96,12 @@ final class ReplicaWriter {
     boolean isSupersededHere =
         record == history.orphan()
             ? replica < options.replicas() - 1
-            : isCleaned && history.supersededBy(record) < cleanedRecords;
+            : isCleaned && supersedes(history.supersededBy(record));
     return !isSupersededHere;
+  }
+
+  private boolean supersedes(long record) {
+    return record < cleanedRecords && !aborted.get(dataBatchOf(record));
   }
 
   /** Each cleaner came at another time. */

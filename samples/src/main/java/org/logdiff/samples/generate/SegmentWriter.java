@@ -15,7 +15,7 @@ import java.nio.file.Path;
  */
 final class SegmentWriter implements Closeable {
   private static final int INDEX_INTERVAL_BYTES = 4096;
-  private static final int BUFFER_BYTES = 1 << 20;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final short TXN_INDEX_VERSION = 0;
 
   private final Path partition;

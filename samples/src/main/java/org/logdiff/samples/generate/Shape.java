@@ -19,7 +19,16 @@ public enum Shape {
    * Interleaved transactions, every tenth aborted. The first replica is cleaned, so that it has no
    * aborted data; the others are not.
    */
-  TRANSACTIONS;
+  TRANSACTIONS,
+  /** As {@link #TRANSACTIONS}, as Kafka Streams writes them: few producers, small batches. */
+  CHANGELOG,
+  /**
+   * As {@link #CHANGELOG}, with keys that are written again. Each replica's cleaner has got to
+   * another place, the first one's farthest.
+   */
+  UNEVEN,
+  /** Many partitions like {@link #CHANGELOG}, and the internal topics that go with them. */
+  CLUSTER;
 
   static Shape named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT));
@@ -30,12 +39,20 @@ public enum Shape {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  boolean hasTransactions() {
+    return this == TRANSACTIONS || isChangelog();
+  }
+
+  boolean isChangelog() {
+    return this == CHANGELOG || this == UNEVEN || this == CLUSTER;
+  }
+
   /** Whether a replica was cleaned. */
   boolean isCleaned(int replica) {
     return switch (this) {
       case EQUAL -> false;
-      case REWRITTEN, SINGLE -> true;
-      case BEHIND, TRANSACTIONS -> replica == 0;
+      case REWRITTEN, SINGLE, UNEVEN -> true;
+      case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };
   }
 }

@@ -15,7 +15,11 @@ final class TransactionalBatches implements WrittenBatches {
   private static final int HIGHEST_EPOCH = Short.MAX_VALUE - 2;
   private static final long FIRST_PRODUCER_ID = 1000;
 
+  /** Each partition has producers of its own. */
+  private static final long PRODUCER_IDS_PER_PARTITION = 1_000_000;
+
   private final ReplicaOptions options;
+  private final long firstProducerId;
   private final long[] firstOffset;
   private final int[] sequence;
   private final TreeSet<Long> open = new TreeSet<>();
@@ -23,8 +27,9 @@ final class TransactionalBatches implements WrittenBatches {
   private long record;
   private long offset;
 
-  TransactionalBatches(ReplicaOptions options) {
+  TransactionalBatches(ReplicaOptions options, int partition) {
     this.options = options;
+    firstProducerId = FIRST_PRODUCER_ID + partition * PRODUCER_IDS_PER_PARTITION;
     firstOffset = new long[options.producers()];
     sequence = new int[options.producers()];
     java.util.Arrays.fill(firstOffset, -1);
@@ -117,7 +122,7 @@ final class TransactionalBatches implements WrittenBatches {
   }
 
   private long producerId(int producer, long transaction) {
-    return FIRST_PRODUCER_ID + producer + transaction / HIGHEST_EPOCH * options.producers();
+    return firstProducerId + producer + transaction / HIGHEST_EPOCH * options.producers();
   }
 
   private static short epoch(long transaction) {

@@ -28,6 +28,12 @@ record WrittenBatch(
     long abortedBy,
     long lastStableOffset) {
 
+  /** Of no producer. */
+  static WrittenBatch ofOneRecord(long offset) {
+    return new WrittenBatch(
+        offset, offset, offset, 1, -1, (short) -1, -1, false, null, -1, Long.MAX_VALUE, offset + 1);
+  }
+
   long lastOffset() {
     return baseOffset + recordsCount - 1;
   }

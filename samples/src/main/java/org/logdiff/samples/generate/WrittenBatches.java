@@ -8,9 +8,9 @@ interface WrittenBatches {
   /** How many there are in all, about. */
   long count();
 
-  static WrittenBatches of(ReplicaOptions options) {
-    return options.shape() == Shape.TRANSACTIONS
-        ? new TransactionalBatches(options)
+  static WrittenBatches of(ReplicaOptions options, int partition) {
+    return options.shape().hasTransactions()
+        ? new TransactionalBatches(options, partition)
         : new PlainBatches(options);
   }
 }

@@ -30,7 +30,7 @@ class GenerateReplicasTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @EnumSource(Shape.class)
+  @EnumSource(value = Shape.class, mode = EnumSource.Mode.EXCLUDE, names = "CLUSTER")
   void batchesAreValidAndInOrder(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--replicas", "3", "--codec", "zstd"));
     for (String broker : List.of("kafka1", "kafka2", "kafka3")) {
@@ -51,7 +51,7 @@ class GenerateReplicasTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Shape.class)
+  @EnumSource(value = Shape.class, mode = EnumSource.Mode.EXCLUDE, names = "CLUSTER")
   void sameSeedSameBytes(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--seed", "7"));
     GenerateReplicas.generate(options("b", shape, "--seed", "7"));
@@ -81,6 +81,12 @@ class GenerateReplicasTest {
     assertEquals(RECORDS, dirty);
     assertTrue(clean > RECORDS / 2 && clean < 3 * RECORDS / 4, clean + " of " + dirty);
     assertEquals(latest("kafka1"), latest("kafka2"));
+  }
+
+  @Test
+  void eachCleanerHasGotToAnotherPlaceWhereTheyAreUneven() throws IOException {
+    GenerateReplicas.generate(options("a", Shape.UNEVEN));
+    assertTrue(count("kafka1") < count("kafka2") && count("kafka2") < count("kafka3"));
   }
 
   @Test
