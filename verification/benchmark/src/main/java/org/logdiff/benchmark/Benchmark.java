@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.logdiff.samples.generate.GenerateReplicas;
 
-/** Generates pairs of replicas and measures programs on them: see {@code bin/benchmark --help}. */
+/** Generates replicas and measures programs on them: see {@code bin/benchmark --help}. */
 public final class Benchmark {
   private final BenchmarkOptions options;
   private final Programs programs;
@@ -21,7 +21,10 @@ public final class Benchmark {
     this.options = options;
     programs =
         new Programs(
-            options.root(), System.getProperty("java.class.path"), options.logdiffOptions());
+            options.root(),
+            System.getProperty("java.class.path"),
+            options.logdiffOptions(),
+            options.beside());
   }
 
   /** Prints tables in Markdown. Exits with 2 if the arguments are wrong. */

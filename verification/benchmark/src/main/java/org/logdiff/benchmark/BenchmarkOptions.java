@@ -1,16 +1,18 @@
 package org.logdiff.benchmark;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What to measure.
  *
  * @param root of the checkout
- * @param directory where replicas are generated, each pair in a folder of the workload's name; what
+ * @param directory where replicas are generated, each set in a folder of the workload's name; what
  *     is there already is used
  * @param scale 1 for the sizes in {@link Workload}
  * @param scales of those workloads that have one of their own
@@ -18,6 +20,7 @@ import java.util.Map;
  * @param programs only those whose name starts with one of these; empty for all
  * @param keeps whether the replicas stay
  * @param logdiffOptions for the JVM of logdiff
+ * @param beside the launcher of another build, whose comparison is measured in turn with this one's
  */
 record BenchmarkOptions(
     Path root,
@@ -28,7 +31,8 @@ record BenchmarkOptions(
     int runs,
     List<String> programs,
     boolean keeps,
-    String logdiffOptions) {
+    String logdiffOptions,
+    Optional<Path> beside) {
 
   /**
    * Reads arguments; the first is the root of the checkout, the second the directory.
@@ -46,6 +50,7 @@ record BenchmarkOptions(
     int runs = 3;
     boolean keeps = false;
     String logdiffOptions = "";
+    Optional<Path> beside = Optional.empty();
     for (int i = 2; i < arguments.length; i++) {
       String name = arguments[i];
       if (name.equals("--keep")) {
@@ -72,6 +77,7 @@ record BenchmarkOptions(
         }
         case "--runs" -> runs = Integer.parseInt(value);
         case "--logdiff-opts" -> logdiffOptions = value;
+        case "--beside" -> beside = Optional.of(launcher(value));
         default -> throw new IllegalArgumentException(name + ": no such option");
       }
     }
@@ -87,7 +93,16 @@ record BenchmarkOptions(
         runs,
         programs,
         keeps,
-        logdiffOptions);
+        logdiffOptions,
+        beside);
+  }
+
+  private static Path launcher(String name) {
+    Path path = Path.of(name).toAbsolutePath();
+    if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
+      throw new IllegalArgumentException(name + ": no program; name another build's bin/logdiff");
+    }
+    return path;
   }
 
   double scaleOf(Workload workload) {

@@ -5,30 +5,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** What is run on a pair of replicas: logdiff, and what it is held against. */
+/** What is run on replicas: logdiff, and what it is held against. */
 final class Programs {
   /** Kafka's dump tool takes so long that it is not run again and again. */
   private static final int DUMP_RUNS = 1;
 
-  static final String LOGDIFF = "logdiff";
-  static final String LOGDIFF_ONE_CORE = "logdiff, one core";
-  static final String LOGDIFF_TWICE = "logdiff, one on each of two cores";
+  static final String LOGDIFF = "comparison";
+  static final String BESIDE = "comparison by the other build";
+  static final String LOGDIFF_ONE_CORE = "one core, comparison";
+  static final String LOGDIFF_TWICE = "two comparisons, one on each core";
   static final String FLOOR_ONE_CORE = "floor, one core";
   static final String CMP = "cmp";
-  static final String DUMP = "Kafka's dump of both";
+  static final String DUMP = "Kafka's dump of all";
 
   /** Of the second replica alone. */
-  static final String CHECK = "logdiff check, one replica";
+  static final String CHECK = "check of one replica";
 
-  static final String CHECK_ONE_CORE = "logdiff check, one replica, one core";
+  static final String CHECK_ONE_CORE = "one core, check of one replica";
   static final String CHECK_FLOOR = "floor, the same replica, one core";
   static final String CHECK_DUMP = "Kafka's dump of one";
 
   /** Of one segment. */
-  static final String INSPECT = "logdiff inspect --json";
+  static final String INSPECT = "inspect --json";
 
-  static final String EXPORT = "logdiff export";
+  static final String EXPORT = "export";
 
   static final String INSPECT_DUMP = "Kafka's dump --print-data-log";
 
@@ -36,26 +38,30 @@ final class Programs {
   private final String classPath;
   private final String java;
   private final String logdiffOptions;
+  private final Optional<Path> beside;
 
   /**
    * @param root of the checkout
    * @param classPath of this program, with Kafka's jars
    * @param logdiffOptions options of the JVM that logdiff runs in
+   * @param beside the launcher of another build
    */
-  Programs(Path root, String classPath, String logdiffOptions) {
+  Programs(Path root, String classPath, String logdiffOptions, Optional<Path> beside) {
+    this.beside = beside;
     this.root = root;
     this.classPath = classPath;
     this.logdiffOptions = logdiffOptions;
     java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /** All that is measured on each pair of replicas. */
+  /** All that is measured on each set of replicas. */
   List<Program> on(Replicas replicas) throws IOException {
-    Program compare =
-        logdiff(LOGDIFF, replicas.broker(1).toString(), replicas.broker(2).toString());
+    String[] brokers = replicas.brokers().stream().map(Path::toString).toArray(String[]::new);
+    Program compare = logdiff(LOGDIFF, brokers);
     Program check = logdiff(CHECK, "check", replicas.broker(2).toString());
     List<Program> programs = new ArrayList<>();
     programs.add(compare);
+    beside.ifPresent(launcher -> programs.add(logdiff(launcher, BESIDE, brokers)));
     programs.add(compare.onOneCore(LOGDIFF_ONE_CORE));
     programs.add(compare.twiceAtOnce(LOGDIFF_TWICE));
     programs.add(floor(FLOOR_ONE_CORE, replicas.logs()).onOneCore(FLOOR_ONE_CORE));
@@ -63,8 +69,7 @@ final class Programs {
     programs.add(check.onOneCore(CHECK_ONE_CORE));
     programs.add(floor(CHECK_FLOOR, replicas.logs(2)).onOneCore(CHECK_FLOOR));
     programs.add(dump(CHECK_DUMP, replicas.logs(2), "--deep-iteration"));
-    programs.add(
-        logdiff("logdiff check --quick", "check", "--quick", replicas.broker(2).toString()));
+    programs.add(logdiff("quick check", "check", "--quick", replicas.broker(2).toString()));
     programs.add(cmp(replicas));
     programs.add(
         Program.shell(
@@ -77,7 +82,7 @@ final class Programs {
   List<Program> showing(Path log) {
     return List.of(
         logdiff(INSPECT, "inspect", "--json", "-", "--show-keys", "--show-values", log.toString()),
-        logdiff("logdiff inspect --tail 1", "inspect", "--tail", "1", log.toString()),
+        logdiff("inspect --tail 1", "inspect", "--tail", "1", log.toString()),
         logdiff(EXPORT, "export", "--isolation", "read_uncommitted", log.toString()),
         dump(INSPECT_DUMP, List.of(log), "--print-data-log"));
   }
@@ -93,10 +98,15 @@ final class Programs {
   }
 
   private Program logdiff(String name, String... arguments) {
-    List<String> words = new ArrayList<>(List.of(root.resolve("bin/logdiff").toString()));
+    return logdiff(root.resolve("bin/logdiff"), name, arguments);
+  }
+
+  private Program logdiff(Path launcher, String name, String... arguments) {
+    List<String> words = new ArrayList<>(List.of(launcher.toString()));
     words.addAll(List.of(arguments));
+    // An archive of classes that is made in the background would take a core from the next run.
     Map<String, String> environment =
-        logdiffOptions.isEmpty() ? Map.of() : Map.of("LOGDIFF_OPTS", logdiffOptions);
+        Map.of("LOGDIFF_ARCHIVE", "now", "LOGDIFF_OPTS", logdiffOptions);
     return new Program(name, words, environment, Integer.MAX_VALUE);
   }
 

@@ -3,12 +3,14 @@ package org.logdiff.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A pair of generated log dirs, {@code kafka1} and {@code kafka2}. */
+/** Generated log dirs: {@code kafka1}, {@code kafka2} and so on. */
 record Replicas(Path directory) {
 
   Path broker(int number) {
@@ -31,9 +33,20 @@ record Replicas(Path directory) {
     return largest;
   }
 
-  /** The segments of both brokers. */
+  /** All log dirs, in order. */
+  List<Path> brokers() {
+    return IntStream.iterate(1, n -> Files.exists(broker(n)), n -> n + 1)
+        .mapToObj(this::broker)
+        .toList();
+  }
+
+  /** The segments of all brokers. */
   List<Path> logs() throws IOException {
-    return Stream.concat(logs(1).stream(), logs(2).stream()).toList();
+    List<Path> logs = new ArrayList<>();
+    for (int broker = 1; broker <= brokers().size(); broker++) {
+      logs.addAll(logs(broker));
+    }
+    return logs;
   }
 
   long bytes() throws IOException {

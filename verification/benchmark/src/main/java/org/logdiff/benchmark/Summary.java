@@ -11,6 +11,7 @@ final class Summary {
   private static final double MIB = 1 << 20;
 
   private final StringBuilder compared = new StringBuilder();
+  private final StringBuilder beside = new StringBuilder();
   private final StringBuilder checked = new StringBuilder();
   private final StringBuilder shown = new StringBuilder();
 
@@ -53,9 +54,9 @@ final class Summary {
   }
 
   /**
-   * Both replicas compared, and the second one checked.
+   * All replicas compared, and the second one checked.
    *
-   * @param bytes of both
+   * @param bytes of all
    * @param checkedBytes of the second one
    * @param results by the programs' names; what was not run leaves its cells empty
    */
@@ -75,6 +76,9 @@ final class Summary {
         2 * wall(results, Programs.LOGDIFF_ONE_CORE) / wall(results, Programs.LOGDIFF_TWICE),
         wall(results, Programs.DUMP) / wall,
         peakMib(results, Programs.LOGDIFF));
+    if (results.containsKey(Programs.BESIDE)) {
+      addBeside(workload, bytes, results);
+    }
     double check = wall(results, Programs.CHECK);
     double checkOneCore = cpu(results, Programs.CHECK_ONE_CORE);
     line(
@@ -87,6 +91,33 @@ final class Summary {
         wall(results, Programs.CHECK_ONE_CORE) / check,
         wall(results, Programs.CHECK_DUMP) / check,
         peakMib(results, Programs.CHECK));
+  }
+
+  private void addBeside(Workload workload, long bytes, Map<String, List<Measurement>> results) {
+    if (beside.isEmpty()) {
+      header(
+          beside,
+          "shape",
+          "GiB",
+          "this build, s",
+          "the other, s",
+          "times as fast",
+          "this build, CPU s",
+          "the other, CPU s",
+          "this build, peak MiB",
+          "the other, peak MiB");
+    }
+    line(
+        beside,
+        workload,
+        bytes / GIB,
+        wall(results, Programs.LOGDIFF),
+        wall(results, Programs.BESIDE),
+        wall(results, Programs.BESIDE) / wall(results, Programs.LOGDIFF),
+        cpu(results, Programs.LOGDIFF),
+        cpu(results, Programs.BESIDE),
+        peakMib(results, Programs.LOGDIFF),
+        peakMib(results, Programs.BESIDE));
   }
 
   /**
@@ -134,6 +165,6 @@ final class Summary {
 
   @Override
   public String toString() {
-    return compared + "\n" + checked + "\n" + shown;
+    return compared + "\n" + checked + "\n" + shown + "\n" + beside;
   }
 }

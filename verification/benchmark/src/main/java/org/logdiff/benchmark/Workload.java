@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A pair of replicas to be measured on, as options of the generator (samples/README.md). */
+/** Replicas to be measured on, as options of the generator (samples/README.md). */
 enum Workload {
   /** (1) The same bytes. */
   EQUAL(17_000_000, "the same bytes", "--shape equal --value-bytes 100"),
@@ -61,14 +61,34 @@ enum Workload {
   DISTINCT(
       200_000_000,
       "100,000,000 distinct keys, all in the differences: one replica superseded half",
-      "--shape behind --value-bytes 8");
+      "--shape behind --value-bytes 8"),
 
-  private final long records;
+  /** (9) A million small batches. */
+  CHANGELOG(
+      2_000_000,
+      "three replicas of 250,000 transactions of 8 records, every tenth aborted, one cleaned",
+      "--shape changelog"),
+
+  /** (9), where nearly every batch differs. */
+  UNEVEN(
+      2_000_000,
+      "as changelog, half of the records superseded, each cleaner at another place",
+      "--shape uneven"),
+
+  /** (9), spread over a cluster. The scale is that of the count of partitions. */
+  CLUSTER(
+      2_000,
+      "2,000 partitions like changelog, with the cluster metadata and both coordinators' topics",
+      "--shape cluster");
+
+  /** Records of each partition, or else partitions. */
+  private final long count;
+
   private final String words;
   private final String options;
 
-  Workload(long records, String words, String options) {
-    this.records = records;
+  Workload(long count, String words, String options) {
+    this.count = count;
     this.words = words;
     this.options = options;
   }
@@ -85,8 +105,8 @@ enum Workload {
   /** Arguments for the generator, without the directory. */
   List<String> options(double scale) {
     List<String> all = new ArrayList<>(List.of(options.split(" ")));
-    all.add("--records");
-    all.add(Long.toString(Math.max(10_000, Math.round(records * scale))));
+    all.add(this == CLUSTER ? "--partitions" : "--records");
+    all.add(Long.toString(Math.max(this == CLUSTER ? 1 : 10_000, Math.round(count * scale))));
     return all;
   }
 
