@@ -55,11 +55,16 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
   }
 
   private long decidedMs() {
-    return entries.stream()
-        .filter(entry -> entry.status().isPrepare())
-        .findFirst()
-        .orElse(last())
-        .lastUpdateMs();
+    return prepare().orElse(last()).lastUpdateMs();
+  }
+
+  private Optional<CoordinatorEntry> prepare() {
+    for (CoordinatorEntry entry : entries) {
+      if (entry.status().isPrepare()) {
+        return Optional.of(entry);
+      }
+    }
+    return Optional.empty();
   }
 
   private OptionalLong completedMs() {
@@ -99,10 +104,7 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
    * what was known so far, and COMPLETE nothing.
    */
   public Optional<List<TopicPartition>> partitions() {
-    return entries.stream()
-        .filter(entry -> entry.status().isPrepare())
-        .findFirst()
-        .map(CoordinatorEntry::partitions);
+    return prepare().map(CoordinatorEntry::partitions);
   }
 
   /** Whether it may have written to a partition. */

@@ -144,12 +144,14 @@ final class OutcomeJudge {
 
   private List<Candidate> candidates() {
     List<Candidate> candidates = new ArrayList<>();
-    OptionalLong before = OptionalLong.empty();
-    for (CoordinatorTransaction txn : history.transactions()) {
-      if (txn.dataEpochs().contains(dataEpoch) && txn.mayHold(partition)) {
-        candidates.add(new Candidate(txn, before));
+    List<CoordinatorTransaction> all = history.transactions();
+    for (int t : history.transactionsAt(dataEpoch)) {
+      CoordinatorTransaction txn = all.get(t);
+      if (txn.mayHold(partition)) {
+        candidates.add(
+            new Candidate(
+                txn, t == 0 ? OptionalLong.empty() : decidedMs(all.get(t - 1)), lastDataMs(txn)));
       }
-      before = decidedMs(txn);
     }
     return candidates;
   }
@@ -158,8 +160,10 @@ final class OutcomeJudge {
    * A transaction that the data may belong to.
    *
    * @param beganAfterMs when the end of the one before was decided; empty if that is not known
+   * @param lastDataMs until when its data can have been made; empty if that is not known
    */
-  private record Candidate(CoordinatorTransaction txn, OptionalLong beganAfterMs) {}
+  private record Candidate(
+      CoordinatorTransaction txn, OptionalLong beganAfterMs, OptionalLong lastDataMs) {}
 
   private boolean isBumpedEnd(CoordinatorTransaction txn) {
     return txn.isCommit().isPresent()
@@ -215,7 +219,7 @@ final class OutcomeJudge {
   }
 
   private boolean isDecidedByTimes(List<Candidate> candidates, long toleranceMs) {
-    return endAlike(fitting(candidates, toleranceMs)) && !mayBeHidden(toleranceMs);
+    return !mayBeHidden(toleranceMs) && endAlike(fitting(candidates, toleranceMs));
   }
 
   private List<Candidate> fitting(List<Candidate> candidates, long toleranceMs) {
@@ -227,7 +231,7 @@ final class OutcomeJudge {
    */
   private boolean fits(Candidate candidate, long toleranceMs) {
     OptionalLong after = candidate.beganAfterMs();
-    OptionalLong before = lastDataMs(candidate.txn());
+    OptionalLong before = candidate.lastDataMs();
     return (after.isEmpty() || lastTimestampMs >= after.getAsLong() - toleranceMs)
         && (before.isEmpty() || firstTimestampMs <= before.getAsLong() + toleranceMs);
   }

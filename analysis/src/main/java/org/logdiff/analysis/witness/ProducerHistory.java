@@ -1,7 +1,9 @@
 package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.logdiff.format.internal.TransactionStatus;
 
 /**
@@ -9,6 +11,7 @@ import org.logdiff.format.internal.TransactionStatus;
  *
  * @param entries in order; all of one partition of {@code __transaction_state}
  * @param transactions in order
+ * @param byDataEpoch numbers of the transactions whose data can have an epoch, ascending
  * @param readable offsets of that partition at which some broker has a record that was read
  * @param isEndKnown whether that partition is known not to go on after the entries
  * @param isConsistent whether the entries follow each other as a coordinator writes them
@@ -17,6 +20,7 @@ record ProducerHistory(
     long producerId,
     List<CoordinatorEntry> entries,
     List<CoordinatorTransaction> transactions,
+    Map<Short, List<Integer>> byDataEpoch,
     ReadableOffsets readable,
     boolean isEndKnown,
     boolean isConsistent) {
@@ -33,22 +37,29 @@ record ProducerHistory(
         producerId,
         entries,
         builder.transactions,
+        builder.byDataEpoch,
         log.readable(),
         !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
         builder.isConsistent);
+  }
+
+  /** Numbers of the transactions whose data can have an epoch, ascending. */
+  List<Integer> transactionsAt(short dataEpoch) {
+    return byDataEpoch.getOrDefault(dataEpoch, List.of());
   }
 
   /** Entries in two partitions of the topic: no coordinator does that, so nothing is concluded. */
   ProducerHistory inconsistent(ProducerHistory other) {
     List<CoordinatorEntry> all = new ArrayList<>(entries);
     all.addAll(other.entries);
-    return new ProducerHistory(producerId, all, List.of(), readable, false, false);
+    return new ProducerHistory(producerId, all, List.of(), Map.of(), readable, false, false);
   }
 
   /** Gathers entries that belong to one transaction. */
   private static final class Builder {
     private final long producerId;
     private final List<CoordinatorTransaction> transactions = new ArrayList<>();
+    private final Map<Short, List<Integer>> byDataEpoch = new HashMap<>();
     private final List<CoordinatorEntry> current = new ArrayList<>();
     private boolean isConsistent = true;
 
@@ -100,7 +111,11 @@ record ProducerHistory(
 
     void close() {
       if (!current.isEmpty()) {
-        transactions.add(new CoordinatorTransaction(producerId, current));
+        CoordinatorTransaction transaction = new CoordinatorTransaction(producerId, current);
+        for (Short epoch : transaction.dataEpochs()) {
+          byDataEpoch.computeIfAbsent(epoch, e -> new ArrayList<>(1)).add(transactions.size());
+        }
+        transactions.add(transaction);
         current.clear();
       }
     }

@@ -98,11 +98,18 @@ public record LogFileName(
       throw new IllegalArgumentException(kind + " is not named by an offset alone");
     }
     return new LogFileName(
-        String.format("%020d", offset) + kind.ending,
+        twentyDigits(offset) + kind.ending,
         kind,
         OptionalLong.of(offset),
         OptionalInt.empty(),
         Optional.empty());
+  }
+
+  /** As {@code %020d} gives; a formatter would cost more than to open the file. */
+  private static String twentyDigits(long offset) {
+    String digits = Long.toString(offset);
+    String zeros = "0".repeat(20 - digits.length());
+    return offset < 0 ? "-" + zeros + digits.substring(1) : zeros + digits;
   }
 
   /** Whether the file is in use by the log: recognised, and without a leftover's suffix. */
