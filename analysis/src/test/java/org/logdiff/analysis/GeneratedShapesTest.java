@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +17,7 @@ import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /**
@@ -44,6 +48,8 @@ class GeneratedShapesTest {
     "behind, none, 1, false",
     "single, none, 1, true",
     "transactions, none, 1, false",
+    "changelog, none, 1, false",
+    "uneven, none, 1, false",
     "rewritten, none, 5, true"
   })
   void sameAnswerHoweverItIsWorkedOut(String shape, String codec, int partitions, boolean isLost)
@@ -64,6 +70,28 @@ class GeneratedShapesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"changelog, false", "uneven, true", "behind, true"})
+  void logsAreReadAgainOnlyIfMoreThanAbortedRecordsDiffer(String shape, boolean isReadAgain)
+      throws IOException {
+    Set<String> steps = new HashSet<>();
+    ComparisonReport report =
+        Comparison.run(
+            request(generate(shape, "none", 1, false), 1, AMPLE_BYTES),
+            (step, doneBytes, totalBytes) -> steps.add(step));
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+    assertEquals(isReadAgain, steps.stream().anyMatch(step -> step.contains("each key")));
+  }
+
+  @Test
+  void generatedClusterIsConsistentWithItsInternalTopics() throws IOException {
+    ComparisonReport report =
+        compare(generate("cluster", "none", 2, false), 2, AMPLE_BYTES, ParallelWalk.CHUNK_BYTES);
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+    assertTrue(report.partitions().size() > 100);
+    assertTrue(report.partitions().stream().allMatch(p -> p.findings().isEmpty()));
+  }
+
   private List<Path> generate(String shape, String codec, int partitions, boolean isLost)
       throws IOException {
     List<String> arguments =
@@ -81,7 +109,9 @@ class GeneratedShapesTest {
                 "--segment-bytes",
                 "100k",
                 "--producers",
-                "10"));
+                "10",
+                "--replicas",
+                "2"));
     if (!shape.equals("single")) {
       arguments.addAll(List.of("--records-per-batch", "10"));
     }
@@ -94,15 +124,11 @@ class GeneratedShapesTest {
 
   private static ComparisonReport compare(
       List<Path> brokers, int threads, long memoryBytes, long chunkBytes) {
-    return Comparison.run(
-        new ComparisonRequest(
-            brokers.stream().map(List::of).toList(),
-            List.of(),
-            List.of(),
-            threads,
-            memoryBytes,
-            1000),
-        Progress.NONE,
-        chunkBytes);
+    return Comparison.run(request(brokers, threads, memoryBytes), Progress.NONE, chunkBytes);
+  }
+
+  private static ComparisonRequest request(List<Path> brokers, int threads, long memoryBytes) {
+    return new ComparisonRequest(
+        brokers.stream().map(List::of).toList(), List.of(), List.of(), threads, memoryBytes, 1000);
   }
 }

@@ -18,6 +18,7 @@ public final class Alignment {
 
   private final List<Replica> replicas;
   private final ReplicaCursor[] cursors;
+  private final int allMask;
 
   /** Per replica: within which offsets it covers the log; end exclusive. */
   private final long[] logStart;
@@ -43,6 +44,7 @@ public final class Alignment {
   Alignment(List<Replica> replicas) {
     this.replicas = replicas;
     int n = replicas.size();
+    allMask = (1 << n) - 1;
     cursors = new ReplicaCursor[n];
     for (int r = 0; r < n; r++) {
       cursors[r] = new ReplicaCursor(r, replicas.get(r));
@@ -100,8 +102,17 @@ public final class Alignment {
     return cursors[replica];
   }
 
+  /** The lowest replica of a mask; 32 for none. Quicker than the JDK's in a short run. */
+  public static int lowestOf(int mask) {
+    return (mask & 1) != 0 ? 0 : (mask & 2) != 0 ? 1 : Integer.numberOfTrailingZeros(mask);
+  }
+
   /** The replicas that cover an offset, are not in the mask, and could say if they had it. */
   public int lacking(int presentMask, long offset) {
+    return presentMask == allMask ? 0 : lackingOfOthers(presentMask, offset);
+  }
+
+  private int lackingOfOthers(int presentMask, long offset) {
     int mask = 0;
     for (int r = 0; r < cursors.length; r++) {
       if ((presentMask & 1 << r) == 0
@@ -119,10 +130,10 @@ public final class Alignment {
    * whose record says the same of the same key.
    */
   public int agreeingWithFirst(int mask) {
-    RecordCursor first = cursors[Integer.numberOfTrailingZeros(mask)].records();
+    RecordCursor first = cursors[lowestOf(mask)].records();
     int agreeing = Integer.lowestOneBit(mask);
     for (int rest = mask & mask - 1; rest != 0; rest &= rest - 1) {
-      RecordCursor other = cursors[Integer.numberOfTrailingZeros(rest)].records();
+      RecordCursor other = cursors[lowestOf(rest)].records();
       if (first.hasValue() == other.hasValue()
           && first.keyLength() == other.keyLength()
           && (!first.hasKey()
@@ -186,7 +197,7 @@ public final class Alignment {
   }
 
   private boolean isEqualEverywhere(int mask) {
-    int first = Integer.numberOfTrailingZeros(mask);
+    int first = lowestOf(mask);
     for (int r = first + 1; r < cursors.length; r++) {
       if ((mask & 1 << r) != 0 && !areEqual(cursors[first], cursors[r])) {
         return false;
@@ -207,7 +218,7 @@ public final class Alignment {
 
   /** Whether all batches have the same records and the same to say of all of them. */
   private boolean isSameContentEverywhere(int mask) {
-    int first = Integer.numberOfTrailingZeros(mask);
+    int first = lowestOf(mask);
     int others = mask & mask - 1;
     if (others == 0 || !areApart(mask, lastOffset[first])) {
       return false;
@@ -253,7 +264,7 @@ public final class Alignment {
 
   /** All of them have been opened, and read to the end without trouble. */
   private void sameContent(int mask) throws IOException {
-    int first = Integer.numberOfTrailingZeros(mask);
+    int first = lowestOf(mask);
     for (int r = first; r < cursors.length; r++) {
       if ((mask & 1 << r) != 0) {
         listener.batch(1 << r, cursors[r], this);
@@ -272,7 +283,7 @@ public final class Alignment {
   }
 
   private void equalBatches(int mask) throws IOException {
-    int first = Integer.numberOfTrailingZeros(mask);
+    int first = lowestOf(mask);
     ReplicaCursor cursor = cursors[first];
     listener.batch(mask, cursor, this);
     if (listener.wantsRecordsOf(mask, cursor, this)) {
@@ -288,9 +299,7 @@ public final class Alignment {
         }
       }
     }
-    if (Integer.bitCount(mask) == cursors.length
-        && listener.isContentWithLastAlike(cursor)
-        && passAlike()) {
+    if (mask == allMask && listener.isContentWithLastAlike(cursor) && passAlike()) {
       listener.alikeTo(cursor);
     }
     advanceAll(mask);
@@ -337,19 +346,46 @@ public final class Alignment {
     }
     while (true) {
       regionEnd = settle(regionEnd);
-      long offset = lowest(recordOffset);
-      if (offset == Long.MAX_VALUE) {
+      if (lowest(recordOffset) == Long.MAX_VALUE) {
         break;
       }
-      int mask = maskAt(recordOffset, offset);
-      listener.record(offset, mask, false, this);
-      for (int r = 0; r < cursors.length; r++) {
-        if ((mask & 1 << r) != 0) {
-          nextRecord(r);
-        }
-      }
+      recordsUpTo(lowestEndOfEntered());
     }
     entered = 0;
+  }
+
+  /** Up to this offset no replica leaves its batch, and so none enters one. */
+  private long lowestEndOfEntered() {
+    long lowest = Long.MAX_VALUE - 1;
+    for (int r = 0; r < cursors.length; r++) {
+      if (hasEntered(r)) {
+        lowest = Math.min(lowest, lastOffset[r]);
+      }
+    }
+    return lowest;
+  }
+
+  /** Tells the next offset of the region, and all further ones up to another. */
+  private void recordsUpTo(long last) throws IOException {
+    long[] offsets = recordOffset;
+    long offset = lowest(offsets);
+    int mask = maskAt(offsets, offset);
+    do {
+      listener.record(offset, mask, false, this);
+      int told = mask;
+      offset = Long.MAX_VALUE;
+      for (int r = 0; r < offsets.length; r++) {
+        if ((told & 1 << r) != 0) {
+          nextRecord(r);
+        }
+        if (offsets[r] < offset) {
+          offset = offsets[r];
+          mask = 1 << r;
+        } else if (offsets[r] == offset) {
+          mask |= 1 << r;
+        }
+      }
+    } while (offset <= last);
   }
 
   /**

@@ -98,7 +98,7 @@ public final class EvidenceScan implements AutoCloseable {
   @Override
   public void close() {
     if (survey != null) {
-      survey.events.close();
+      survey.close();
     }
     if (ledger != null) {
       ledger.close();
@@ -149,7 +149,8 @@ public final class EvidenceScan implements AutoCloseable {
     for (int r = 0; r < stable.length; r++) {
       int replica = r;
       longestFirst.add(
-          () -> stable[replica] = StableOffset.of(replica, survey.events, replicas.get(replica)));
+          () ->
+              stable[replica] = StableOffset.of(replica, survey.byProducer, replicas.get(replica)));
     }
     WorkThreads.share(
         request.threads(), longestFirst.size(), piece -> longestFirst.get(piece).work());
@@ -176,15 +177,12 @@ public final class EvidenceScan implements AutoCloseable {
 
   private List<EndMissedByIndex> missedByIndex() {
     return EndMissedByIndex.find(
-        replicas.stream().map(Replica::abortedEntries).toList(),
-        ranges,
-        survey.events,
-        request.memory());
+        replicas.stream().map(Replica::abortedEntries).toList(), ranges, survey.byProducer);
   }
 
   private TransactionLedger ledger(DeletedBatches deleted) {
     return new TransactionLedger(
-        survey.events, ranges, survey.nobody, deleted, word::known, request.memory());
+        survey.byProducer, ranges, survey.nobody, deleted, word::known, request.memory());
   }
 
   private PartitionTransactions transactions() throws IOException {
@@ -288,7 +286,7 @@ public final class EvidenceScan implements AutoCloseable {
         use,
         markerKeys,
         deletedSegments,
-        VanishedTransactions.find(replicas, survey.events, word::ask, request.memory()),
+        VanishedTransactions.find(replicas, survey.byProducer, word::ask),
         this::sequences);
   }
 

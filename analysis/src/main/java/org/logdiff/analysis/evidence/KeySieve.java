@@ -2,8 +2,10 @@ package org.logdiff.analysis.evidence;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.key.HashRange;
 import org.logdiff.analysis.key.KeyFilter;
@@ -14,6 +16,8 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.scan.DifferenceScan;
 import org.logdiff.analysis.scan.Survey;
 import org.logdiff.analysis.scan.Suspects;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
 
 /**
  * Sifts all keys that a difference touches, millions of them, for the few whose latest records need
@@ -50,6 +54,9 @@ final class KeySieve {
   }
 
   Suspects sift() throws IOException {
+    if (differInAbortedRecordsOnly()) {
+      return suspects;
+    }
     if (notedKeys.isKept()) {
       judgeNotedKeys();
     }
@@ -57,6 +64,25 @@ final class KeySieve {
       judgeKeysOfTable();
     }
     return suspects;
+  }
+
+  /**
+   * Whether all that any replica lacks is aborted, and all else is beyond doubt. Then each record
+   * that counts is on every replica that covers its offset, and no row of 5.1 finds fault with
+   * that: the logs need not be read again.
+   */
+  private boolean differInAbortedRecordsOnly() {
+    return !survey.lacksNonTransactional
+        && !transactions.hasOpenQuestions()
+        && !transactions.hasDisputes()
+        && survey.conflicts.listed().isEmpty()
+        && Arrays.stream(survey.unknown).allMatch(OffsetRanges::isEmpty)
+        && ranges.stream().allMatch(range -> range.unknown().isEmpty())
+        && survey.lackedTransactional.stream().allMatch(this::isAborted);
+  }
+
+  private boolean isAborted(ProducerEvent batch) {
+    return transactions.of(batch.producerId(), batch.firstOffset()) == Outcomes.Outcome.ABORTED;
   }
 
   /** By what is noted of them, and what the first pass has left; unless this is too much. */

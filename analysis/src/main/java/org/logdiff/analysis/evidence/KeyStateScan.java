@@ -121,7 +121,7 @@ public final class KeyStateScan implements AlignmentListener {
   }
 
   private void raise(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
-    ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
+    ReplicaCursor first = alignment.cursor(Alignment.lowestOf(mask));
     SegmentCursor batch = first.span();
     RecordCursor record = first.records();
     boolean isNoted = isMostNoted && !areEqualBytes && !batch.isTransactional();
@@ -154,7 +154,14 @@ public final class KeyStateScan implements AlignmentListener {
   /** What the first pass has noted: records that count whatever became of transactions. */
   static KeyNotes.StatesOfMet statesOfMet(List<ReplicaRange> ranges, boolean hasTransactions) {
     ReplicaRange[] all = ranges.toArray(ReplicaRange[]::new);
-    return (replicas, offset) -> inAllViews(counting(all, replicas, offset), all, hasTransactions);
+    long commonStart = ranges.stream().mapToLong(ReplicaRange::start).max().orElseThrow();
+    long commonEnd = ranges.stream().mapToLong(ReplicaRange::end).min().orElseThrow();
+    long views = inAllViews(1, all, hasTransactions);
+    return (replicas, offset) ->
+        views
+            * (commonStart <= offset && offset < commonEnd
+                ? replicas
+                : counting(all, replicas, offset));
   }
 
   private static long inAllViews(int counting, ReplicaRange[] ranges, boolean hasTransactions) {

@@ -7,7 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
@@ -58,26 +60,37 @@ public final class PartitionTransactions implements Outcomes {
     this.catchUp = new MarkerCatchUp(ledger, ranges);
 
     this.missedByIndex = missedByIndex;
-    this.losses =
+    MarkerJudge judge =
         new MarkerJudge(
-                ledger,
-                ranges,
-                replicas.stream().map(Replica::abortedEntries).toList(),
-                replicas.stream().map(Replica::leaderEpochs).toList())
-            .judge(threads);
+            ledger,
+            ranges,
+            replicas.stream().map(Replica::abortedEntries).toList(),
+            replicas.stream().map(Replica::leaderEpochs).toList());
+    KeptData keptData = new KeptData(ledger, replicas, ranges);
+    Queue<MarkerLoss> found = new ConcurrentLinkedQueue<>();
+    ledger.forEachInQuestion(
+        threads,
+        replicas.stream().mapToLong(replica -> replica.cleanedTo().orElse(0)).toArray(),
+        (number, transaction) -> {
+          List<MarkerLoss> ofTransaction = judge.losses(transaction);
+          found.addAll(ofTransaction);
+          sift(number, transaction, ofTransaction, keptData);
+        });
+    this.losses = MarkerJudge.sorted(found);
     for (MarkerLoss loss : losses) {
       lossOf.computeIfAbsent(loss.part(), part -> new HashMap<>()).put(loss.replica(), loss);
     }
-    KeptData keptData = new KeptData(ledger, replicas, ranges);
-    ledger.forEach(threads, (number, transaction) -> sift(number, transaction, keptData));
     kept = keptData.found();
     kept.forEach(each -> keptParts.add(each.part()));
   }
 
   /** Looks once at each transaction for what is asked of all, or again and again. */
-  private void sift(int number, ProducerTransaction transaction, KeptData keptData) {
+  private void sift(
+      int number, ProducerTransaction transaction, List<MarkerLoss> itsLosses, KeptData keptData) {
     for (TransactionPart part : transaction.parts()) {
-      if (part.outcome() != Outcome.COMMITTED || lossOf.containsKey(part)) {
+      boolean isLost =
+          !itsLosses.isEmpty() && itsLosses.stream().anyMatch(loss -> loss.part() == part);
+      if (part.outcome() != Outcome.COMMITTED || isLost) {
         keptData.lookAt(part);
       }
       boolean isDisputed = !findDisputants(part).isEmpty();
@@ -88,13 +101,13 @@ public final class PartitionTransactions implements Outcomes {
         hasUnproven = true;
       }
       if (transaction.parts().size() == 1) {
-        ledger.note(number, part.lastOffset(), sifted(part, isDisputed));
+        ledger.note(number, part.lastOffset(), sifted(part, isDisputed || isLost));
       }
     }
   }
 
-  private Outcome sifted(TransactionPart part, boolean isDisputed) {
-    return isDisputed || lossOf.containsKey(part) ? Outcome.UNPROVEN : part.outcome();
+  private static Outcome sifted(TransactionPart part, boolean isDisputedOrLost) {
+    return isDisputedOrLost ? Outcome.UNPROVEN : part.outcome();
   }
 
   /**
@@ -109,7 +122,7 @@ public final class PartitionTransactions implements Outcomes {
         ? noted
         : ledger
             .partOf(producerId, offset)
-            .map(part -> sifted(part, !disputants(part).isEmpty()))
+            .map(part -> sifted(part, !disputants(part).isEmpty() || lossOf.containsKey(part)))
             .orElse(Outcome.UNPROVEN);
   }
 

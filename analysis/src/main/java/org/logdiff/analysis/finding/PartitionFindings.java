@@ -74,7 +74,7 @@ public final class PartitionFindings {
             replicas,
             ranges,
             context.lastStableOffsets(),
-            survey.events,
+            survey.byProducer,
             evidence.transactions().ledger(),
             evidence.transactions().losses(),
             coordinator);

@@ -64,6 +64,8 @@ final class KeyRows {
     indexMask = places - 1;
     if (rows.length < most * rowWords) {
       rows = new long[most * rowWords + most * rowWords / 4];
+    } else {
+      Arrays.fill(rows, 0, end, KeyState.NONE);
     }
     end = 0;
   }
@@ -74,7 +76,6 @@ final class KeyRows {
       index[slot] = end + 1;
       rows[end] = high;
       rows[end + 1] = low;
-      Arrays.fill(rows, end + HASH_WORDS, end + rowWords, KeyState.NONE);
       end += rowWords;
     }
   }
@@ -102,7 +103,9 @@ final class KeyRows {
   void forEach(KeyTable.Visitor visitor) {
     long[] row = new long[states];
     for (int at = 0; at < end; at += rowWords) {
-      System.arraycopy(rows, at + HASH_WORDS, row, 0, states);
+      for (int i = 0; i < states; i++) {
+        row[i] = rows[at + HASH_WORDS + i];
+      }
       visitor.key(new KeyHash(rows[at], rows[at + 1]), row);
     }
   }

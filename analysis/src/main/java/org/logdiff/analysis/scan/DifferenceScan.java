@@ -12,7 +12,6 @@ import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.KeyState;
 import org.logdiff.analysis.key.KeyUpdates;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
@@ -39,8 +38,18 @@ public final class DifferenceScan implements AlignmentListener {
   /** Whether the keys' notes leave records to a further pass, see {@link KeyStateScan}. */
   boolean leavesRecords;
 
-  private final ProducerEvents events = new ProducerEvents();
-  private List<ProducerEvent> sortedEvents = List.of();
+  final ProducerEvents events = new ProducerEvents();
+
+  /** See {@link Survey#lackedTransactional}. */
+  final ProducerEvents lackedTransactional = new ProducerEvents();
+
+  boolean lacksNonTransactional;
+
+  /** The transactional batch that was noted last as lacked: its replica and base offset. */
+  private int lackedOf = -1;
+
+  private long lackedAt;
+
   final List<DamagedSpan> damages = new ArrayList<>();
   final List<UnreadSpan> unread = new ArrayList<>();
   final Conflicts conflicts = new Conflicts();
@@ -70,6 +79,12 @@ public final class DifferenceScan implements AlignmentListener {
   /** Per replica. */
   final EpochOrder[] epochOrder;
 
+  /**
+   * Per replica: another one whose current batch was found to have the same producer, sequences and
+   * leader epoch, which then holds for all their records; -1 for none.
+   */
+  private final int[] agreeingBatchOf;
+
   private final UnsureOffsets unsure;
   private long firstOffset = Long.MIN_VALUE;
   private long nextOffset = Long.MIN_VALUE;
@@ -78,6 +93,7 @@ public final class DifferenceScan implements AlignmentListener {
     this.notes = notes;
     this.keys = new KeyUpdates(notes);
     replicaCount = replicas.size();
+    agreeingBatchOf = new int[replicaCount];
     damagedBytes = new long[replicaCount];
     damagedSpans = new long[replicaCount];
     unknown = new OffsetRanges[replicaCount];
@@ -137,6 +153,7 @@ public final class DifferenceScan implements AlignmentListener {
       cleanedMask |= mask;
     }
     for (int r = 0; r < replicaCount; r++) {
+      agreeingBatchOf[r] = -1;
       if ((mask & 1 << r) != 0) {
         epochOrder[r].add(batch);
       }
@@ -242,36 +259,54 @@ public final class DifferenceScan implements AlignmentListener {
 
   @Override
   public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
-    if (!areEqualBytes && Integer.bitCount(mask) > 1) {
-      compare(offset, unsure.sure(mask), alignment);
-    }
+    int lowest = Alignment.lowestOf(mask);
+    boolean agree =
+        areEqualBytes
+            || mask == 1 << lowest
+            || (compare(offset, unsure.sure(mask), alignment) && unsure.sure(mask) == mask);
     int lackingMask = alignment.lacking(mask, offset);
     if (lackingMask == 0 && !notes.isKept()) {
       return;
     }
+    ReplicaCursor first = alignment.cursor(lowest);
     if (lackingMask != 0) {
-      ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
-      noteLacking(offset, lackingMask, !first.span().isControl() && !first.records().hasKey());
+      noteLacking(offset, lackingMask, !first.records().hasKey() && !first.span().isControl());
+    }
+    if (agree) {
+      noteKey(offset, mask, lackingMask, first);
+      return;
     }
     for (int rest = mask; rest != 0; ) {
-      int agreeing = areEqualBytes ? rest : alignment.agreeingWithFirst(rest);
-      noteKey(offset, agreeing, lackingMask, alignment);
+      int agreeing = alignment.agreeingWithFirst(rest);
+      noteKey(offset, agreeing, lackingMask, alignment.cursor(Alignment.lowestOf(rest)));
       rest &= ~agreeing;
     }
   }
 
-  private void noteKey(long offset, int mask, int lackingMask, Alignment alignment) {
-    ReplicaCursor first = alignment.cursor(Integer.numberOfTrailingZeros(mask));
+  private void noteKey(long offset, int mask, int lackingMask, ReplicaCursor first) {
     RecordCursor record = first.records();
     if (!first.span().isControl() && record.hasKey()) {
       boolean isDecided = !first.span().isTransactional();
-      if (isDecided || lackingMask != 0) {
-        keys.met(
-            KeyHash.of(record.array(), record.keyAt(), record.keyLength()),
-            isDecided ? mask : 0,
-            lackingMask != 0,
-            KeyState.of(offset, !record.hasValue()));
+      if (isDecided) {
+        lacksNonTransactional |= lackingMask != 0;
+      } else if (lackingMask != 0) {
+        noteLackedBatch(mask, first);
+      } else {
+        return;
       }
+      keys.met(
+          KeyHash.of(record.array(), record.keyAt(), record.keyLength()),
+          isDecided ? mask : 0,
+          lackingMask != 0,
+          KeyState.of(offset, !record.hasValue()));
+    }
+  }
+
+  private void noteLackedBatch(int mask, ReplicaCursor first) {
+    if (lackedOf != first.number() || lackedAt != first.span().baseOffset()) {
+      lackedOf = first.number();
+      lackedAt = first.span().baseOffset();
+      lackedTransactional.add(mask, first);
     }
   }
 
@@ -286,16 +321,25 @@ public final class DifferenceScan implements AlignmentListener {
     }
   }
 
-  private void compare(long offset, int mask, Alignment alignment) {
-    int first = Integer.numberOfTrailingZeros(mask);
+  /** Notes conflicts, and tells whether the records have the same content on all. */
+  private boolean compare(long offset, int mask, Alignment alignment) {
+    boolean areAllSame = true;
+    int first = Alignment.lowestOf(mask);
     for (int r = first + 1; r < replicaCount; r++) {
       if ((mask & 1 << r) == 0) {
         continue;
       }
       ReplicaCursor a = alignment.cursor(first);
       ReplicaCursor b = alignment.cursor(r);
-      boolean isSame = hasSameContent(a, b);
-      if (!isSame || !hasSameEpoch(a.span(), b.span())) {
+      boolean isSame = a.records().hasSameContent(b.records());
+      if (isSame && agreeingBatchOf[r] == first) {
+        continue;
+      }
+      isSame &= a.span().isLegacy() || b.span().isLegacy() || hasSameProducer(a, b);
+      if (isSame && hasSameEpoch(a.span(), b.span())) {
+        agreeingBatchOf[r] = first;
+      } else {
+        areAllSame &= isSame;
         conflicts.add(
             new Conflicts.Conflict(
                 offset,
@@ -306,16 +350,12 @@ public final class DifferenceScan implements AlignmentListener {
                 isSame));
       }
     }
+    return areAllSame;
   }
 
   /** Magic 0 and 1 have no leader epoch. */
   private static boolean hasSameEpoch(SegmentCursor x, SegmentCursor y) {
     return x.isLegacy() || y.isLegacy() || x.partitionLeaderEpoch() == y.partitionLeaderEpoch();
-  }
-
-  private static boolean hasSameContent(ReplicaCursor a, ReplicaCursor b) {
-    return a.records().hasSameContent(b.records())
-        && (a.span().isLegacy() || b.span().isLegacy() || hasSameProducer(a, b));
   }
 
   /** Of magic 2; magic 0 and 1 know no producer. */
@@ -410,11 +450,5 @@ public final class DifferenceScan implements AlignmentListener {
   public void end() {
     unsure.endBefore(-1, nextOffset);
     keys.flush();
-    sortedEvents = events.sorted();
-  }
-
-  /** The batches that concern transactions, by offset. */
-  List<ProducerEvent> sortedEvents() {
-    return sortedEvents;
   }
 }

@@ -8,10 +8,11 @@ import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.EventTable;
+import org.logdiff.analysis.transaction.EventsByProducer;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /** What the first pass finds on the whole partition: the chunks' scans, joined in order. */
-public final class Survey {
+public final class Survey implements AutoCloseable {
   private static final int LISTED = 4096;
 
   /** Gaps could hide an end marker, so that telling many apart is worth 16 MiB. */
@@ -19,6 +20,16 @@ public final class Survey {
 
   public final List<Replica> replicas;
   public final EventTable events;
+
+  /** Known when the survey is finished. */
+  public EventsByProducer byProducer;
+
+  /** Transactional batches of which a replica lacks a record with a key. */
+  public final EventTable lackedTransactional;
+
+  /** Whether a replica lacks a record with a key in any other batch. */
+  public boolean lacksNonTransactional;
+
   public final List<DifferenceScan.DamagedSpan> damages = new ArrayList<>();
   public final List<DifferenceScan.UnreadSpan> unread = new ArrayList<>();
   public final Conflicts conflicts = new Conflicts();
@@ -36,6 +47,7 @@ public final class Survey {
   /** By number of chunk: which the keys' notes leave records of to a further pass. */
   public final BitSet leavingRecords = new BitSet();
 
+  private final PagePool memory;
   private int chunks;
 
   /** What damage at the logs' ends is; known when the survey is finished. */
@@ -48,7 +60,9 @@ public final class Survey {
    */
   public Survey(List<Replica> replicas, PagePool memory) {
     this.replicas = replicas;
+    this.memory = memory;
     this.events = new EventTable(memory);
+    lackedTransactional = new EventTable(memory);
     int n = replicas.size();
     damagedBytes = new long[n];
     damagedSpans = new long[n];
@@ -83,10 +97,21 @@ public final class Survey {
     for (int r = 0; r < replicas.size(); r++) {
       MisplacedEnd.of(r, replicas.get(r)).ifPresent(lonely::add);
     }
+    byProducer = new EventsByProducer(events, memory);
     tails = new DamagedTails(replicas, damages);
     long end = replicas.stream().mapToLong(Replica::logEndOffset).max().orElse(0);
     if (next != Long.MIN_VALUE && next < end) {
       nobody.add(next, end - 1);
+    }
+  }
+
+  /** Gives the memory back. */
+  @Override
+  public void close() {
+    events.close();
+    lackedTransactional.close();
+    if (byProducer != null) {
+      byProducer.close();
     }
   }
 
@@ -97,7 +122,9 @@ public final class Survey {
 
   private void join(DifferenceScan scan) {
     leavingRecords.set(chunks++, scan.leavesRecords);
-    events.addAll(scan.sortedEvents());
+    events.addAll(scan.events.sorted());
+    lackedTransactional.addAll(scan.lackedTransactional.sorted());
+    lacksNonTransactional |= scan.lacksNonTransactional;
     addUpTo(damages, scan.damages);
     addUpTo(unread, scan.unread);
     conflicts.append(scan.conflicts);

@@ -76,6 +76,9 @@ public final class Suspects implements KeyTable.Visitor {
 
   @Override
   public void key(KeyHash hash, long[] states) {
+    if (KeyJudge.areEqual(states, 0, states.length)) {
+      return;
+    }
     List<KeyJudgement> judgements = new ArrayList<>();
     for (int from = 0; from < states.length; from += replicaCount) {
       if (!KeyJudge.areEqual(states, from, replicaCount) && !isAsBefore(states, from)) {

@@ -10,17 +10,28 @@ public final class AbortIndex {
   private static final Comparator<AbortedTxn> BY_ABORT =
       Comparator.comparingLong(AbortedTxn::producerId).thenComparingLong(AbortedTxn::lastOffset);
 
-  private final List<AbortedTxn> sorted;
+  private final List<AbortedTxn> entries;
+
+  /** Made at the first question, which most partitions never raise. */
+  private volatile List<AbortedTxn> byAbort;
 
   /**
    * @param entries in the order of the files
    */
   public AbortIndex(List<AbortedTxn> entries) {
-    sorted = entries.stream().sorted(BY_ABORT).toList();
+    this.entries = entries;
   }
 
-  /** The first entry of an ABORT at an offset. */
+  private synchronized List<AbortedTxn> sort() {
+    if (byAbort == null) {
+      byAbort = entries.stream().sorted(BY_ABORT).toList();
+    }
+    return byAbort;
+  }
+
+  /** The first entry of an ABORT at an offset. By any thread. */
   public Optional<AbortedTxn> entryOf(long producerId, long abortOffset) {
+    List<AbortedTxn> sorted = byAbort == null ? sort() : byAbort;
     int low = 0;
     int high = sorted.size();
     while (low < high) {

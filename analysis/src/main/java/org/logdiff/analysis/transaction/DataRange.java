@@ -1,5 +1,7 @@
 package org.logdiff.analysis.transaction;
 
+import java.util.List;
+
 /**
  * A transactional data batch, on all replicas together.
  *
@@ -8,4 +10,14 @@ package org.logdiff.analysis.transaction;
  * @param lastTimestamp milliseconds
  */
 public record DataRange(
-    long firstOffset, long lastOffset, int mask, int reducedMask, long lastTimestamp) {}
+    long firstOffset, long lastOffset, int mask, int reducedMask, long lastTimestamp) {
+
+  /** Replicas that have any of some batches. */
+  static int holders(List<DataRange> data) {
+    int holders = 0;
+    for (int i = 0; i < data.size(); i++) {
+      holders |= data.get(i).mask;
+    }
+    return holders;
+  }
+}

@@ -1,11 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.format.index.AbortedTxn;
 
@@ -32,22 +29,14 @@ public record EndMissedByIndex(
    * Finds them.
    *
    * @param indexes per replica: the entries of its transaction indexes
-   * @param events of all replicas, by offset
-   * @param memory for those of the producers concerned, for as long as this takes
+   * @param events of all replicas
    */
   public static List<EndMissedByIndex> find(
-      List<List<AbortedTxn>> indexes,
-      List<ReplicaRange> ranges,
-      List<ProducerEvent> events,
-      PagePool memory) {
-    Set<Long> named = new HashSet<>();
-    indexes.forEach(index -> index.forEach(entry -> named.add(entry.producerId())));
+      List<List<AbortedTxn>> indexes, List<ReplicaRange> ranges, EventsByProducer events) {
     List<EndMissedByIndex> missed = new ArrayList<>();
-    try (EventsByProducer byProducer = EventsByProducer.ofProducers(named, events, memory)) {
-      for (int r = 0; r < indexes.size(); r++) {
-        for (AbortedTxn entry : indexes.get(r)) {
-          of(r, entry, ranges.get(r), byProducer.of(entry.producerId())).ifPresent(missed::add);
-        }
+    for (int r = 0; r < indexes.size(); r++) {
+      for (AbortedTxn entry : indexes.get(r)) {
+        of(r, entry, ranges.get(r), events.of(entry.producerId())).ifPresent(missed::add);
       }
     }
     return missed;
@@ -55,10 +44,10 @@ public record EndMissedByIndex(
 
   /** The first such end of an entry; what comes before data that is left is that data's affair. */
   private static Optional<EndMissedByIndex> of(
-      int r, AbortedTxn entry, ReplicaRange range, List<ProducerEvent> events) {
+      int r, AbortedTxn entry, ReplicaRange range, EventsByProducer.OfProducer events) {
     Optional<EndMissedByIndex> missed = Optional.empty();
-    int first = ProducerEvents.firstAbove(events, entry.firstOffset() - 1);
-    for (ProducerEvent event : events.subList(first, events.size())) {
+    for (int i = events.firstAbove(entry.firstOffset() - 1); i < events.size(); i++) {
+      ProducerEvent event = events.get(i);
       if (event.firstOffset() >= entry.lastOffset()) {
         break;
       }

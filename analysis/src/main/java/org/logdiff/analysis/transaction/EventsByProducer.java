@@ -4,114 +4,110 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.key.PagePool;
 
 /**
- * The events of each producer, by offset, in a table of their own; on the heap, twelve bytes for
- * each producer. Producers are numbered by ascending id, and events by the producer and then by
- * offset: such a number is a place.
+ * An index of an {@link EventTable}: the events of each producer, by offset. It takes four bytes
+ * off the heap for each event, and twelve on it for each producer. Producers are numbered by
+ * ascending id, and events by the producer and then by offset: such a number is a place.
  */
-final class EventsByProducer implements AutoCloseable {
+public final class EventsByProducer implements AutoCloseable {
   /** Not the replicas of an event, but that it is left out. */
   static final int LEFT_OUT = -1;
 
-  /** Events sorted at a time, four bytes of heap for each. */
-  private static final int SORTED_AT_ONCE = 1 << 22;
-
-  private final List<ProducerEvent> events;
-  private final ToIntFunction<ProducerEvent> counting;
+  private final EventTable events;
   private final long[] producerIds;
 
   /** Where each producer's events begin among the places, and where the last one's end. */
   private final int[] starts;
 
-  private final EventTable sorted;
+  /** By place: the event's number in the table. */
+  private final PagedInts numbers;
+
+  /** Null if all count as they are. */
+  private final ToIntFunction<ProducerEvent> counting;
 
   /**
-   * @param events by offset
-   * @param counting the replicas on which an event counts, as a mask, or {@link #LEFT_OUT}
+   * @param events must stay as they are until this is closed
    */
-  EventsByProducer(
-      List<ProducerEvent> events, ToIntFunction<ProducerEvent> counting, PagePool memory) {
+  public EventsByProducer(EventTable events, PagePool memory) {
     this.events = events;
-    this.counting = counting;
+    counting = null;
     ProducerCounts counts = new ProducerCounts();
-    boolean isAscending = true;
-    long before = Long.MIN_VALUE;
-    for (ProducerEvent event : events) {
-      isAscending &= before <= event.firstOffset();
-      before = event.firstOffset();
-      if (counting.applyAsInt(event) != LEFT_OUT) {
-        counts.add(event.producerId());
-      }
+    for (int i = 0; i < events.size(); i++) {
+      counts.add(events.producerId(i));
     }
     producerIds = counts.ids();
     starts = new int[producerIds.length + 1];
     for (int p = 0; p < producerIds.length; p++) {
       starts[p + 1] = starts[p] + counts.of(producerIds[p]);
     }
-    sorted = new EventTable(memory);
-    for (int from = 0, to; from < producerIds.length; from = to) {
-      to = from + 1;
-      while (to < producerIds.length && starts[to + 1] - starts[from] <= SORTED_AT_ONCE) {
-        to++;
-      }
-      if (to == from + 1 && isAscending) {
-        addInOrder(from);
-      } else {
-        addSorted(from, to, isAscending);
-      }
+    numbers = new PagedInts(events.size(), memory);
+    for (int i = 0; i < events.size(); i++) {
+      place(i, counts);
+    }
+    for (int p = 0; p < producerIds.length && !events.isAscending(); p++) {
+      sort(starts[p], starts[p + 1]);
     }
   }
 
-  /** The events of some producers only, as they are. */
-  static EventsByProducer ofProducers(
-      Set<Long> producerIds, List<ProducerEvent> events, PagePool memory) {
-    long[] ids = producerIds.stream().mapToLong(Long::longValue).sorted().toArray();
-    return new EventsByProducer(
-        ids.length == 0 ? List.of() : events,
-        event -> Arrays.binarySearch(ids, event.producerId()) >= 0 ? event.mask() : LEFT_OUT,
-        memory);
+  /** Each event is counted once more, which tells how many of its producer are placed. */
+  private void place(int number, ProducerCounts counts) {
+    long producerId = events.producerId(number);
+    int p = numberOf(producerId);
+    numbers.set(starts[p] + counts.of(producerId) - (starts[p + 1] - starts[p]), number);
+    counts.add(producerId);
   }
 
-  /** Adds the events of one producer, which may have any number. */
-  private void addInOrder(int producer) {
-    for (ProducerEvent event : events) {
-      if (event.producerId() == producerIds[producer]) {
-        add(event);
+  private void sort(int from, int to) {
+    int[] sorted = IntStream.range(from, to).map(numbers::get).toArray();
+    OffsetOrder.sort(sorted, 0, sorted.length, events::firstOffset);
+    for (int i = 0; i < sorted.length; i++) {
+      numbers.set(from + i, sorted[i]);
+    }
+  }
+
+  /**
+   * Some of the events of another one, which may be closed afterwards.
+   *
+   * @param counting the replicas on which an event counts, as a mask, or {@link #LEFT_OUT}
+   */
+  EventsByProducer(EventsByProducer all, ToIntFunction<ProducerEvent> counting, PagePool memory) {
+    this.events = all.events;
+    this.counting = counting;
+    numbers = new PagedInts(events.size(), memory);
+    long[] ids = new long[all.producerCount()];
+    int[] begins = new int[ids.length + 1];
+    int producers = 0;
+    for (int p = 0; p < ids.length; p++) {
+      int end = keep(all, p, begins[producers]);
+      if (end > begins[producers]) {
+        ids[producers++] = all.producerIds[p];
+        begins[producers] = end;
       }
     }
+    producerIds = Arrays.copyOf(ids, producers);
+    starts = Arrays.copyOf(begins, producers + 1);
   }
 
-  /** Adds the events of the producers from one number to another, exclusive. */
-  private void addSorted(int from, int to, boolean isAscending) {
-    int first = starts[from];
-    int[] numbers = new int[starts[to] - first];
-    int[] next = Arrays.copyOfRange(starts, from, to);
-    int number = 0;
-    for (ProducerEvent event : events) {
-      int producer = numberOf(event.producerId());
-      if (producer >= from && producer < to && counting.applyAsInt(event) != LEFT_OUT) {
-        numbers[next[producer - from]++ - first] = number;
+  /** Puts a producer's events that count from a place on, and gives the place after them. */
+  private int keep(EventsByProducer all, int producer, int from) {
+    int to = from;
+    for (int place = all.starts[producer]; place < all.starts[producer + 1]; place++) {
+      int number = all.numbers.get(place);
+      if (counting.applyAsInt(events.get(number)) != LEFT_OUT) {
+        numbers.set(to++, number);
       }
-      number++;
     }
-    for (int p = from; p < to && !isAscending; p++) {
-      OffsetOrder.sort(
-          numbers, starts[p] - first, starts[p + 1] - first, i -> events.get(i).firstOffset());
-    }
-    for (int i : numbers) {
-      add(events.get(i));
-    }
+    return to;
   }
 
-  private void add(ProducerEvent event) {
-    int mask = counting.applyAsInt(event);
-    if (mask != LEFT_OUT) {
-      sorted.add(event.withMask(mask));
-    }
+  /** What this is an index of. */
+  EventTable table() {
+    return events;
   }
 
   int producerCount() {
@@ -138,30 +134,77 @@ final class EventsByProducer implements AutoCloseable {
     return found >= 0 ? found : -found - 2;
   }
 
+  /** Number in the table of the event at a place. */
+  int numberAt(int place) {
+    return numbers.get(place);
+  }
+
   /** A view, for one thread; empty for a producer without events. */
-  List<ProducerEvent> of(long producerId) {
+  OfProducer of(long producerId) {
     int number = numberOf(producerId);
-    return number < 0 ? List.of() : new OfProducer(starts[number], starts[number + 1]);
+    return number < 0 ? new OfProducer(0, 0) : new OfProducer(starts[number], starts[number + 1]);
+  }
+
+  /**
+   * Tells what a replica has of each producer from its last full marker on, producer by producer.
+   * Whatever lies before that marker is closed there.
+   */
+  void forEachFromLastEnd(int replica, Consumer<ProducerEvent> visitor) {
+    for (int p = 0; p < producerIds.length; p++) {
+      List<ProducerEvent> ofProducer = new OfProducer(starts[p], starts[p + 1]);
+      int from = ofProducer.size() - 1;
+      while (from > 0
+          && !(ofProducer.get(from).isOn(replica) && ofProducer.get(from).kind().isEnd())) {
+        from--;
+      }
+      for (int i = from; i < ofProducer.size(); i++) {
+        if (ofProducer.get(i).isOn(replica)) {
+          visitor.accept(ofProducer.get(i));
+        }
+      }
+    }
   }
 
   @Override
   public void close() {
-    sorted.close();
+    numbers.close();
   }
 
-  private final class OfProducer extends AbstractList<ProducerEvent> implements RandomAccess {
-    private final EventTable.Reader reader = sorted.reader();
+  /** The events of a producer. To ask for the same one again costs nothing. */
+  final class OfProducer extends AbstractList<ProducerEvent> implements RandomAccess {
     private final int from;
     private final int to;
+    private int latestIndex = -1;
+    private ProducerEvent latest;
 
-    OfProducer(int from, int to) {
+    private OfProducer(int from, int to) {
       this.from = from;
       this.to = to;
     }
 
     @Override
     public ProducerEvent get(int index) {
-      return reader.get(from + index);
+      if (index != latestIndex) {
+        ProducerEvent event = events.get(numbers.get(from + index));
+        latest = counting == null ? event : event.withMask(counting.applyAsInt(event));
+        latestIndex = index;
+      }
+      return latest;
+    }
+
+    /** Index of the first that starts above an offset. */
+    int firstAbove(long offset) {
+      int low = from;
+      int high = to;
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        if (events.firstOffset(numbers.get(middle)) <= offset) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low - from;
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class InheritedLosses {
 
   /**
    * @param lastStableOffsets per replica
-   * @param events batches of transactions on all replicas, by offset
+   * @param events batches of transactions on all replicas
    * @param told what the ledger has found
    * @throws IOException if a log cannot be read
    */
@@ -66,7 +66,7 @@ public final class InheritedLosses {
       List<Replica> replicas,
       List<ReplicaRange> ranges,
       long[] lastStableOffsets,
-      List<ProducerEvent> events,
+      EventsByProducer events,
       TransactionLedger ledger,
       List<MarkerLoss> told,
       CoordinatorWord coordinator)
@@ -86,7 +86,7 @@ public final class InheritedLosses {
       open.get(r).forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
     }
     if (!eventsOf.isEmpty()) {
-      gatherAbove(events);
+      gatherAbove(events.table());
       judgeAllBut(told);
     }
   }

@@ -1,20 +1,18 @@
 package org.logdiff.analysis.transaction;
 
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.index.AbortedTxn;
 
-/** Applies the rows of {@link MarkerCase} to every transaction of the ledger. */
+/** Applies the rows of {@link MarkerCase} to transactions of the ledger. */
 public final class MarkerJudge {
   private static final int LISTED = 1000;
 
@@ -44,18 +42,13 @@ public final class MarkerJudge {
     this.catchUp = new MarkerCatchUp(ledger, ranges);
   }
 
-  /**
-   * All ends that replicas lack, by transaction and replica.
-   *
-   * @throws IOException if this thread is interrupted
-   */
-  public List<MarkerLoss> judge(int threads) throws IOException {
-    Queue<MarkerLoss> all = new ConcurrentLinkedQueue<>();
-    ledger.forEach(threads, (number, transaction) -> losses(transaction).forEach(all::add));
-    return all.stream().sorted(BY_TRANSACTION).toList();
+  /** The order of losses: by transaction; those of one stay as they are. */
+  public static List<MarkerLoss> sorted(Collection<MarkerLoss> losses) {
+    return losses.stream().sorted(BY_TRANSACTION).toList();
   }
 
-  private List<MarkerLoss> losses(ProducerTransaction transaction) {
+  /** The ends that replicas lack of a transaction, by replica. By any thread. */
+  public List<MarkerLoss> losses(ProducerTransaction transaction) {
     List<MarkerLoss> losses = new ArrayList<>();
     for (int q = 0; q < ranges.size(); q++) {
       if ((transaction.holders() & 1 << q) == 0) {

@@ -28,23 +28,20 @@ public record OpenAtLogEnd(
    * Those of a replica, the oldest first.
    *
    * @param r its number among the events
-   * @param events by offset
    */
-  static List<OpenAtLogEnd> of(int r, Replica replica, List<ProducerEvent> events) {
+  static List<OpenAtLogEnd> of(int r, Replica replica, EventsByProducer events) {
     InheritedTransactions inherited = InheritedTransactions.of(replica);
     OpenTransactions open = new OpenTransactions(replica.logStartOffset(), inherited);
     Map<Long, ProducerEvent> lastData = new HashMap<>();
-    for (ProducerEvent event : events) {
-      if ((event.mask() & 1 << r) != 0) {
-        open.add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
-        if (event.kind().isEnd()) {
-          lastData.remove(event.producerId());
-        } else if (event.kind() == ProducerEvent.Kind.DATA
-            && event.lastOffset() >= replica.logStartOffset()) {
-          lastData.put(event.producerId(), event);
-        }
-      }
-    }
+    events.forEachFromLastEnd(
+        r,
+        event -> {
+          open.add(event);
+          if (event.kind() == ProducerEvent.Kind.DATA
+              && event.lastOffset() >= replica.logStartOffset()) {
+            lastData.put(event.producerId(), event);
+          }
+        });
     Map<Long, OpenAtLogEnd> all = new HashMap<>();
     inherited.producers().forEach(entry -> all.put(entry.producerId(), of(entry)));
     Map<Long, Long> firstOffsets = open.firstOffsets();

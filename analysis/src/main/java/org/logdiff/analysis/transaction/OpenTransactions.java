@@ -36,6 +36,10 @@ final class OpenTransactions {
     }
   }
 
+  void add(ProducerEvent event) {
+    add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
+  }
+
   /** Takes a batch of a transaction. */
   void add(long producerId, ProducerEvent.Kind kind, long firstOffset, long lastOffset) {
     if (kind.isEnd()) {

@@ -40,6 +40,10 @@ public record ProducerEvent(
     }
   }
 
+  boolean isOn(int replica) {
+    return (mask & 1 << replica) != 0;
+  }
+
   ProducerEvent withMask(int newMask) {
     if (newMask == mask) {
       return this;

@@ -1,29 +1,66 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.align.ReplicaCursor;
 import org.logdiff.format.batch.ControlRecord;
-import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
 /** Collects the transactional and control batches of one chunk. */
 public final class ProducerEvents {
   private final List<ProducerEvent> events = new ArrayList<>();
 
+  /** Made for the first marker. */
+  private MarkerReader markers;
+
   /** Takes a batch if transactions are concerned by it. */
   public void add(int mask, ReplicaCursor cursor) {
     SegmentCursor batch = cursor.span();
-    if (batch.isTransactional() || batch.isControl()) {
-      events.add(eventOf(batch, mask));
+    if (batch.isControl()) {
+      markers = markers == null ? new MarkerReader() : markers;
+      add(eventOf(batch, mask, markers.of(batch)));
+    } else if (batch.isTransactional()) {
+      add(eventOf(batch, mask, Optional.empty()));
     }
+  }
+
+  /** Each replica's batches come by offset, and replicas keep pace: its place is near the end. */
+  private void add(ProducerEvent event) {
+    int place = events.size();
+    while (place > 0 && compare(events.get(place - 1), event) > 0) {
+      place--;
+    }
+    for (int i = place - 1; i >= 0 && compare(events.get(i), event) == 0; i--) {
+      ProducerEvent known = events.get(i);
+      if (known.isSameBatchAs(event)) {
+        events.set(i, known.withMask(known.mask() | event.mask()));
+        return;
+      }
+    }
+    if (place == events.size()) {
+      events.add(event);
+    } else {
+      events.add(place, event);
+    }
+  }
+
+  private static int compare(ProducerEvent a, ProducerEvent b) {
+    if (a.firstOffset() != b.firstOffset()) {
+      return Long.compare(a.firstOffset(), b.firstOffset());
+    }
+    return a.lastOffset() != b.lastOffset()
+        ? Long.compare(a.lastOffset(), b.lastOffset())
+        : a.kind().compareTo(b.kind());
   }
 
   /** What a batch is, which the replicas of a mask have. */
   public static ProducerEvent eventOf(SegmentCursor batch, int mask) {
-    Optional<ControlRecord> marker = marker(batch);
+    return eventOf(batch, mask, marker(batch));
+  }
+
+  private static ProducerEvent eventOf(
+      SegmentCursor batch, int mask, Optional<ControlRecord> marker) {
     return new ProducerEvent(
         mask,
         kind(batch, marker),
@@ -32,7 +69,7 @@ public final class ProducerEvents {
         batch.baseOffset(),
         batch.lastOffset(),
         batch.maxTimestamp(),
-        marker.flatMap(ControlRecord::coordinatorEpoch).orElse(-1),
+        marker.isEmpty() ? -1 : marker.get().coordinatorEpoch().orElse(-1),
         batch.recordsCount());
   }
 
@@ -53,46 +90,21 @@ public final class ProducerEvents {
     if (batch.recordsCount() == 0) {
       return ProducerEvent.Kind.GRAVESTONE;
     }
-    return switch (marker.map(ControlRecord::type).orElse(ControlRecord.Type.UNKNOWN)) {
+    return switch (marker.isEmpty() ? ControlRecord.Type.UNKNOWN : marker.get().type()) {
       case COMMIT -> ProducerEvent.Kind.COMMIT;
       case ABORT -> ProducerEvent.Kind.ABORT;
       default -> ProducerEvent.Kind.OTHER_CONTROL;
     };
   }
 
-  /** Decoded with a cursor of its own: another may stand in the batch. Empty for other batches. */
+  /** Empty for other batches. */
   private static Optional<ControlRecord> marker(SegmentCursor batch) {
-    if (!batch.isControl() || batch.recordsCount() == 0) {
-      return Optional.empty();
-    }
-    RecordCursor records = new RecordCursor();
-    return records.open(batch.array(), batch.at()) && records.next()
-        ? ControlRecord.of(records.record())
-        : Optional.empty();
+    return batch.isControl() ? new MarkerReader().of(batch) : Optional.empty();
   }
 
   /** All events by offset; the same batch on several replicas is one event. */
   public List<ProducerEvent> sorted() {
-    List<ProducerEvent> sorted = new ArrayList<>(events);
-    sorted.sort(
-        Comparator.comparingLong(ProducerEvent::firstOffset)
-            .thenComparingLong(ProducerEvent::lastOffset)
-            .thenComparing(ProducerEvent::kind));
-    List<ProducerEvent> joined = new ArrayList<>();
-    for (ProducerEvent event : sorted) {
-      int same = joined.size() - 1;
-      while (same >= 0
-          && joined.get(same).firstOffset() == event.firstOffset()
-          && !joined.get(same).isSameBatchAs(event)) {
-        same--;
-      }
-      if (same >= 0 && joined.get(same).isSameBatchAs(event)) {
-        joined.set(same, joined.get(same).withMask(joined.get(same).mask() | event.mask()));
-      } else {
-        joined.add(event);
-      }
-    }
-    return joined;
+    return events;
   }
 
   /** Number of the first of some events, sorted by offset, that starts above one. */

@@ -34,6 +34,6 @@ public record ProducerTransaction(
 
   /** Replicas that have any of its data, even emptied. */
   public int holders() {
-    return data.stream().mapToInt(DataRange::mask).reduce(0, (a, b) -> a | b);
+    return DataRange.holders(data);
   }
 }

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.Replica;
@@ -24,11 +23,9 @@ public final class StableOffset {
 
   /**
    * @param replica its number among the events
-   * @param events by offset
    * @throws IOException if the medium fails
    */
-  public static long of(int replica, List<ProducerEvent> events, Replica opened)
-      throws IOException {
+  public static long of(int replica, EventsByProducer events, Replica opened) throws IOException {
     OptionalLong first =
         firstOpen(replica, events, opened.logStartOffset(), InheritedTransactions.of(opened));
     return first.isEmpty()
@@ -56,16 +53,9 @@ public final class StableOffset {
    * @param inherited is used up
    */
   static OptionalLong firstOpen(
-      int replica,
-      List<ProducerEvent> events,
-      long logStartOffset,
-      InheritedTransactions inherited) {
+      int replica, EventsByProducer events, long logStartOffset, InheritedTransactions inherited) {
     OpenTransactions open = new OpenTransactions(logStartOffset, inherited);
-    for (ProducerEvent event : events) {
-      if ((event.mask() & 1 << replica) != 0) {
-        open.add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
-      }
-    }
+    events.forEachFromLastEnd(replica, open::add);
     return open.oldest();
   }
 

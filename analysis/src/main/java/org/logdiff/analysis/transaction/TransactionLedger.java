@@ -5,7 +5,6 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.align.WorkThreads;
@@ -19,10 +18,16 @@ import org.logdiff.analysis.transaction.listing.Outcome;
  * outcomes (docs/semantics.md, 5.2).
  */
 public final class TransactionLedger implements Outcomes, AutoCloseable {
+  /** Transactions that a thread takes at a time. */
+  private static final int VISITED_AT_ONCE = 1 << 10;
+
   private final List<ReplicaRange> ranges;
   private final OffsetRanges nobody;
   private final CoordinatorWord coordinator;
   private final EventsByProducer byProducer;
+
+  /** The events of the logs and the ends that only deleted segments have; empty without those. */
+  private final EventTable withDeleted;
 
   /** By number of producer. */
   private final ProducerProtocol[] protocols;
@@ -40,13 +45,13 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       new RecentAnswers<>(this::build);
 
   /**
-   * @param events of all replicas, by offset
+   * @param events of all replicas
    * @param nobody offsets at which no replica has a batch
    * @param deleted what is known of these all the same
    * @param memory for the events of each producer, until this is closed
    */
   public TransactionLedger(
-      List<ProducerEvent> events,
+      EventsByProducer events,
       List<ReplicaRange> ranges,
       OffsetRanges nobody,
       DeletedBatches deleted,
@@ -57,24 +62,26 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     this.coordinator = coordinator;
     EventsByProducer ofLogs = new EventsByProducer(events, this::counting, memory);
     List<ProducerEvent> news = unknown(deleted.ends(), ofLogs);
-    List<ProducerEvent> all = news.isEmpty() ? events : joined(events, news);
+    withDeleted = new EventTable(memory);
     if (news.isEmpty()) {
       byProducer = ofLogs;
     } else {
       ofLogs.close();
-      byProducer = new EventsByProducer(all, this::counting, memory);
+      withDeleted.addAll(events.table());
+      withDeleted.addAll(news);
+      try (EventsByProducer all = new EventsByProducer(withDeleted, memory)) {
+        byProducer = new EventsByProducer(all, this::counting, memory);
+      }
     }
     table = new TransactionTable(memory);
     firsts = new int[byProducer.producerCount() + 1];
     protocols = new ProducerProtocol[byProducer.producerCount()];
     for (int p = 0; p < byProducer.producerCount(); p++) {
-      ProducerLedger producer = new ProducerLedger(p);
       protocols[p] = new ProducerProtocol();
-      producer.events.forEach(protocols[p]::add);
-      producer.findTransactions();
+      new ProducerLedger(p).findTransactions();
       firsts[p + 1] = table.size();
     }
-    byOffset = numbersByOffset(all);
+    byOffset = numbersByOffset();
   }
 
   /** Deleted ends of producers that are known from the logs too, unless one of these has them. */
@@ -86,45 +93,33 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
         .toList();
   }
 
-  private static boolean hasEndAt(long offset, List<ProducerEvent> events) {
-    int first = ProducerEvents.firstAbove(events, offset - 1);
+  private static boolean hasEndAt(long offset, EventsByProducer.OfProducer events) {
+    int first = events.firstAbove(offset - 1);
     return events.subList(first, events.size()).stream()
         .takeWhile(event -> event.firstOffset() == offset)
         .anyMatch(event -> event.kind().isEnd());
   }
 
-  /** A view: there may be too many events for a copy. */
-  private static List<ProducerEvent> joined(List<ProducerEvent> events, List<ProducerEvent> more) {
-    return new AbstractList<>() {
-      @Override
-      public ProducerEvent get(int index) {
-        return index < events.size() ? events.get(index) : more.get(index - events.size());
-      }
-
-      @Override
-      public int size() {
-        return events.size() + more.size();
-      }
-    };
-  }
-
-  /** Events come by offset, and each transaction with its first one. */
-  private int[] numbersByOffset(List<ProducerEvent> events) {
-    int producers = byProducer.producerCount();
-    int[] place = IntStream.range(0, producers).map(byProducer::startOf).toArray();
-    int[] next = firsts.clone();
-    int[] numbers = new int[table.size()];
-    int count = 0;
-    for (ProducerEvent event : events) {
-      int p = byProducer.numberOf(event.producerId());
-      if (p >= 0 && counting(event) != EventsByProducer.LEFT_OUT) {
-        if (next[p] < firsts[p + 1] && table.place(next[p]) == place[p]) {
-          numbers[count++] = next[p]++;
-        }
-        place[p]++;
-      }
+  /** A transaction's rank is that of its first event among the first events of all. */
+  private int[] numbersByOffset() {
+    long[] isFirst = new long[byProducer.table().size() / Long.SIZE + 1];
+    for (int t = 0; t < table.size(); t++) {
+      int event = byProducer.numberAt(table.place(t));
+      isFirst[event / Long.SIZE] |= 1L << event;
     }
-    OffsetOrder.sort(numbers, 0, numbers.length, table::firstOffset);
+    int[] before = new int[isFirst.length];
+    for (int word = 1; word < isFirst.length; word++) {
+      before[word] = before[word - 1] + Long.bitCount(isFirst[word - 1]);
+    }
+    int[] numbers = new int[table.size()];
+    for (int t = 0; t < numbers.length; t++) {
+      int event = byProducer.numberAt(table.place(t));
+      int word = event / Long.SIZE;
+      numbers[before[word] + Long.bitCount(isFirst[word] & (1L << event) - 1)] = t;
+    }
+    if (!byProducer.table().isAscending()) {
+      OffsetOrder.sort(numbers, 0, numbers.length, table::firstOffset);
+    }
     return numbers;
   }
 
@@ -169,27 +164,48 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /**
-   * Tells all transactions, those of a producer by offset, of several producers side by side: the
-   * fastest way to see all.
+   * Tells the transactions of which anything is in question, several side by side. Nothing is of
+   * one that ended plainly ({@link ProducerLedger#findTransactions}), unless it was aborted and a
+   * cleaner has left its data.
    *
+   * @param cleanedTo per replica: the offset below which its cleaner has been
    * @throws IOException if this thread is interrupted
    */
-  public void forEach(int threads, Visitor visitor) throws IOException {
+  public void forEachInQuestion(int threads, long[] cleanedTo, Visitor visitor) throws IOException {
     WorkThreads.share(
         threads,
-        byProducer.producerCount(),
-        p -> {
-          ProducerLedger producer = new ProducerLedger(p);
-          for (int t = firsts[p]; t < firsts[p + 1]; t++) {
-            visitor.transaction(t, producer.transaction(t));
+        (table.size() + VISITED_AT_ONCE - 1) / VISITED_AT_ONCE,
+        piece -> {
+          int from = piece * VISITED_AT_ONCE;
+          for (int t = from; t < Math.min(table.size(), from + VISITED_AT_ONCE); t++) {
+            if (isInQuestion(t, cleanedTo)) {
+              visitor.transaction(t, build(t));
+            }
           }
         });
+  }
+
+  private boolean isInQuestion(int transaction, long[] cleanedTo) {
+    int holders = table.plainHolders(transaction);
+    if (holders == 0) {
+      return true;
+    }
+    long lastOffset = table.lastOffset(transaction);
+    if (table.noted(transaction, lastOffset) == Outcome.ABORTED) {
+      for (int r = 0; r < cleanedTo.length; r++) {
+        if ((holders & 1 << r) != 0 && lastOffset < cleanedTo[r]) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Gives the memory back. Nothing can be asked then. */
   @Override
   public void close() {
     byProducer.close();
+    withDeleted.close();
     table.close();
   }
 
@@ -260,8 +276,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     if (range.partsAtEnd() || decidingOn(replica, part).isPresent()) {
       return Optional.empty();
     }
-    List<ProducerEvent> events = byProducer.of(part.producerId());
-    int first = ProducerEvents.firstAbove(events, Math.max(range.end() - 1, part.lastOffset()));
+    EventsByProducer.OfProducer events = byProducer.of(part.producerId());
+    int first = events.firstAbove(Math.max(range.end() - 1, part.lastOffset()));
     return events.subList(first, events.size()).stream()
         .filter(event -> event.kind().isEnd() && event.mask() != 0)
         .findFirst();
@@ -275,8 +291,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
    * @param ownEnd offset of the part's own end, or of its last data if nobody has an end
    */
   public Optional<ProducerEvent> possibleAbortOn(int replica, TransactionPart part, long ownEnd) {
-    List<ProducerEvent> events = byProducer.of(part.producerId());
-    int first = ProducerEvents.firstAbove(events, Math.max(ownEnd, part.lastOffset()));
+    EventsByProducer.OfProducer events = byProducer.of(part.producerId());
+    int first = events.firstAbove(Math.max(ownEnd, part.lastOffset()));
     for (int i = first; i < events.size(); i++) {
       ProducerEvent event = events.get(i);
       if (event.kind() == ProducerEvent.Kind.DATA
@@ -304,8 +320,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
 
   /** Whether a replica has records of a part, and not only emptied batches. */
   public boolean hasRecords(int replica, TransactionPart part) {
-    List<ProducerEvent> events = byProducer.of(part.producerId());
-    for (int i = ProducerEvents.firstAbove(events, part.firstOffset() - 1);
+    EventsByProducer.OfProducer events = byProducer.of(part.producerId());
+    for (int i = events.firstAbove(part.firstOffset() - 1);
         i < events.size() && events.get(i).firstOffset() <= part.lastOffset();
         i++) {
       ProducerEvent event = events.get(i);
@@ -325,13 +341,9 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
 
   /** A producer's first full marker above an offset on a replica, within its range. */
   private Optional<ProducerEvent> endAbove(int replica, long producerId, long offset) {
-    int producer = byProducer.numberOf(producerId);
-    if (producer < 0) {
-      return Optional.empty();
-    }
-    List<ProducerEvent> events = byProducer.of(producerId);
+    EventsByProducer.OfProducer events = byProducer.of(producerId);
     long end = ranges.get(replica).end();
-    for (int i = firstAbove(producer, offset, events); i < events.size(); i++) {
+    for (int i = events.firstAbove(offset); i < events.size(); i++) {
       ProducerEvent event = events.get(i);
       if (event.firstOffset() >= end) {
         break;
@@ -341,21 +353,6 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       }
     }
     return Optional.empty();
-  }
-
-  /** Looks only at events from the transaction that an offset lies in up to the next one. */
-  private int firstAbove(int producer, long offset, List<ProducerEvent> events) {
-    int transaction = lastFrom(producer, offset);
-    if (transaction < 0) {
-      return ProducerEvents.firstAbove(events, offset);
-    }
-    int start = byProducer.startOf(producer);
-    int from = table.place(transaction) - start;
-    int to =
-        transaction + 1 < firsts[producer + 1]
-            ? table.place(transaction + 1) - start
-            : events.size();
-    return from + ProducerEvents.firstAbove(events.subList(from, to), offset);
   }
 
   /** Whether a producer is seen to have had one transaction only at an epoch. */
@@ -427,7 +424,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   private final class ProducerLedger {
     private final int producer;
     private final long producerId;
-    private final List<ProducerEvent> events;
+    private final EventsByProducer.OfProducer events;
 
     ProducerLedger(int producer) {
       this.producer = producer;
@@ -435,55 +432,88 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       this.events = byProducer.of(producerId);
     }
 
+    /**
+     * Finds the transactions, and the protocol. Nearly all ended plainly: every replica that has
+     * data of one has the same full marker after it, and no offset in between is missing on all.
+     * That proves the outcome, whatever the protocol or the coordinator says, and no replica lacks
+     * or contradicts it.
+     */
     void findTransactions() {
       int i = 0;
       while (i < events.size()) {
-        if (events.get(i).kind() == ProducerEvent.Kind.DATA) {
-          table.add(events.get(i).firstOffset(), byProducer.startOf(producer) + i);
-          i = afterEnd(afterData(i), events.get(i).producerEpoch());
-        } else {
-          i++;
-        }
+        i = events.get(i).kind() == ProducerEvent.Kind.DATA ? findTransaction(i) : pass(i);
       }
     }
 
-    private int afterData(int start) {
-      short epoch = events.get(start).producerEpoch();
-      int i = start + 1;
-      while (i < events.size()
+    /** Gives the index after its end. */
+    private int findTransaction(int start) {
+      ProducerEvent first = events.get(start);
+      table.add(first.firstOffset(), byProducer.startOf(producer) + start);
+      int holders = 0;
+      long lastOffset = first.lastOffset();
+      boolean isPlain = true;
+      int i = start;
+      for (; isDataAt(i, first.producerEpoch()); i = pass(i)) {
+        holders |= events.get(i).mask();
+        isPlain &= events.get(i).lastOffset() >= lastOffset;
+        lastOffset = events.get(i).lastOffset();
+      }
+      if (!isEndAt(i, first.producerEpoch())) {
+        return i;
+      }
+      long endOffset = events.get(i).firstOffset();
+      int committing = 0;
+      int aborting = 0;
+      for (; i < events.size() && events.get(i).firstOffset() == endOffset; i = pass(i)) {
+        ProducerEvent end = events.get(i);
+        committing |= end.kind() == ProducerEvent.Kind.COMMIT ? end.mask() : 0;
+        aborting |= end.kind() == ProducerEvent.Kind.ABORT ? end.mask() : 0;
+        isPlain &= end.mask() != 0;
+      }
+      if (isPlain
+          && (committing == 0 || aborting == 0)
+          && (holders & ~(committing | aborting)) == 0
+          && lastOffset < endOffset
+          && !hidesEnd(first.firstOffset(), endOffset)) {
+        Outcome outcome = committing != 0 ? Outcome.COMMITTED : Outcome.ABORTED;
+        table.notePlain(table.size() - 1, lastOffset, outcome, holders);
+      }
+      return i;
+    }
+
+    /** Shows an event to the producer's protocol, and gives the next index. */
+    private int pass(int i) {
+      protocols[producer].add(events.get(i));
+      return i + 1;
+    }
+
+    private boolean isDataAt(int i, short epoch) {
+      return i < events.size()
           && events.get(i).kind() == ProducerEvent.Kind.DATA
-          && events.get(i).producerEpoch() == epoch) {
-        i++;
-      }
-      return i;
+          && events.get(i).producerEpoch() == epoch;
     }
 
-    /**
-     * The first event after the end of data; the same number if the event there is no end of it.
-     */
-    private int afterEnd(int afterData, short epoch) {
-      int i = afterData;
-      if (i < events.size()
+    /** Whether the event after data of an epoch is an end of it. */
+    private boolean isEndAt(int i, short epoch) {
+      return i < events.size()
           && events.get(i).kind() != ProducerEvent.Kind.DATA
-          && fits(events.get(i), epoch, i)) {
-        long offset = events.get(i).firstOffset();
-        while (i < events.size() && events.get(i).firstOffset() == offset) {
-          i++;
-        }
-      }
-      return i;
+          && fits(events.get(i), epoch, i);
     }
 
     /** The one of a number in the ledger. */
     ProducerTransaction transaction(int number) {
-      int start = table.place(number) - byProducer.startOf(producer);
-      short epoch = events.get(start).producerEpoch();
-      int afterData = afterData(start);
+      int i = table.place(number) - byProducer.startOf(producer);
+      short epoch = events.get(i).producerEpoch();
       List<DataRange> data = new ArrayList<>();
-      events.subList(start, afterData).forEach(event -> add(data, event));
-      int i = afterEnd(afterData, epoch);
-      Optional<TransactionEnd> end =
-          i == afterData ? Optional.empty() : Optional.of(endAt(afterData));
+      for (; isDataAt(i, epoch); i++) {
+        add(data, events.get(i));
+      }
+      Optional<TransactionEnd> end = isEndAt(i, epoch) ? Optional.of(endAt(i)) : Optional.empty();
+      while (end.isPresent()
+          && i < events.size()
+          && events.get(i).firstOffset() == end.get().offset()) {
+        i++;
+      }
       boolean isBumped =
           end.isEmpty() && i < events.size() && events.get(i).producerEpoch() > epoch;
       long nextOffset = i < events.size() ? events.get(i).firstOffset() : Long.MAX_VALUE;

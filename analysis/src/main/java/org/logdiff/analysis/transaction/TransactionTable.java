@@ -6,7 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.key.PagePool;
 
 /**
- * Where each transaction of a ledger is, by number, and what is asked of it most: 21 bytes each, in
+ * Where each transaction of a ledger is, by number, and what is asked of it most: 23 bytes each, in
  * pages off the heap. Filled by one thread; may then be read by several.
  */
 final class TransactionTable implements AutoCloseable {
@@ -19,7 +19,10 @@ final class TransactionTable implements AutoCloseable {
   /** One more than the number of the outcome; 0 for none. */
   private static final int NOTED = PLACE + Integer.BYTES;
 
-  private static final int ENTRY_BYTES = NOTED + 1;
+  /** The replicas that have its data, if it ended plainly; else 0. */
+  private static final int PLAIN_HOLDERS = NOTED + 1;
+
+  private static final int ENTRY_BYTES = PLAIN_HOLDERS + Short.BYTES;
 
   private final PagePool pool;
   private final int perPage;
@@ -49,12 +52,26 @@ final class TransactionTable implements AutoCloseable {
     page(number).put(at(number) + NOTED, (byte) (outcome.ordinal() + 1));
   }
 
+  /** Keeps that a transaction ended plainly, and who has its data. */
+  void notePlain(int number, long lastOffset, Outcomes.Outcome outcome, int holders) {
+    note(number, lastOffset, outcome);
+    page(number).putShort(at(number) + PLAIN_HOLDERS, (short) holders);
+  }
+
+  /** The replicas that have data of a transaction that ended plainly; 0 for any other. */
+  int plainHolders(int number) {
+    return page(number).getShort(at(number) + PLAIN_HOLDERS);
+  }
+
+  /** Of a transaction whose outcome is noted. */
+  long lastOffset(int number) {
+    return page(number).getLong(at(number) + LAST_OFFSET);
+  }
+
   /** The outcome noted of a transaction, if it has data up to an offset; else null. */
   Outcomes.Outcome noted(int number, long offset) {
     int noted = page(number).get(at(number) + NOTED);
-    return noted == 0 || page(number).getLong(at(number) + LAST_OFFSET) < offset
-        ? null
-        : OUTCOMES[noted - 1];
+    return noted == 0 || lastOffset(number) < offset ? null : OUTCOMES[noted - 1];
   }
 
   long firstOffset(int number) {

@@ -1,11 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
 
@@ -22,28 +19,19 @@ public final class VanishedTransactions {
   private VanishedTransactions() {}
 
   /**
-   * @param events of all replicas, by offset
-   * @param memory for those of the producers concerned, for as long as this takes
+   * @param events of all replicas
    */
   public static List<VanishedTransaction> find(
-      List<Replica> replicas,
-      List<ProducerEvent> events,
-      CoordinatorWord coordinator,
-      PagePool memory) {
-    Set<Long> named = new HashSet<>();
-    forEachOpen(replicas, (r, snapshot, entry) -> named.add(entry.producerId()));
+      List<Replica> replicas, EventsByProducer events, CoordinatorWord coordinator) {
     List<VanishedTransaction> vanished = new ArrayList<>();
-    try (EventsByProducer byProducer = EventsByProducer.ofProducers(named, events, memory)) {
-      forEachOpen(
-          replicas,
-          (r, snapshot, entry) -> {
-            boolean isCutOff = isOffBoundary(replicas.get(r), snapshot);
-            List<ProducerEvent> ofProducer = byProducer.of(entry.producerId());
-            of(r, replicas.get(r), snapshot, entry, ofProducer, coordinator)
-                .filter(found -> isCutOff || found.decision().isEmpty())
-                .ifPresent(vanished::add);
-          });
-    }
+    forEachOpen(
+        replicas,
+        (r, snapshot, entry) -> {
+          boolean isCutOff = isOffBoundary(replicas.get(r), snapshot);
+          of(r, replicas.get(r), snapshot, entry, events.of(entry.producerId()), coordinator)
+              .filter(found -> isCutOff || found.decision().isEmpty())
+              .ifPresent(vanished::add);
+        });
     return vanished;
   }
 

@@ -33,13 +33,39 @@ class EventTableTest {
   }
 
   @Test
+  void keepsFieldsOfEveryWidthAcrossPages() {
+    Random random = new Random(1);
+    List<ProducerEvent> events = new ArrayList<>();
+    for (int i = 0; i < 30_000; i++) {
+      int shift = i / 300 % Long.SIZE;
+      events.add(
+          new ProducerEvent(
+              random.nextInt() >> shift,
+              ProducerEvent.Kind.DATA,
+              random.nextLong() >> shift,
+              (short) (random.nextInt() >> shift),
+              random.nextLong() >> shift,
+              random.nextLong() >> shift,
+              random.nextLong() >> shift,
+              random.nextInt() >> shift,
+              random.nextInt() >> shift));
+    }
+    for (long budgetBytes : new long[] {1, 1L << 30}) {
+      try (EventTable table = new EventTable(new PagePool(budgetBytes))) {
+        table.addAll(events);
+        assertEquals(events, new ArrayList<>(table));
+      }
+    }
+  }
+
+  @Test
   void tellsProducersApartAlsoWhereDamageHasMovedABatch() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       Random random = new Random(seed);
       List<ProducerEvent> events = events(random);
       events.add(random.nextInt(events.size()), events.remove(random.nextInt(events.size())));
       EventsByProducer byProducer =
-          new EventsByProducer(events, EventTableTest::onFirstTwo, memory);
+          new EventsByProducer(indexed(events), EventTableTest::onFirstTwo, memory);
       for (long id = 0; id <= PRODUCERS; id++) {
         long producerId = id;
         List<ProducerEvent> expected =
@@ -61,7 +87,7 @@ class EventTableTest {
       long end = events.get(events.size() - 1).lastOffset() + 1;
       TransactionLedger ledger =
           new TransactionLedger(
-              events,
+              indexed(events),
               java.util.Collections.nCopies(REPLICAS, new ReplicaRange(0, end, false, List.of())),
               OffsetRanges.coveringAll(1),
               DeletedBatches.NONE,
@@ -85,6 +111,13 @@ class EventTableTest {
           events.stream().filter(event -> event.kind() == ProducerEvent.Kind.DATA).count(), data);
     }
     assertTrue(found > HISTORIES);
+  }
+
+  static EventsByProducer indexed(List<ProducerEvent> events) {
+    PagePool memory = new PagePool(1);
+    EventTable table = new EventTable(memory);
+    table.addAll(events);
+    return new EventsByProducer(table, memory);
   }
 
   /** By offset, with gaps. */

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.transaction;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,8 +27,6 @@ import org.logdiff.format.index.AbortedTxn;
  * that all lack, is a gap on every replica.
  */
 final class WrittenHistory {
-  private static final int THREADS = 2;
-
   private final List<String[]> lines;
   private final int replicas;
   private final long[] starts;
@@ -119,11 +115,9 @@ final class WrittenHistory {
 
   private List<MarkerLoss> judged() {
     List<LeaderEpochs> noEpochs = ranges().stream().map(r -> LeaderEpochs.NONE).toList();
-    try {
-      return new MarkerJudge(ledger(), ranges(), indexes(), noEpochs).judge(THREADS);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TransactionLedger ledger = ledger();
+    MarkerJudge judge = new MarkerJudge(ledger, ranges(), indexes(), noEpochs);
+    return ledger.transactions().stream().flatMap(each -> judge.losses(each).stream()).toList();
   }
 
   private static String text(List<OffsetRange> ranges) {
@@ -193,7 +187,7 @@ final class WrittenHistory {
     return gaps;
   }
 
-  private List<ProducerEvent> events() {
+  private EventsByProducer events() {
     List<ProducerEvent> events = new ArrayList<>();
     for (String[] line : lines) {
       if (!line[1].equals("plain")) {
@@ -209,7 +203,7 @@ final class WrittenHistory {
         Comparator.comparingLong(ProducerEvent::firstOffset)
             .thenComparingLong(ProducerEvent::lastOffset)
             .thenComparing(ProducerEvent::kind));
-    return events;
+    return EventTableTest.indexed(events);
   }
 
   private int mask(String[] line, char mark) {

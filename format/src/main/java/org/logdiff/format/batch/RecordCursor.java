@@ -477,9 +477,18 @@ public final class RecordCursor {
     return (timestamp == other.timestamp || magic == 0 || other.magic == 0)
         && keyLength == other.keyLength
         && valueLength == other.valueLength
-        && sameRange(keyAt, keyLength, other, other.keyAt, other.keyLength)
-        && sameRange(valueAt, valueLength, other, other.valueAt, other.valueLength)
-        && (isLegacy || other.isLegacy || hasSameHeaders(other));
+        && (hasSameBytesFromKey(other)
+            || (sameRange(keyAt, keyLength, other, other.keyAt, other.keyLength)
+                && sameRange(valueAt, valueLength, other, other.valueAt, other.valueLength)
+                && (isLegacy || other.isLegacy || hasSameHeaders(other))));
+  }
+
+  /** One comparison for all of key, value and headers; lengths may also be stored otherwise. */
+  private boolean hasSameBytesFromKey(RecordCursor other) {
+    return !isLegacy
+        && !other.isLegacy
+        && attributes == other.attributes
+        && Arrays.equals(bytes, keyAt, headersEnd, other.bytes, other.keyAt, other.headersEnd);
   }
 
   /** Of magic 2, whose attributes are unused. */
