@@ -18,6 +18,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  *
  * @param failures why some or all are missing
  */
+@Deprecated(since = "0.1.0")
 public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   public HeldReplicas {
     replicas = List.copyOf(replicas);

@@ -20,6 +20,7 @@ import org.logdiff.analysis.slim.SlimCopy;
  * @param logDirs the findings by log dir
  * @param partitions by partition directory
  */
+@Deprecated(since = "0.1.0")
 public record QuotedCheck(
     Map<String, List<Finding>> logDirs,
     Map<String, CheckedPartition> partitions,

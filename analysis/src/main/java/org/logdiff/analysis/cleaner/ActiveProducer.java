@@ -7,4 +7,5 @@ package org.logdiff.analysis.cleaner;
  * @param lastDataOffset last offset of its last data batch; -1 if its state holds none
  * @param epoch its current one
  */
+@Deprecated(since = "0.1.0")
 public record ActiveProducer(long lastDataOffset, short epoch) {}

@@ -19,6 +19,7 @@ import org.logdiff.analysis.config.ReplicaConfig;
  *     {@code log.cleaner.threads} (broker)
  * @param dedupeBufferLoadFactor {@code log.cleaner.io.buffer.load.factor} (broker)
  */
+@Deprecated(since = "0.1.0")
 public record CleanerConfig(
     boolean compacted,
     long deleteRetentionMs,

@@ -15,6 +15,7 @@ import java.util.function.LongConsumer;
  * ({@link CleanedTransactions}), the active producers ({@link LogState}), and one batch, up to the
  * limits of {@code FormatLimits}, before and after.
  */
+@Deprecated(since = "0.1.0")
 public final class CleanerReplay {
   private final CleanerConfig config;
   private final CleanerProfile profile;

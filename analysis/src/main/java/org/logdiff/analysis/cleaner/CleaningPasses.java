@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /** Passes one after the other, and the decisions of the first. */
+@Deprecated(since = "0.1.0")
 public final class CleaningPasses {
   private final ListingListener listener;
   private final OptionalLong explained;

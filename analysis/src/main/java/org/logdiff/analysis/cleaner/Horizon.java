@@ -3,6 +3,7 @@ package org.logdiff.analysis.cleaner;
 import java.util.OptionalLong;
 
 /** Where a batch's delete horizon lies at the time of a pass. */
+@Deprecated(since = "0.1.0")
 public enum Horizon {
   /** The batch has none yet. */
   UNSET,

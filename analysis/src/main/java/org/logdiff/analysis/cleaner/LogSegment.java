@@ -20,6 +20,7 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param lastModifiedMs of the {@code .log}
  * @param abortedTransactions its {@code .txnindex}
  */
+@Deprecated(since = "0.1.0")
 public record LogSegment(
     long baseOffset,
     ReadOnlyFile log,

@@ -13,6 +13,7 @@ import org.logdiff.format.index.AbortedTxn;
  * @param cleanerCheckpoint first dirty offset as stored; empty without an entry
  * @param producers what the broker knows of each
  */
+@Deprecated(since = "0.1.0")
 public record LogState(
     List<LogSegment> segments,
     long logStartOffset,

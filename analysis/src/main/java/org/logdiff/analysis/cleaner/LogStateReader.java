@@ -31,6 +31,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * Reads what a pass asks of a replica. The high watermark is taken to be the log end, as if the
  * broker led alone or had caught up: the one that is stored lags by seconds.
  */
+@Deprecated(since = "0.1.0")
 public final class LogStateReader {
   private LogStateReader() {}
 

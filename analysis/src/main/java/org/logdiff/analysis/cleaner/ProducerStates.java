@@ -25,6 +25,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * <p>Source: {@code UnifiedLog.rebuildProducerState}, {@code ProducerStateManager}, {@code
  * ProducerAppendInfo}, {@code ProducerStateEntry}, Kafka 4.4.0.
  */
+@Deprecated(since = "0.1.0")
 public final class ProducerStates {
   private static final long NONE = -1;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
+@Deprecated(since = "0.1.0")
 public final class ReplicaConfig {
   private final Map<ConfigKey, ConfigValue> values;
 

@@ -31,6 +31,7 @@ import org.logdiff.analysis.witness.TopicHistory;
  * the metadata counts from ever on, since nothing says when it was made. What the metadata sets to
  * something impossible is passed over and told in {@link #notes()}.
  */
+@Deprecated(since = "0.1.0")
 public final class TopicConfiguration {
   private static final long AT_THE_END = Long.MAX_VALUE;
   private static final long FROM_EVER = Long.MIN_VALUE;

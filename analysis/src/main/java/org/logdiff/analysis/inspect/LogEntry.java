@@ -10,6 +10,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * @param item an {@link Item.LogRecord}, an {@link Item.Batch} or an {@link Item.BatchTrouble}
  * @param batch that it is in; empty if that was not told
  */
+@Deprecated(since = "0.1.0")
 public record LogEntry(Item item, Optional<Item.Batch> batch) {
   /** The {@code .log} file that it is in. */
   public Path file() {

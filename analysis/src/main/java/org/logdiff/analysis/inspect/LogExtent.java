@@ -17,6 +17,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * @param startOffset the first offset
  * @param endOffset the offset after the last batch
  */
+@Deprecated(since = "0.1.0")
 public record LogExtent(long startOffset, long endOffset) {
   /**
    * Looks at the names of segments and, led by the index, at the end of the last one.

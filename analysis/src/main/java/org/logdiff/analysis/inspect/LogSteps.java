@@ -16,6 +16,7 @@ import java.util.function.Predicate;
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
  * read.
  */
+@Deprecated(since = "0.1.0")
 public final class LogSteps {
   private final Path place;
   private final BooleanSupplier wantsMore;

@@ -21,6 +21,7 @@ import org.logdiff.analysis.replica.Unreadable;
  * @param damage what cannot be read within the rows
  * @param failures what was asked for and could not be read
  */
+@Deprecated(since = "0.1.0")
 public record Neighbourhood(
     long offset,
     List<String> replicas,

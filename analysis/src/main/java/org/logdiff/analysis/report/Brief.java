@@ -17,6 +17,7 @@ import org.logdiff.analysis.plan.words.Remedies;
  * @param since when the first of it happened; null if nothing tells
  * @param now what to do at once, in words
  */
+@Deprecated(since = "0.1.0")
 public record Brief(
     List<String> wrong, List<String> right, String who, TimelineEntry since, String now) {
   public Brief {

@@ -7,6 +7,7 @@ import org.logdiff.analysis.assess.Detail;
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an
  * observation unless another confidence is given.
  */
+@Deprecated(since = "0.1.0")
 public final class FindingBuilder {
   private final FindingKind kind;
   private final String fingerprint;

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
  *
  * @param findings in the report's order; not empty
  */
+@Deprecated(since = "0.1.0")
 public record FindingGroup(List<Finding> findings) {
   /** So few are told one by one. */
   public static final int FEW = 3;

@@ -7,6 +7,7 @@ import org.logdiff.analysis.plan.words.KafkaTools;
 import org.logdiff.analysis.plan.words.Shell;
 
 /** Commands of Kafka's own tools, to be pasted; {@code HOST:PORT} is to be filled in. */
+@Deprecated(since = "0.1.0")
 public final class KafkaCommands {
   /**
    * A compaction lag of 3,000 years, in milliseconds. The greatest that Kafka takes does no more,

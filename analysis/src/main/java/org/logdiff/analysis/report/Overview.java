@@ -19,6 +19,7 @@ import org.logdiff.analysis.plan.words.Remedies;
  * @param gravestFirst the partitions with a finding or an open verdict
  * @param brokers those with findings, the one with most errors first
  */
+@Deprecated(since = "0.1.0")
 public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers) {
   /** The first that any error has is told. */
   private static final List<Map.Entry<FindingKind, String>> CONSEQUENCES =

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  *
  * @param moments by time
  */
+@Deprecated(since = "0.1.0")
 public record PartitionTimeline(List<Moment> moments) {
   public PartitionTimeline {
     moments = List.copyOf(moments);

@@ -8,6 +8,7 @@ import org.logdiff.format.message.InternalTopic;
  * an eligible leader replica (KIP-966): with an empty directory it could lead, and the others would
  * truncate to nothing.
  */
+@Deprecated(since = "0.1.0")
 public final class Rebuild {
   private Rebuild() {}
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param findings of all of them, without the known ones
  * @param findingsKnown how many were left out because they are known and dealt with
  */
+@Deprecated(since = "0.1.0")
 public record TopicSummary(
     String topic,
     int partitions,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** What findings and gaps in the examination make of a partition. */
+@Deprecated(since = "0.1.0")
 public final class VerdictRule {
   private static final Set<FindingKind> LEAVES_OPEN =
       EnumSet.of(

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Names as they stand in sentences. */
+@Deprecated(since = "0.1.0")
 public final class Words {
   private Words() {}
 

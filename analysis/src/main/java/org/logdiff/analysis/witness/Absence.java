@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param left the change with which it was out
  * @param rejoined the change with which it was back; empty if it still is out
  */
+@Deprecated(since = "0.1.0")
 public record Absence(int nodeId, PartitionEvent left, Optional<PartitionEvent> rejoined) {
   /** Milliseconds by the controller's clock. */
   public long leftMs() {

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 /** What the controller noted of a broker. */
+@Deprecated(since = "0.1.0")
 public record BrokerEvent(int nodeId, Kind kind, RecordPoint at) {
 
   /** What happened. */

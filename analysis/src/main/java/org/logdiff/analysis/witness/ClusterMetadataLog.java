@@ -25,6 +25,7 @@ import org.logdiff.format.layout.SegmentFiles;
  *
  * <p>All times are by the controller's clock.
  */
+@Deprecated(since = "0.1.0")
 public final class ClusterMetadataLog {
   private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 

@@ -22,6 +22,7 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param producerId of the data
  * @param entries in order, at least one
  */
+@Deprecated(since = "0.1.0")
 public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> entries) {
   public CoordinatorTransaction {
     entries = List.copyOf(entries);

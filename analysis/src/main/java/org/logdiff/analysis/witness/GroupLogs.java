@@ -25,6 +25,7 @@ import org.logdiff.format.message.InternalTopic;
 /**
  * The partitions of {@code __consumer_offsets} and {@code __share_group_state} in some log dirs.
  */
+@Deprecated(since = "0.1.0")
 public final class GroupLogs {
   private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
 

@@ -12,6 +12,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param acknowledged of a share group: what it has acknowledged just then
  * @param exhibit the record that says so
  */
+@Deprecated(since = "0.1.0")
 public record GroupPosition(
     String group,
     boolean isShareGroup,

@@ -14,6 +14,7 @@ import org.logdiff.format.KafkaUuid;
  * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
  * @param directories the log dir of each replica, by id; empty before Kafka 3.7
  */
+@Deprecated(since = "0.1.0")
 public record PartitionEvent(
     Kind kind,
     RecordPoint at,

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param events in order, at least one
  */
+@Deprecated(since = "0.1.0")
 public record PartitionHistory(int partition, List<PartitionEvent> events) {
   public PartitionHistory {
     events = List.copyOf(events);

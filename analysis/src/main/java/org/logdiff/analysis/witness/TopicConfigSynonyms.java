@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * <p>Source: {@code org.apache.kafka.server.config.ServerTopicConfigSynonyms}, Kafka 4.4.0.
  */
+@Deprecated(since = "0.1.0")
 public final class TopicConfigSynonyms {
   private static final Map<String, List<String>> BROKER_NAMES =
       Map.ofEntries(

@@ -16,6 +16,7 @@ import org.logdiff.format.KafkaUuid;
  * @param partitions by number
  * @param configChanges in order
  */
+@Deprecated(since = "0.1.0")
 public record TopicHistory(
     String name,
     KafkaUuid topicId,

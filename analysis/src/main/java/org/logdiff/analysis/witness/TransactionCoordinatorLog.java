@@ -24,6 +24,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * <p>Any log dir may lack any of it. What could not be read is in {@link #notes()}, and nothing is
  * concluded across it.
  */
+@Deprecated(since = "0.1.0")
 public final class TransactionCoordinatorLog {
   public static final String TOPIC = "__transaction_state";
 

@@ -8,6 +8,7 @@ import org.logdiff.format.BigEndian;
  * The checksum of a batch of magic 2: CRC-32C over what follows the field {@code crc}. Who verifies
  * many keeps one of these, which is not for use by several threads.
  */
+@Deprecated(since = "0.1.0")
 public final class BatchChecksum {
   private final CRC32C crc = new CRC32C();
 

@@ -6,6 +6,7 @@ import org.logdiff.format.BigEndian;
  * What the header of a batch of magic 2 says, read where it lies in an array: for those who look at
  * millions of them. {@link RecordBatchHeader} tells what the fields mean.
  */
+@Deprecated(since = "0.1.0")
 public final class HeaderFields {
   private HeaderFields() {}
 

@@ -16,6 +16,7 @@ import java.util.zip.CRC32;
  * MemoryRecordsBuilder.appendLegacyRecord}, {@code writeLegacyCompressedWrapperHeader}, {@code
  * LegacyRecord.write}, Kafka 3.9.1.
  */
+@Deprecated(since = "0.1.0")
 public final class MessageSetRewriter {
   private static final int NULL_LENGTH = -1;
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Shows evidence that lies in another file system, such as an object store, below a path of this
  * one. {@link ReadOnlyFile} asks here first. Holds for the whole process, as {@link StandIns} does.
  */
+@Deprecated(since = "0.1.0")
 public final class Mounts {
   private static final Map<Path, Store> BY_ROOT = new ConcurrentHashMap<>();
 

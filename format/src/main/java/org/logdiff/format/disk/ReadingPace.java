@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * file system allows it (O_DIRECT): what the broker has there stays, and nothing is added. Java has
  * no posix_fadvise, which would drop behind us what the broker may need as well.
  */
+@Deprecated(since = "0.1.0")
 public final class ReadingPace implements AutoCloseable {
   /** Tells and passes time; a test has one of its own. */
   interface Clock {

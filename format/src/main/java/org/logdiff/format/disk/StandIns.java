@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * <p>Holds for the whole process, as {@link ReadingPace} does. Without anything put here, and
  * without files of other names, each path is what it is.
  */
+@Deprecated(since = "0.1.0")
 public final class StandIns {
   /**
    * What is read at a path.

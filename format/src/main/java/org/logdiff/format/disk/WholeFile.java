@@ -10,6 +10,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 
 /** Decodes a small file that is read as a whole. */
+@Deprecated(since = "0.1.0")
 public final class WholeFile {
   private WholeFile() {}
 

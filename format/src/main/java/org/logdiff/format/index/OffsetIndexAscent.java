@@ -8,6 +8,7 @@ import java.util.List;
  * reads the index once, from front to back. As with {@link OffsetIndexLookup} an answer is a hint
  * where a batch may start. Not for use by several threads.
  */
+@Deprecated(since = "0.1.0")
 public final class OffsetIndexAscent {
   private final OffsetIndexLookup index;
   private List<OffsetIndexEntry> entries = List.of();

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * <p>May be used by several threads.
  */
+@Deprecated(since = "0.1.0")
 public final class TimeIndexLookup implements Closeable {
   private final IndexSearch<TimeIndexEntry> search;
 

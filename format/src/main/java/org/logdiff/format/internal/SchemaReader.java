@@ -36,6 +36,7 @@ import org.logdiff.format.KafkaUuid;
  * <p>Source: {@code org.apache.kafka.common.protocol.Readable}, {@code ByteBufferAccessor}, Kafka
  * 4.4.0.
  */
+@Deprecated(since = "0.1.0")
 public final class SchemaReader {
   private static final int LONGEST_VARINT_BYTES = 5;
 

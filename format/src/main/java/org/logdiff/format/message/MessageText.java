@@ -9,6 +9,7 @@ import org.logdiff.format.internal.UnknownTaggedField;
  * A message on one line, as in {@code OffsetCommitValue 4: offset=7, metadata="x"}. Texts in it are
  * as stored: whoever shows it makes it printable.
  */
+@Deprecated(since = "0.1.0")
 public final class MessageText {
   private static final String HIDDEN = "(hidden)";
 

@@ -16,6 +16,7 @@ import org.logdiff.analysis.transaction.ReplicaView;
  * @param transactions those that the filter lets through: the last ended ones, then the open ones
  * @param notListed how many more ended ones there are
  */
+@Deprecated(since = "0.1.0")
 public record ReplicaTransactions(
     ListedReplica replica,
     Totals totals,
