@@ -191,6 +191,11 @@
           <version>3.8.0</version>
         </plugin>
         <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
@@ -358,6 +363,38 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Only the program, as bin/logdiff builds it: no tests and no checks. Its classes lie apart, or
+           verify would take them as checked. -->
+      <id>program</id>
+      <activation>
+        <property>
+          <name>logdiff.program</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/program</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>false</showWarnings>
+                <proc>none</proc>
+                <compilerArgs combine.self="override">
+                  <arg>-XDstringConcat=inline</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <!-- Source and Javadoc jars: see docs/library.md. -->
       <id>library</id>

@@ -31,51 +31,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-samples</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Only so that they are built before: the tests load them with class loaders of their own. -->
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-oracle-kafka-3.9</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-oracle-kafka-4.0</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-oracle-kafka-4.2</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-oracle-kafka-4.4</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -86,4 +41,63 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Not where only the program is built: Maven would fetch and build these even with tests skipped. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!logdiff.program</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-samples</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Only so that they are built before: the tests load them with class loaders of their own. -->
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-oracle-kafka-3.9</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-oracle-kafka-4.0</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-oracle-kafka-4.2</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-oracle-kafka-4.4</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -10,6 +10,10 @@
   <name>logdiff cli</name>
   <description>The program logdiff</description>
 
+  <properties>
+    <logdiff.lib>${project.basedir}/target/lib</logdiff.lib>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.logdiff</groupId>
@@ -80,32 +84,6 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-samples</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Its dump tool is what our output is compared with. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -130,16 +108,6 @@
     <finalName>logdiff-cli</finalName>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Concatenation set up at run time costs 10 ms of every start. -->
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- Which commit this is. Asks git itself: it knows work trees; without it the build is "unknown". -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -162,21 +130,6 @@ build=${commit}
               </target>
             </configuration>
           </execution>
-          <execution>
-            <!-- Manual pages and completion scripts, from the commands' own descriptions. -->
-            <id>documents</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <java classname="org.logdiff.cli.WriteDocuments" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
-                  <arg value="${project.build.directory}/documents"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -184,7 +137,8 @@ build=${commit}
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
+          <outputDirectory>${logdiff.lib}</outputDirectory>
+          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <mainClass>org.logdiff.cli.Main</mainClass>
@@ -209,7 +163,8 @@ build=${commit}
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${logdiff.lib}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
@@ -223,7 +178,7 @@ build=${commit}
             <configuration>
               <includeArtifactIds>zstd-jni,lz4-java,snappy-java</includeArtifactIds>
               <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so</includes>
-              <outputDirectory>${project.build.directory}/lib/native</outputDirectory>
+              <outputDirectory>${logdiff.lib}/native</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
@@ -235,28 +190,6 @@ build=${commit}
                   <replacement>x86_64</replacement>
                 </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
               </fileMappers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <finalName>logdiff-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-              <descriptors>
-                <descriptor>src/main/assembly/distribution.xml</descriptor>
-              </descriptors>
             </configuration>
           </execution>
         </executions>
@@ -291,4 +224,120 @@ build=${commit}
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Not where only the program is built: Maven would fetch and build these even with tests skipped. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!logdiff.program</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-samples</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Its dump tool is what our output is compared with. -->
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-tools</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- What users unpack. bin/package-for-hosts makes a release of it. -->
+      <id>archive</id>
+      <activation>
+        <property>
+          <name>!assembly.skipAssembly</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Manual pages and completion scripts, from the commands' own descriptions. -->
+                <id>documents</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <java classname="org.logdiff.cli.WriteDocuments" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
+                      <arg value="${project.build.directory}/documents"/>
+                    </java>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <outputName>logdiff-${project.version}.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>distribution</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>logdiff-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                  <descriptors>
+                    <descriptor>src/main/assembly/distribution.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

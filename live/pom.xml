@@ -32,20 +32,34 @@
       <version>0.9.6</version>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>org.logdiff</groupId>
-      <artifactId>logdiff-samples</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Not where only the program is built: Maven would fetch and build these even with tests skipped. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!logdiff.program</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-samples</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,30 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>distribution</id>
+  <!-- Modes are given, so that the builder's umask does not show. -->
   <formats>
-    <format>zip</format>
     <format>tar.gz</format>
   </formats>
   <fileSets>
-    <fileSet>
-      <directory>${project.build.directory}/lib/native</directory>
-      <outputDirectory>lib/native</outputDirectory>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}/../bin</directory>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}/../samples/captured</directory>
-      <outputDirectory>samples/captured</outputDirectory>
-      <!-- Evidence goes in as it is, files that look like backups included. -->
-      <useDefaultExcludes>false</useDefaultExcludes>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/documents</directory>
-      <outputDirectory/>
-    </fileSet>
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory/>
@@ -34,7 +15,22 @@
         <include>*.md</include>
         <include>docs/**</include>
         <include>samples/README.md</include>
+        <include>samples/captured/lost-tombstone/**</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${logdiff.lib}/native</directory>
+      <outputDirectory>lib/native</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/documents</directory>
+      <outputDirectory/>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
   <dependencySets>
@@ -42,12 +38,20 @@
       <outputDirectory>lib</outputDirectory>
       <outputFileNameMapping>${artifact.artifactId}-${artifact.version}.${artifact.extension}</outputFileNameMapping>
       <useProjectArtifact>false</useProjectArtifact>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
   <files>
     <file>
-      <source>${project.build.directory}/lib/logdiff-cli.jar</source>
+      <source>${project.basedir}/../bin/logdiff</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>${logdiff.lib}/logdiff-cli.jar</source>
       <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
   </files>
 </assembly>

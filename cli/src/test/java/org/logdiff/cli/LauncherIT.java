@@ -3,31 +3,40 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Samples;
 
 /** The script {@code bin/logdiff}, started as users start it, from the distribution archive. */
 class LauncherIT {
   private static final String VERSION = "logdiff \\S+ \\(build \\S+\\)\n";
+  private static final String SAMPLE = "samples/captured/lost-tombstone";
   private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
   /** A folder with a space in its name, as users have them. */
@@ -63,6 +72,7 @@ class LauncherIT {
     environment.put("JAVA_HOME", JAVA_HOME.toString());
     environment.put("HOME", folder.toString());
     environment.put("XDG_CACHE_HOME", unpacked.resolve("a cache").toString());
+    environment.put("LOGDIFF_ARCHIVE", "off");
     current = Files.createDirectory(folder.resolve("current"));
   }
 
@@ -77,7 +87,7 @@ class LauncherIT {
   }
 
   @Test
-  void theDistributionHasEverything() {
+  void theDistributionHasWhatUsersRunAndOneSample() throws IOException {
     List<String> files =
         List.of(
             "bin/logdiff",
@@ -93,8 +103,35 @@ class LauncherIT {
     for (String file : files) {
       assertTrue(Files.isRegularFile(distribution.resolve(file)), file);
     }
-    String archive = System.getProperty("logdiff.distribution");
-    assertTrue(Files.exists(Path.of(archive.replace(".tar.gz", ".zip"))));
+    assertEquals(List.of(distribution.resolve("bin/logdiff")), list(distribution.resolve("bin")));
+    try (Stream<Path> samples = Files.list(distribution.resolve("samples/captured"))) {
+      assertEquals(List.of(distribution.resolve(SAMPLE)), samples.toList());
+    }
+  }
+
+  @Test
+  void theBillOfMaterialsAndTheNoticeNameEveryLibrary() throws IOException {
+    List<String> billed = new ArrayList<>(List.of("logdiff-cli.jar"));
+    String notice = Files.readString(distribution.resolve("NOTICE"));
+    for (JsonNode library :
+        new ObjectMapper().readTree(built(".cdx.json").toFile()).get("components")) {
+      String name = library.get("name").asText();
+      billed.add(name + "-" + library.get("version").asText() + ".jar");
+      assertTrue(
+          name.startsWith("logdiff-") || notice.contains(name.replaceAll("^jline-.*", "jline")),
+          name);
+    }
+    assertEquals(
+        billed.stream().sorted().toList(),
+        list(distribution.resolve("lib")).stream()
+            .map(file -> file.getFileName().toString())
+            .filter(name -> name.endsWith(".jar"))
+            .toList());
+  }
+
+  /** What the build has put beside the distribution. */
+  private static Path built(String ending) {
+    return Path.of(System.getProperty("logdiff.distribution").replace(".tar.gz", ending));
   }
 
   @Test
@@ -103,26 +140,55 @@ class LauncherIT {
     assertEquals(List.of(), list(current));
   }
 
+  /** A checkout whose Maven gives what this build has made. */
+  private String packagingScript() throws IOException {
+    Path checkout = folder.resolve("check out");
+    fakeCheckout(
+        checkout,
+        "mkdir -p cli/target/{lib,program}; cp -R \"%s\"/lib cli/target; cp \"%s\" \"%s\" cli/target/program"
+            .formatted(distribution, built(".tar.gz"), built(".cdx.json")));
+    for (String file : List.of("pom.xml", "LICENSE", "NOTICE", "bin/package-for-hosts")) {
+      Files.copy(Path.of(file), checkout.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    }
+    return checkout.resolve("bin/package-for-hosts").toString();
+  }
+
   @Test
-  void packagesForHostsAreTheSameTwiceAndNeedNeitherJavaNorTmp() throws Exception {
+  void aReleaseIsPackedTheSameTwiceAndRunsTheMainJobWithoutJava() throws Exception {
+    String script = packagingScript();
     for (String place : List.of("first", "second")) {
-      Outcome packed =
-          run(
-              List.of(distribution.resolve("bin/package-for-hosts").toString(), place),
-              environment,
-              current);
+      Outcome packed = run(List.of(script, "--release", place), environment, current);
       assertEquals(0, packed.status(), packed.err());
     }
-    for (String name : List.of("logdiff-host.tar.gz", "logdiff-host-java.tar.gz")) {
-      assertEquals(
-          -1,
-          Files.mismatch(current.resolve("first/" + name), current.resolve("second/" + name)),
-          name);
-    }
+    assertEquals(3, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
+    Outcome same =
+        run(
+            List.of("sha256sum", "-c", "../first/SHA256SUMS"),
+            environment,
+            current.resolve("second"));
+    assertEquals(0, same.status(), same.out());
+    environment.put("JAVA_HOME", fakeJava("1.8.0").toString());
+    Outcome job =
+        run(
+            List.of(
+                "bash",
+                "-c",
+                "tar -xzf first/*-java-*.tar.gz && cd logdiff-* && bin/logdiff $0/kafka?",
+                SAMPLE),
+            environment,
+            current);
+    assertEquals(1, job.status(), job.err());
+    assertTrue(job.out().contains("kafka2 missed a tombstone"), job.out());
+  }
+
+  @Test
+  void packagesForHostsNeedNeitherJavaNorTmp() throws Exception {
+    Outcome packed = run(List.of(packagingScript(), "first"), environment, current);
+    assertEquals(0, packed.status(), packed.err());
     run(List.of("tar", "-xzf", "first/logdiff-host-java.tar.gz"), environment, current);
     environment.put("JAVA_HOME", fakeJava("1.8.0").toString());
     environment.put("TMPDIR", "/proc"); // not even root can write there
-    String broker = distribution.resolve("samples/captured/healthy/kafka").toString();
+    String broker = Samples.named("healthy").directory().resolve("kafka").toString();
     String launcher = current.resolve("logdiff/bin/logdiff").toString();
     for (List<String> command :
         List.of(
@@ -147,7 +213,7 @@ class LauncherIT {
 
   @Test
   void theShellRuns() throws Exception {
-    String broker = distribution.resolve("samples/captured/healthy/kafka1").toString();
+    String broker = Samples.named("healthy").broker("kafka1").toString();
     Outcome outcome = launch("shell", broker, "-c", "cd foo-0; goto end");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.out().contains(" 689 "), outcome.out());
@@ -158,7 +224,7 @@ class LauncherIT {
   /** It decides the digits that Java writes, in the names of segments too. */
   @Test
   void theUsersLanguageChangesNothing() throws Exception {
-    String broker = distribution.resolve("samples/captured/healthy/kafka1").toString();
+    String broker = Samples.named("healthy").broker("kafka1").toString();
     Outcome usual = launch("check", broker);
     assertTrue(usual.out().contains("Checked 7 replicas"), usual.out());
     environment.put("LOGDIFF_OPTS", "-Duser.language=ar -Duser.country=EG");
@@ -168,6 +234,7 @@ class LauncherIT {
   @Test
   void archivesClassesOnceAndThenUsesThem() throws Exception {
     environment.put("XDG_CACHE_HOME", folder.resolve("a cache").toString());
+    environment.put("LOGDIFF_ARCHIVE", "now");
     Path installed = folder.resolve("installed");
     copy(distribution, installed);
     List<String> command = List.of(installed.resolve("bin/logdiff").toString(), "--version");
@@ -194,6 +261,83 @@ class LauncherIT {
     assertTrue(Files.getLastModifiedTime(archive).compareTo(when) > 0, "made anew");
   }
 
+  /** The archive's maker is held up until the starts have ended, and all their pipes are closed. */
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void noStartWaitsForTheArchiveAndOfTwoOneHasItMade() throws Exception {
+    Path cache = folder.resolve("cache");
+    useJavaThatArchivesOnceThereIs(cache, folder.resolve("go"));
+    environment.remove("LOGDIFF_ARCHIVE");
+    Outcome both =
+        run(
+            List.of(
+                "bash",
+                "-c",
+                "{ \"$0\" --version & \"$0\" --version; wait; } 2>&1 7>&1 | cat",
+                distribution.resolve("bin/logdiff").toString()),
+            environment,
+            current);
+    assertEquals(new Outcome(0, "ran\nran\n", ""), both);
+    assumeTrue(Files.exists(cache), "this is a container in which no archive is made");
+    Files.createFile(folder.resolve("go"));
+    Path own =
+        Path.of(
+            cache
+                + "/logdiff/archives"
+                + environment.get("JAVA_HOME")
+                + "/for"
+                + distribution.toRealPath()
+                + "/lib");
+    while (Files.exists(own.resolve("busy"))) {
+      Thread.sleep(50);
+    }
+    assertEquals(List.of(own.resolve("logdiff.jsa"), own.resolve("made-for")), list(cache));
+    assertEquals(List.of("made in /"), Files.readAllLines(folder.resolve("go")));
+  }
+
+  @Test
+  void inAPodNoArchiveIsMade() throws Exception {
+    Path cache = folder.resolve("cache");
+    useJavaThatArchivesOnceThereIs(cache, Files.createFile(folder.resolve("go")));
+    environment.remove("LOGDIFF_ARCHIVE");
+    environment.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
+    assertEquals("ran\n", launch("--version").out());
+    assertFalse(Files.exists(cache));
+  }
+
+  @Test
+  void onlyTheTwoNewestArchivesAreKept() throws Exception {
+    Path cache = folder.resolve("cache");
+    useJavaThatArchivesOnceThereIs(cache, Files.createFile(folder.resolve("go")));
+    for (int days = 1; days <= 3; days++) {
+      Path other = Files.createDirectories(cache.resolve("logdiff/archives/days " + days));
+      Files.createFile(other.resolve("logdiff.jsa"));
+      Files.setLastModifiedTime(
+          Files.createFile(other.resolve("made-for")),
+          FileTime.from(Instant.now().minus(days, ChronoUnit.DAYS)));
+    }
+    environment.put("LOGDIFF_ARCHIVE", "now");
+    launch("--version");
+    assertEquals(4, list(cache).size());
+    assertTrue(Files.exists(cache.resolve("logdiff/archives/days 1/logdiff.jsa")));
+  }
+
+  private void useJavaThatArchivesOnceThereIs(Path cache, Path signal) throws IOException {
+    Path home = fakeJava("17");
+    Files.writeString(
+        home.resolve("bin/java"),
+        """
+        #!/usr/bin/env bash
+        [ "$1" = -Xshare:dump ] || exec echo ran
+        until [ -e "$SIGNAL" ] || ((SECONDS > 300)); do sleep 0.1; done
+        echo "made in $PWD" >>"$SIGNAL"
+        for option; do [[ $option != -XX:SharedArchiveFile=* ]] || : >"${option#*=}"; done
+        """);
+    environment.put("JAVA_HOME", home.toString());
+    environment.put("SIGNAL", signal.toString());
+    environment.put("XDG_CACHE_HOME", cache.toString());
+  }
+
   /** What is compared in each run has to say by itself how, or the JVM makes code for it. */
   @Test
   void theMainJobMakesTheJvmWriteNoMethodsForRecords() throws Exception {
@@ -211,6 +355,7 @@ class LauncherIT {
   @Test
   void damagedArchiveIsSilentlyDoneWithout() throws Exception {
     environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    environment.put("LOGDIFF_ARCHIVE", "now");
     assertVersion(launch("--version"));
     for (Path file : list(folder.resolve("cache"))) {
       if (file.endsWith("logdiff.jsa")) {
@@ -224,6 +369,7 @@ class LauncherIT {
   /** Permission bits prove nothing for root; below a device there can be no folder. */
   @Test
   void withoutACacheItStillRuns() throws Exception {
+    environment.remove("LOGDIFF_ARCHIVE");
     environment.put("XDG_CACHE_HOME", "relative");
     environment.put("HOME", "/dev/null");
     assertVersion(launch("--version"));
@@ -424,19 +570,26 @@ class LauncherIT {
     Path checkout = folder.resolve("check out");
     fakeCheckout(
         checkout,
-        "cp \"" + distribution + "\"/lib/*.jar cli/target/lib/; touch cli/target/lib/*.jar");
+        "echo '[INFO] Building logdiff format 1.0    [1/4]'; cp \""
+            + distribution
+            + "\"/lib/*.jar cli/target/lib/; touch cli/target/lib/*.jar");
     List<String> command = List.of(checkout.resolve("bin/logdiff").toString(), "--version");
 
     Outcome first = run(command, environment, current);
     assertTrue(first.out().matches(VERSION), first.err());
-    assertEquals("logdiff: building from " + checkout.toRealPath() + " ...\n", first.err());
+    assertEquals(
+        "logdiff: building from "
+            + checkout.toRealPath()
+            + ", without tests. This takes about a minute, plus Maven's downloads.\n  compiling format (1 of 4)\n",
+        first.err());
     assertVersion(run(command, environment, current));
 
     Path source = checkout.resolve("format/src/main/java/A.java");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
     assertFalse(run(command, environment, current).err().isEmpty(), "older than a source");
     assertEquals(
-        "mvn -B -ntp -pl cli -am -DskipTests -Dassembly.skipAssembly=true package\n".repeat(2),
+        "mvn -B -pl format,analysis,live,cli -Dlogdiff.program -Dassembly.skipAssembly=true package\n"
+            .repeat(2),
         Files.readString(folder.resolve("mvn.log")));
     assertEquals(List.of(), list(current));
   }
