@@ -14,6 +14,17 @@
     <logdiff.lib>${project.basedir}/target/lib</logdiff.lib>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- As slf4j-nop. Not for all modules: Kafka's brokers in the tests log through 1.7. -->
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.logdiff</groupId>
