@@ -76,8 +76,7 @@ final class HazardWords {
       case MARKED_FOR_DELETION ->
           "the start destroys " + hazard.seen() + " of a deleted topic or a moved replica";
       case TOPIC_IS_GONE -> setAside(hazard) + ": their topic ids are no longer in the metadata";
-      case TOPIC_NOT_CONFIRMED ->
-          "if the cluster's metadata lacks their topics, " + setAside(hazard);
+      case TOPIC_NOT_CONFIRMED -> setAside(hazard) + ", unless the controllers know these topics";
       case MAY_LEAD_WITH_SHORT_LOG ->
           "the log has lost "
               + offsets

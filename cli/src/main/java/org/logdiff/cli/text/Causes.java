@@ -165,7 +165,7 @@ public final class Causes {
             : switch (least) {
               case OBSERVED -> "read directly from the files";
               case DERIVED -> "follows from the files by Kafka's rules";
-              case INFERRED -> "follows from the files, under assumptions that --verbose lists";
+              case INFERRED -> "follows from the files, under assumptions that the proof lists";
             });
   }
 

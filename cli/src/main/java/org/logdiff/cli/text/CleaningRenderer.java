@@ -43,6 +43,13 @@ public final class CleaningRenderer {
       for (CleaningReport.Reason obstacle : report.obstacles()) {
         page.paragraph(INDENT, obstacle.why() + " " + obstacle.outlook());
       }
+      if (isBlocked(report)) {
+        String partition = report.partition().orElseThrow();
+        page.paragraph(
+            INDENT,
+            "This is urgent if the transaction hangs: then %s. To find out, and for the plan, run logdiff txns DIR -p %s"
+                .formatted(Symptom.in(partition, Symptom.STUCK).words(), partition));
+      }
       if (detail == Detail.VERBOSE) {
         replica(report, page);
         assumptions(report, page);
@@ -91,10 +98,12 @@ public final class CleaningRenderer {
     return first.isPass()
         ? "the next cleaner pass would remove "
             + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
-        : report.obstacles().stream()
-                .anyMatch(each -> each.id().equals(Obstacle.Kind.OPEN_TRANSACTION.id()))
-            ? "compaction is blocked"
-            : "the cleaner would not compact it now";
+        : isBlocked(report) ? "compaction is blocked" : "the cleaner would not compact it now";
+  }
+
+  private static boolean isBlocked(CleaningReport report) {
+    return report.obstacles().stream()
+        .anyMatch(each -> each.id().equals(Obstacle.Kind.OPEN_TRANSACTION.id()));
   }
 
   private static long sum(PassResult pass, ToLongFunction<SegmentTotals> number) {
@@ -214,7 +223,10 @@ public final class CleaningRenderer {
     String stop =
         switch (range.stop()) {
           case ACTIVE_SEGMENT -> "the active segment is never compacted";
-          case LAST_STABLE_OFFSET -> "an open transaction holds the LSO at " + lastStableOffset;
+          case LAST_STABLE_OFFSET ->
+              "an open transaction holds the LSO at "
+                  + lastStableOffset
+                  + ", and only whole segments below it are compacted";
           case MIN_COMPACTION_LAG -> "later segments are younger than min.compaction.lag.ms";
         };
     page.paragraph(

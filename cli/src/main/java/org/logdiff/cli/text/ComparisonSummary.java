@@ -6,12 +6,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
@@ -116,7 +118,7 @@ public final class ComparisonSummary {
     String tally =
         Phrases.tally(unwell.stream().flatMap(each -> each.findings().stream()).toList());
     String remarks = verdict == Verdict.CONSISTENT && !tally.isEmpty() ? ", with " + tally : "";
-    String consequence = failingCoordinator().orElse(causes.consequence());
+    String consequence = failingCoordinator().orElse(causes.consequence()) + harmDone();
     if (partitions.size() == 1) {
       PartitionReport only = partitions.get(0);
       return only.partition()
@@ -146,6 +148,17 @@ public final class ComparisonSummary {
                 + missing
                 + ".")
         + consequence;
+  }
+
+  /** A fault that is latent now may have been served before. */
+  private String harmDone() {
+    return unwell.stream()
+            .map(each -> each.background().readers())
+            .filter(Objects::nonNull)
+            .flatMap(List::stream)
+            .anyMatch(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
+        ? " Wrong data has already been read."
+        : "";
   }
 
   /** Worse than anything that consumers of one topic see. */

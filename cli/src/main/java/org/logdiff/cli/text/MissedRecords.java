@@ -310,7 +310,10 @@ final class MissedRecords implements Cause {
       }
     }
     return (isEachAlike
-            ? Words.and(correct) + are(correct) + " correct"
+            ? Words.and(correct)
+                + are(correct)
+                + " correct"
+                + (partitions.size() > 1 ? " in these partitions" : "")
             : everywhere.isEmpty()
                 ? "Each partition has a correct replica"
                 : Words.and(everywhere) + are(everywhere) + " correct in all of them")
@@ -383,7 +386,8 @@ final class MissedRecords implements Cause {
             ? led == 1 ? " is the leader" : " is not the leader"
             : " is the leader of "
                 + (led == 0 ? "none" : led == partitions.size() ? "all" : led)
-                + " of them";
+                + " of these "
+                + partitions.size();
     return Optional.of(
         broker
             + present

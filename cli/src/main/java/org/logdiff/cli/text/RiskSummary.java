@@ -178,6 +178,9 @@ final class RiskSummary {
             setting ->
                 points.add(
                     "Tombstones and markers are kept for "
+                        + (setting.value().matches("\\d{1,18}")
+                            ? Figures.duration(Long.parseLong(setting.value())) + ", by "
+                            : "")
                         + setting.name()
                         + "="
                         + setting.value()

@@ -101,7 +101,7 @@ public final class StartRenderer {
         + " in "
         + Phrases.partitions(PlacedFinding.partitions(errors))
         + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
-        + ". The plan covers them; logdiff compare on the same directories shows them.";
+        + ". They may affect consumers now: run logdiff DIR... on all these directories.";
   }
 
   private Summary summary(

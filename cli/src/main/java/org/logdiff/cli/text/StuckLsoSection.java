@@ -120,7 +120,9 @@ final class StuckLsoSection {
             + ") ";
     if (known.outcome().isPresent()) {
       return who
-          + "says that it was "
+          + (markerBeforeData(transaction, statement).isPresent()
+              ? "says that the producer's last transaction was "
+              : "says that it was ")
           + (known.outcome().get().isCommit() ? "committed" : "aborted")
           + known
               .outcome()
@@ -133,7 +135,7 @@ final class StuckLsoSection {
                   offset ->
                       ". That marker is at offset "
                           + offset
-                          + ", and this data arrived after it (KAFKA-12671), so the transaction hangs.")
+                          + ", and this data arrived after it (KAFKA-12671), so no marker will come for it.")
               .orElse(
                   ". This replica lacks that marker"
                       + (known.outcome().get().assumptions().isEmpty()

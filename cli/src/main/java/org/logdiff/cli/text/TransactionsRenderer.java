@@ -164,7 +164,8 @@ public final class TransactionsRenderer {
       page.paragraph(
           INDENT,
           "Not listed: "
-              + Phrases.count(notListed, "earlier transaction", "earlier transactions")
+              + Phrases.count(
+                  notListed, "transaction that ended earlier", "transactions that ended earlier")
               + which
               + ". --limit N lists more.");
     }

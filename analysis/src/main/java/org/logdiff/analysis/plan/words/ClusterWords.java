@@ -259,7 +259,7 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder(
             "Export the records that are only on "
                 + subject.broker()
-                + ", so that they can be produced again")
+                + " (logdiff export), for their owner to produce again")
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -315,8 +315,10 @@ record ClusterWords(Subject subject) {
                 ? "Start the voters, and then the other nodes"
                 : subject.findings().stream()
                         .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START)
-                    ? "Simulate the start again, and only then start " + subject.broker()
-                    : "Start " + subject.broker())
+                    ? "Check with logdiff start, and only then start " + subject.broker()
+                    : "Start "
+                        + subject.broker()
+                        + (truncates ? ", which deletes the records that only it has" : ""))
         .say(
             "Simulate its start first, with the other nodes' log dirs after --beside. That must report nothing but what you have accepted above.",
             Command.of("logdiff start " + BrokerFiles.LOG_DIR))
@@ -361,7 +363,7 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder(
             "Abort the open transaction in "
                 + subject.partitions()
-                + ", only if it is open on all replicas")
+                + ", only if it is open on all replicas; that discards its records")
         .say(
             subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                 + " If another replica has its marker, or none of its data, abort nothing.")

@@ -99,7 +99,9 @@ record FileWords(Subject subject) {
                   "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
               .build();
       case MOVE_CHECKPOINT ->
-          move("Move " + files() + " of " + broker + " away", "It is written anew.")
+          move(
+                  "While " + broker + " is stopped, move " + files() + " out of its log dir",
+                  "It is written anew.")
               .risk(
                   "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
       case CORRECT_LOG_START ->

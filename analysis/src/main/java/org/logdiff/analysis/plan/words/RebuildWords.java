@@ -145,7 +145,8 @@ record RebuildWords(Subject subject) {
             title()
                 + ": reassign "
                 + subject.one("it", "them")
-                + " away from that broker, and back")
+                + " away from that broker, and back"
+                + ifCompared())
         .say(
             subject.checks(
                 COPIES_SAVED,
@@ -181,7 +182,8 @@ record RebuildWords(Subject subject) {
             title()
                 + ": while it is stopped, move "
                 + subject.one("that partition's directory", "those partitions' directories")
-                + " away, then start it")
+                + " out of the log dir, then start it"
+                + ifCompared())
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
@@ -202,6 +204,13 @@ record RebuildWords(Subject subject) {
         .say("Start " + broker + ", and wait until it is back in the ISR.")
         .risk(
             "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away.");
+  }
+
+  /** Where only this replica was examined, it may be the best one. */
+  private String ifCompared() {
+    return subject.action().preconditions().contains(SOURCE_COMPARED)
+        ? ", but only if the comparison shows a correct replica"
+        : "";
   }
 
   private String title() {
