@@ -23,7 +23,7 @@ final class ManyLosses {
   static final String KEY = "user-17";
 
   /** With one partition, whose key {@link #KEY} is deleted. */
-  static final List<String> SMALL_TOPICS = List.of("foo", "single", "recorded", "stale");
+  static final List<String> SMALL_TOPICS = List.of("foo", "single", "recorded", "stale", "stopped");
 
   /** With three partitions, no load, and a COMMIT at the end of each. */
   static final String IDLE = "pay.in";

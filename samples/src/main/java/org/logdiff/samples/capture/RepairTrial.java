@@ -91,6 +91,7 @@ public final class RepairTrial {
     writeTombstones();
     repairOnePartition();
     pasteCommands();
+    rebuildOnDisk();
     repairAllInOneRound();
     int written = load.finish();
     pass("no write of the application failed, and its consumer got all " + written + " records");
@@ -202,6 +203,40 @@ public final class RepairTrial {
     } else {
       tools.run(command);
     }
+  }
+
+  private void rebuildOnDisk() throws Exception {
+    TopicPartition stopped = new TopicPartition("stopped", 0);
+    stage.stop(2);
+    stage.awaitIsr(stopped, 1, 3);
+    tools.run(
+        "kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe --topic stopped >stopped.txt");
+    compare("-t stopped --config stopped.txt --plan-script stopped.sh", 1);
+    Running script = tools.start("bash stopped.sh --execute");
+    goOnAfter(script, "Are copies of all these replicas saved?", this::saveCopies);
+    goOnAfter(script, "Is broker 2 stopped?", () -> {});
+    goOnAfter(
+        script,
+        "Are they moved?",
+        () -> Files.move(stage.directory(stopped, 2), work.resolve("moved-away")));
+    goOnAfter(script, "Is it started?", () -> stage.start(2));
+    answer(script, "-t stopped").ends(0, "carried out");
+    pass("the plan's script rebuilds the replica of a stopped broker on its disk");
+    for (TopicPartition partition : losses.all()) {
+      stage.awaitIsr(partition, 1, 2, 3);
+      stage.lead(partition, 2);
+    }
+  }
+
+  private interface ByHand {
+    void run() throws Exception;
+  }
+
+  private static void goOnAfter(Running script, String question, ByHand work) throws Exception {
+    String said = script.until(QUESTION);
+    expect(true, said != null && said.contains(question), "the script asks: " + question);
+    work.run();
+    script.type("yes");
   }
 
   private void repairAllInOneRound() throws Exception {
