@@ -3,7 +3,6 @@ package org.logdiff.analysis.rescue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 
@@ -16,7 +15,7 @@ final class Draft {
   final EpochRepairs epochs;
   final List<Hole> holes = new ArrayList<>();
   final OffsetRanges lost = OffsetRanges.firstOf(Integer.MAX_VALUE);
-  final Optional<NotExamined> doubtAboutGaps;
+  final List<NotExamined> doubts;
 
   /** The offset after the last batch or hole. */
   long endOffset;
@@ -34,7 +33,7 @@ final class Draft {
     Piece.Source log = filled(own).notingLosses(lost);
     outcomes = Outcomes.of(given, () -> noted(log.next()), markers, mustEndAll);
     epochs.end();
-    doubtAboutGaps = own.doubtAboutGaps();
+    doubts = own.doubts();
   }
 
   private Piece noted(Piece piece) {
@@ -47,6 +46,10 @@ final class Draft {
     }
     endOffset = piece == null ? endOffset : Math.max(endOffset, piece.lastOffset() + 1);
     return piece;
+  }
+
+  boolean hasUnknownEnd() {
+    return holes.stream().anyMatch(hole -> !hole.isEndKnown());
   }
 
   Piece.Source walk() {

@@ -315,7 +315,7 @@ public final class Export implements Closeable {
               false,
               true));
     }
-    pass.walk.doubtAboutGaps().ifPresent(notes::add);
+    notes.addAll(pass.walk.doubts());
     if (outcomes != null && isCommitted) {
       outcomes.missingEvidence().ifPresent(notes::add);
     }

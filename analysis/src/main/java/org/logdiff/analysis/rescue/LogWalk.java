@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -35,6 +36,7 @@ final class LogWalk implements Piece.Source {
   private long dueOffset;
   private long bytesBefore;
   private long toldBytes;
+  private long zerosAtEndBytes;
   private Piece pending;
   private Trouble trouble;
 
@@ -79,8 +81,26 @@ final class LogWalk implements Piece.Source {
     return spans.position();
   }
 
-  /** Of the gaps passed so far, if nothing says whether compaction or a lost segment made them. */
-  Optional<NotExamined> doubtAboutGaps() {
+  /** What has been passed so far that may be a loss, and may be normal. */
+  List<NotExamined> doubts() {
+    List<NotExamined> doubts = new ArrayList<>();
+    doubtAboutGaps().ifPresent(doubts::add);
+    if (zerosAtEndBytes > 0 && !given.isStoredEndExact()) {
+      doubts.add(
+          new NotExamined(
+              null,
+              "how far the log went",
+              "it ends in "
+                  + Figures.bytes(zerosAtEndBytes)
+                  + " of zeros. That is normal with preallocate=true; otherwise records are lost"
+                  + " there",
+              false));
+    }
+    return doubts;
+  }
+
+  /** If nothing says whether compaction or a lost segment made them. */
+  private Optional<NotExamined> doubtAboutGaps() {
     if (gapsBetweenSegments.isEmpty()
         || given.replica().cleanedTo().isPresent()
         || given.config().isCompacted()) {
@@ -191,6 +211,8 @@ final class LogWalk implements Piece.Source {
         // A broker trims a segment when it rolls.
         if (segment + 1 < segments.size()) {
           add(Hole.Kind.DAMAGED, "the file ends in zeros");
+        } else {
+          zerosAtEndBytes = spans.length();
         }
       }
       default -> {

@@ -133,6 +133,7 @@ public final class Salvage {
   /** With each other replica in turn, as long as something is lost. */
   private Draft filled(Progress progress) throws IOException {
     Draft best = draft(List.of());
+    boolean isEndUnknown = best.hasUnknownEnd();
     if (!best.lost.isEmpty() && !others.isEmpty() && given.mayBeCompacted()) {
       comparison = DonorComparison.of(request, partition, progress);
       for (OtherReplica other : others) {
@@ -157,6 +158,17 @@ public final class Salvage {
       } else {
         best = draft;
       }
+    }
+    if (isEndUnknown && !best.hasUnknownEnd()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "how far the log went",
+              "its end is damaged. It now ends at offset "
+                  + best.endOffset
+                  + ", as far as another replica has the same history; what only this one had"
+                  + " beyond that is lost",
+              false));
     }
     return best;
   }
@@ -232,7 +244,7 @@ public final class Salvage {
   private SalvageReport report(
       Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
-    draft.doubtAboutGaps.ifPresent(notes::add);
+    notes.addAll(draft.doubts);
     noteTrust(draft);
     draft.outcomes.missingEvidence().ifPresent(notes::add);
     for (long offset : draft.markers.unusedStatements()) {

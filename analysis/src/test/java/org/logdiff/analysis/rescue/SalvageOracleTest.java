@@ -144,8 +144,10 @@ class SalvageOracleTest {
       count(report.hasLoss() ? "with loss" : "without loss");
       assertTrue(
           report.logEndOffset() >= batches.get(batches.size() - 1).header().nextOffset()
-              || report.holes().stream().anyMatch(hole -> !hole.isEndKnown()),
-          "the log end is lower");
+              || report.holes().stream().anyMatch(hole -> !hole.isEndKnown())
+              || report.notExamined().stream()
+                  .anyMatch(note -> note.what().equals("how far the log went")),
+          "the log end is lower without a word");
       assertTrue(
           report.errors().stream()
               .allMatch(error -> error.matches("check: (hanging-transaction|lost-end-marker).*")),
@@ -324,12 +326,15 @@ class SalvageOracleTest {
     assertTrue(report.notExamined().toString().contains("only a third replica"), report::toString);
   }
 
-  /** Bytes 0 to 7 are spared: in a compacted log a wrong offset may fit a gap. */
+  /**
+   * Bytes 0 to 7 are spared, and no cut is between two batches: in a compacted log a wrong offset
+   * may fit a gap, and such a cut leaves one.
+   */
   private static Mutation mutation(Stored hit, Random random) {
     int size = hit.header().sizeBytes();
     return switch (random.nextInt(4)) {
       case 0 -> new Mutation.ZeroRange(hit.file(), hit.position(), size);
-      case 1 -> new Mutation.CutAt(hit.file(), hit.position() + random.nextInt(size));
+      case 1 -> new Mutation.CutAt(hit.file(), hit.position() + 1 + random.nextInt(size - 1));
       default ->
           new Mutation.FlipBit(
               hit.file(), 8 * (hit.position() + 8) + random.nextInt(8 * (size - 8)));
