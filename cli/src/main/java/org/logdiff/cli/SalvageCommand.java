@@ -13,7 +13,6 @@ import org.logdiff.analysis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.RescueWords;
 import org.logdiff.analysis.replica.Unreadable;
-import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.rescue.Outcome;
 import org.logdiff.analysis.rescue.Salvage;
 import org.logdiff.analysis.rescue.SalvageReport;
@@ -138,13 +137,12 @@ final class SalvageCommand extends ConsoleCommand {
             text ->
                 new RescueRenderer(text, form.paint(console), console.printable())
                     .render(report, steps));
-    boolean isOpen = report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
     boolean isFaulty =
         report.hasLoss()
             || !report.errors().isEmpty()
             || !report.replacement().objections().isEmpty();
     return (isFaulty ? ExitStatus.ERROR_FOUND : ExitStatus.CLEAN)
-        .and(isOpen ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
+        .and(report.isOpen() ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 

@@ -315,7 +315,7 @@ public final class Export implements Closeable {
               false,
               true));
     }
-    notes.addAll(pass.walk.doubts());
+    notes.addAll(pass.walk.doubts(false));
     if (outcomes != null && isCommitted) {
       outcomes.missingEvidence().ifPresent(notes::add);
     }

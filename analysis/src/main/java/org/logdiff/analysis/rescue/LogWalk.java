@@ -81,8 +81,12 @@ final class LogWalk implements Piece.Source {
     return spans.position();
   }
 
-  /** What has been passed so far that may be a loss, and may be normal. */
-  List<NotExamined> doubts() {
+  /**
+   * What has been passed so far that may be a loss, and may be normal.
+   *
+   * @param needsEnd whether a doubt about the log end leaves the answer open
+   */
+  List<NotExamined> doubts(boolean needsEnd) {
     List<NotExamined> doubts = new ArrayList<>();
     doubtAboutGaps().ifPresent(doubts::add);
     if (zerosAtEndBytes > 0 && !given.isStoredEndExact()) {
@@ -94,7 +98,7 @@ final class LogWalk implements Piece.Source {
                   + Figures.bytes(zerosAtEndBytes)
                   + " of zeros. That is normal with preallocate=true; otherwise records are lost"
                   + " there",
-              false));
+              needsEnd));
     }
     return doubts;
   }

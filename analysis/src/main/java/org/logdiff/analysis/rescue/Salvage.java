@@ -168,7 +168,7 @@ public final class Salvage {
                   + best.endOffset
                   + ", as far as another replica has the same history; what only this one had"
                   + " beyond that is lost",
-              false));
+              true));
     }
     return best;
   }

@@ -46,6 +46,11 @@ public record SalvageReport(
     Replacement replacement,
     List<NotExamined> notExamined) {
 
+  /** Whether records may be missing although no hole shows it. */
+  public boolean isOpen() {
+    return notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+  }
+
   public boolean hasLoss() {
     return holes.stream().anyMatch(Hole::isLoss);
   }

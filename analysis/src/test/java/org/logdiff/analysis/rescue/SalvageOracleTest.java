@@ -152,7 +152,7 @@ class SalvageOracleTest {
           report.errors().stream()
               .allMatch(error -> error.matches("check: (hanging-transaction|lost-end-marker).*")),
           report.errors()::toString);
-      if (!report.hasLoss() && report.replacement().objections().isEmpty()) {
+      if (!report.hasLoss() && !report.isOpen() && report.replacement().objections().isEmpty()) {
         assertEquals(
             exported(broker, partition, true), exported(out.getParent(), partition, true), "keys");
         if (!report.filled().isEmpty()) {

@@ -75,7 +75,11 @@ public final class RescueRenderer {
             .formatted(
                 report.replacement().partition(),
                 records(report.keptRecords() + report.filledRecords()),
-                report.hasLoss() ? "some offsets are LOST" : "no damage has cost a record"));
+                report.hasLoss()
+                    ? "some offsets are LOST"
+                    : report.isOpen()
+                        ? "whether any are lost is unknown"
+                        : "no damage has cost a record"));
     Optional<OffsetRange> expired = report.start().expired();
     if (expired.isPresent()) {
       say(
