@@ -145,8 +145,7 @@ record RebuildWords(Subject subject) {
             title()
                 + ": reassign "
                 + subject.one("it", "them")
-                + " away from that broker, and back"
-                + ifCompared())
+                + " away from that broker, and back")
         .say(
             subject.checks(
                 COPIES_SAVED,
@@ -182,8 +181,7 @@ record RebuildWords(Subject subject) {
             title()
                 + ": while it is stopped, move "
                 + subject.one("that partition's directory", "those partitions' directories")
-                + " out of the log dir, then start it"
-                + ifCompared())
+                + " out of the log dir, then start it")
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
@@ -207,14 +205,13 @@ record RebuildWords(Subject subject) {
   }
 
   /** Where only this replica was examined, it may be the best one. */
-  private String ifCompared() {
-    return subject.action().preconditions().contains(SOURCE_COMPARED)
-        ? ", but only if the comparison shows a correct replica"
-        : "";
-  }
-
   private String title() {
-    return "Rebuild " + subject.partitions() + " on " + subject.broker();
+    return (subject.action().preconditions().contains(SOURCE_COMPARED)
+            ? "If another replica is correct, rebuild "
+            : "Rebuild ")
+        + subject.partitions()
+        + " on "
+        + subject.broker();
   }
 
   private Command describe() {
