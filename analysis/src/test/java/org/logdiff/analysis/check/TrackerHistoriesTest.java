@@ -218,7 +218,7 @@ class TrackerHistoriesTest {
   @Test
   void aSegmentIsGoneAndItsIndexesAreThere() throws IOException {
     done(new Mutation.DropFile(CLOSED + "log"));
-    shows("foo-0 damaged-batch", "foo-0 open: 00000000000000000148.log");
+    shows("foo-0 missing-segment 148", "foo-0 open: 00000000000000000148.log");
   }
 
   @Test

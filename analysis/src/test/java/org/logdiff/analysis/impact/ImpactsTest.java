@@ -98,7 +98,7 @@ class ImpactsTest {
     Impact impact = only(OFFSETS);
     assertEquals(Impact.Kind.COORDINATOR_CANNOT_LOAD, impact.kind());
     assertTrue(text(impact).contains("Group migrate is still a " + was + " group"), text(impact));
-    assertTrue(text(impact).contains(is + " group at offset 2"), text(impact));
+    assertTrue(text(impact).contains(is + " group record at offset 2"), text(impact));
   }
 
   /** The record that fails is one that kafka2 has yet to fetch. */
