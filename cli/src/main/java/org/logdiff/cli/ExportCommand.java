@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.words.Advice;
@@ -29,6 +31,7 @@ import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.option.TimeSpan;
 import org.logdiff.cli.record.ConsoleProducerForm;
 import org.logdiff.cli.record.JsonForm;
@@ -143,9 +146,11 @@ final class ExportCommand extends ConsoleCommand {
   private String out;
 
   @Mixin private FormOptions report;
+  @Mixin private ThreadsOption threads;
   @Mixin private ReadingOptions reading;
 
   private RecordWriter writer;
+  private boolean isRead = true;
   private ExportReport exported;
 
   ExportCommand(Console console) {
@@ -163,12 +168,11 @@ final class ExportCommand extends ConsoleCommand {
       return refuse(objection);
     }
     List<String> failures = new ArrayList<>();
-    RecordForm chosen = null;
+    int mostThreads = threads.threads(spec.commandLine());
     try (ProgressLine progress = console.progress();
         Export export = Export.open(request, progress, failures).orElse(null)) {
       if (export != null) {
-        chosen = form(export.partition());
-        write(export, chosen);
+        write(export, mostThreads);
       }
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
@@ -176,34 +180,34 @@ final class ExportCommand extends ConsoleCommand {
       failures.add("cannot write " + out + ": " + OutputFile.reason(e.getCause()));
     }
     failures.forEach(console::complain);
-    return failures.isEmpty() ? tell(chosen).code() : ExitStatus.NOT_DONE.code();
+    return failures.isEmpty() ? tell().code() : ExitStatus.NOT_DONE.code();
   }
 
   private boolean hasFile() {
     return !out.equals("-");
   }
 
-  private void write(Export export, RecordForm chosen) throws IOException {
+  private void write(Export export, int mostThreads) throws IOException {
     if (hasFile()) {
-      OutputFile.at(out)
-          .write(file -> write(export, new RecordWriter(chosen, file.bytes(), () -> true)));
+      OutputFile.at(out).write(file -> write(export, mostThreads, file.bytes(), () -> true));
     } else {
-      write(export, new RecordWriter(chosen, console.lines().bytes(), console::wantsResults));
+      write(export, mostThreads, console.lines().bytes(), console::wantsResults);
+      isRead = console.wantsResults();
     }
   }
 
-  private void write(Export export, RecordWriter to) throws IOException {
-    writer = to;
-    exported = export.run(writer);
-    writer.flush();
+  private void write(Export export, int mostThreads, OutputStream to, BooleanSupplier isWanted)
+      throws IOException {
+    writer = new RecordWriter(() -> form(export.partition()), to, isWanted);
+    exported = export.run(writer, mostThreads);
   }
 
-  private ExitStatus tell(RecordForm chosen) {
+  private ExitStatus tell() {
     RescueWords.ExportedFile file =
         new RescueWords.ExportedFile(
             hasFile() ? Path.of(out) : null,
             exported.partition(),
-            chosen.readerSettings(),
+            writer.readerSettings(),
             exported.records(),
             writer.largestRecordBytes());
     List<Advice> steps =
@@ -213,7 +217,7 @@ final class ExportCommand extends ConsoleCommand {
                 form.equals(KCAT) ? RescueWords.kcat(file) : RescueWords.consoleProducer(file));
     Paint paint = hasFile() ? report.paint(console) : new Paint(false);
     boolean isTold =
-        !writer.wantsMore()
+        !isRead
             || report.write(
                 console,
                 json -> JsonDocument.write(RescueJson.of(exported, steps, tool()), json),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -135,6 +137,53 @@ class RescueCommandsTest {
         "k<|>plain<end>\nk<|>two\nlines<end>\nk<|>\u00ff<end>\nk<|><null><end>\nk<|><end>\n",
         refusing(segment, "kcat", 4, 6, 7));
     assertEquals(8, refusing(segment, "json").lines().count());
+  }
+
+  /** Batches of all sizes, some damaged and some with a record that the form refuses. */
+  @Test
+  void severalThreadsWriteWhatOneWrites() throws IOException {
+    Random random = new Random(1);
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    StringBuilder expected = new StringBuilder();
+    for (int offset = 0; offset < 600; offset++) {
+      boolean isRefused = random.nextInt(40) == 0;
+      boolean isDamaged = offset % 97 == 50;
+      int length = offset % 150 == 75 ? 2_500_000 : random.nextInt(30_000);
+      String value = offset + (isRefused ? "\n" : " ") + "v".repeat(length);
+      byte[] batch =
+          Utils.toArray(
+              MemoryRecords.withRecords(
+                      offset,
+                      offset % 4 == 1 ? Compression.zstd().build() : Compression.NONE,
+                      new SimpleRecord(1, bytes("k"), bytes(value)))
+                  .buffer());
+      batch[batch.length - 2] ^= (byte) (isDamaged ? 1 : 0);
+      log.write(batch);
+      expected.append(isRefused || isDamaged ? "" : "<null><|>k<|>" + value + "\n");
+    }
+    Path segment = Files.createDirectory(temporary.resolve("lone")).resolve("saved.log");
+    Files.write(segment, log.toByteArray());
+    List<String> reports = new ArrayList<>();
+    for (String threads : List.of("1", "4")) {
+      TestConsole console = TestConsole.pipe();
+      Path out = temporary.resolve("records");
+      assertEquals(
+          1,
+          Program.run(
+              console.console,
+              "export",
+              segment.toString(),
+              "--as",
+              "console-producer",
+              "--threads",
+              threads,
+              "--out",
+              out.toString()));
+      assertTrue(expected.toString().equals(Files.readString(out)), threads);
+      Files.delete(out);
+      reports.add(console.out());
+    }
+    assertEquals(reports.get(0), reports.get(1));
   }
 
   private static byte[] bytes(String text) {

@@ -357,7 +357,8 @@ class ClusterFetchTest {
                 (batch, record) -> {
                   offsets.add(Long.toString(record.offset()));
                   return null;
-                });
+                },
+                1);
         assertFalse(report.hasLoss() || report.toString().contains("damaged"), report::toString);
       }
       assertEquals(

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.replica;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,11 +56,16 @@ public final class SegmentOpener {
 
   /** An index that cannot be opened costs speed, not truth: it only says where to start reading. */
   private static Optional<OffsetIndexLookup> index(SegmentFiles files) {
-    if (files.offsetIndex().isEmpty() || files.offsetIndex().get().sizeBytes() == 0) {
-      return Optional.empty();
-    }
+    return files
+        .offsetIndex()
+        .filter(file -> file.sizeBytes() > 0)
+        .flatMap(file -> index(file.path()));
+  }
+
+  /** Empty if there is none, or if it cannot be opened. */
+  public static Optional<OffsetIndexLookup> index(Path file) {
     try {
-      return Optional.of(OffsetIndexLookup.open(files.offsetIndex().get().path()));
+      return Optional.of(OffsetIndexLookup.open(file));
     } catch (IOException e) {
       return Optional.empty();
     }

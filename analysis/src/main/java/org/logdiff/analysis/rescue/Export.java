@@ -3,22 +3,15 @@ package org.logdiff.analysis.rescue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.IsolationLevel;
-import org.logdiff.format.FormatLimits;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -29,8 +22,8 @@ import org.logdiff.format.batch.RecordCursor;
  */
 public final class Export implements Closeable {
 
-  /** Of offsets that are refused for one reason; the last range covers all further ones. */
-  private static final int REFUSED_RANGES = 100_000;
+  /** More gain nothing, since one at a time reads and one at a time writes. */
+  private static final int MOST_THREADS = 4;
 
   private final ExportRequest request;
   private final GivenReplica given;
@@ -38,13 +31,11 @@ public final class Export implements Closeable {
   private final List<NotExamined> notes;
   private final boolean isCommitted;
   private final long firstOffset;
-  private final Map<String, OffsetRanges> refused = new LinkedHashMap<>();
+
   private Outcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
   private LatestRecords latestCommitted;
-  private long written;
-  private long firstWritten;
-  private long lastWritten;
+
   private long deletedKeys;
   private long keyless;
   private long compactedElsewhere;
@@ -106,7 +97,7 @@ public final class Export implements Closeable {
    *
    * @throws IOException if the medium fails
    */
-  public ExportReport run(RecordSink sink) throws IOException {
+  public ExportReport run(RecordSink sink, int threads) throws IOException {
     // A transaction that began before the first batch that is read holds consumers back too.
     boolean mayBeginOpen =
         firstOffset > given.replica().segments().get(0).baseOffset()
@@ -116,21 +107,23 @@ public final class Export implements Closeable {
     }
     try (LatestRecords latest = new LatestRecords()) {
       if (request.isLatestOnly()) {
-        new Pass(() -> true, (batch, record) -> remember(record, latest)).run();
+        pass(new Selection(record -> remember(record, latest))).run((batch, record) -> null, 1);
       }
       List<Seeker> seekers = others.stream().map(other -> new Seeker(other.given())).toList();
-      Pass pass =
-          new Pass(
-              sink::wantsMore,
-              (batch, record) -> {
-                if ((!request.isLatestOnly() || isLatest(record, latest))
-                    && (others.isEmpty() || isOnlyHere(record, seekers))) {
-                  write(batch, record, sink);
-                }
-              });
-      pass.run();
-      return report(pass);
+      Selection selection =
+          new Selection(
+              record ->
+                  (!request.isLatestOnly() || isLatest(record, latest))
+                      && (others.isEmpty() || isOnlyHere(record, seekers)));
+      boolean isInOrder = request.isLatestOnly() || !others.isEmpty() || !request.keys().isEmpty();
+      ExportPass pass = pass(selection);
+      pass.run(sink, isInOrder ? 1 : Math.min(threads, MOST_THREADS));
+      return report(pass, selection);
     }
+  }
+
+  private ExportPass pass(Selection selection) {
+    return new ExportPass(given, firstOffset, request.lastOffset(), selection);
   }
 
   private Outcomes outcomes() throws IOException {
@@ -141,10 +134,11 @@ public final class Export implements Closeable {
     return outcomes;
   }
 
-  private static void remember(RecordCursor record, LatestRecords latest) {
+  private static boolean remember(RecordCursor record, LatestRecords latest) {
     if (record.hasKey()) {
       latest.put(record);
     }
+    return false;
   }
 
   /** A tombstone that the others lack is what they need to get. */
@@ -199,94 +193,36 @@ public final class Export implements Closeable {
         || (!record.hasValue() && !other.latest().hasValue(record));
   }
 
-  private void write(RecordBatchHeader batch, RecordCursor record, RecordSink sink) {
-    String refusal = sink.take(batch, record);
-    if (refusal == null) {
-      firstWritten = written++ == 0 ? record.offset() : firstWritten;
-      lastWritten = record.offset();
-    } else {
-      refused
-          .computeIfAbsent(refusal, why -> OffsetRanges.coveringAll(REFUSED_RANGES))
-          .add(record.offset(), record.offset());
-    }
+  private interface RecordTest {
+    boolean holds(RecordCursor record) throws IOException;
   }
 
-  private interface Taker {
-    void take(RecordBatchHeader batch, RecordCursor record) throws IOException;
-  }
-
-  /** One way through the log, which tells the records that are selected and that consumers get. */
-  private final class Pass {
-    private final BooleanSupplier wantsMore;
-    private final Taker taker;
-    private final LogWalk walk = new LogWalk(given, false).skipTo(firstOffset);
-    private final RecordCursor records = new RecordCursor();
-    private final List<Hole> holes = new ArrayList<>();
-    private final List<Long> repairedMarkers = new ArrayList<>();
+  /** The records that are asked for, that consumers get, and that pass a test. */
+  private final class Selection implements ExportPass.Choice {
+    private final RecordTest test;
     private long aborted;
     private long heldBack;
 
-    Pass(BooleanSupplier wantsMore, Taker taker) {
-      this.wantsMore = wantsMore;
-      this.taker = taker;
+    Selection(RecordTest test) {
+      this.test = test;
     }
 
-    void run() throws IOException {
-      for (Piece piece = walk.next();
-          piece != null && piece.firstOffset() <= request.lastOffset() && wantsMore.getAsBoolean();
-          piece = walk.next()) {
-        if (piece instanceof Batch batch) {
-          if (batch.isRepaired) {
-            repairedMarkers.add(batch.firstOffset());
-          } else if (batch.lastOffset() >= firstOffset && !batch.header.isControl()) {
-            take(batch);
-          }
-        } else if (piece instanceof Hole hole
-            && (hole.lastOffset() >= firstOffset || hole.firstOffset() >= firstOffset)) {
-          holes.add(hole);
-        }
-      }
-    }
-
-    private void take(Batch batch) throws IOException {
-      RecordBatchHeader header = batch.header;
+    @Override
+    public boolean takes(RecordBatchHeader header) throws IOException {
       Outcome outcome =
           isCommitted && header.isTransactional() ? outcomes().of(header) : Outcome.COMMITTED;
       if (outcome == Outcome.ABORTED) {
         aborted += header.recordsCount();
       } else if (outcome == Outcome.COMMITTED && header.baseOffset() >= stableOffset) {
         heldBack += header.recordsCount();
-      } else if (outcome == Outcome.COMMITTED) {
-        read(batch);
+        return false;
       }
+      return outcome == Outcome.COMMITTED;
     }
 
-    private void read(Batch batch) throws IOException {
-      long dueOffset = batch.firstOffset();
-      records.open(batch.array, batch.at);
-      while (records.next()) {
-        dueOffset = records.offset() + 1;
-        if (isSelected(records)) {
-          taker.take(batch.header, records);
-        }
-      }
-      if (records.trouble() != null) {
-        Segment segment = given.replica().segments().get(given.replica().segmentOf(dueOffset));
-        holes.add(
-            new Hole(
-                LogWalk.isDamage(batch.header, records.trouble())
-                    ? Hole.Kind.DAMAGED
-                    : Hole.Kind.NOT_READ,
-                dueOffset,
-                batch.lastOffset(),
-                true,
-                false,
-                segment.log().path(),
-                walk.position(),
-                batch.header.sizeBytes(),
-                "the records cannot be decoded: "
-                    + FormatLimits.excess(records.trouble()).orElse(records.trouble())));
-      }
+    @Override
+    public boolean takes(RecordCursor record) throws IOException {
+      return isSelected(record) && test.holds(record);
     }
 
     private boolean isSelected(RecordCursor record) {
@@ -305,8 +241,8 @@ public final class Export implements Closeable {
     }
   }
 
-  private ExportReport report(Pass pass) {
-    for (long offset : pass.repairedMarkers) {
+  private ExportReport report(ExportPass pass, Selection selection) {
+    for (long offset : pass.repairedMarkers()) {
       notes.add(
           new NotExamined(
               null,
@@ -315,33 +251,33 @@ public final class Export implements Closeable {
               false,
               true));
     }
-    notes.addAll(pass.walk.doubts(false));
+    notes.addAll(pass.walk().doubts(false));
     if (outcomes != null && isCommitted) {
       outcomes.missingEvidence().ifPresent(notes::add);
     }
     // A broker deletes the segments below the log start, but not a part of one.
-    if (written > 0 && given.replica().segmentOf(firstWritten) == 0) {
+    if (pass.writtenOffsets()
+        .filter(all -> given.replica().segmentOf(all.first()) == 0)
+        .isPresent()) {
       UnknownEvidence.note(
               given.replica(),
               "records that were deleted with kafka-delete-records.sh may be included",
               EvidenceKind.LOG_START_CHECKPOINT)
           .ifPresent(notes::add);
     }
-    Map<String, List<OffsetRange>> refusals = new LinkedHashMap<>();
-    refused.forEach((why, offsets) -> refusals.put(why, offsets.toList()));
     return new ExportReport(
         given.partition(),
         given.replica().directory(),
         request.isolation(),
-        written,
-        written == 0 ? Optional.empty() : Optional.of(new OffsetRange(firstWritten, lastWritten)),
-        pass.aborted,
-        pass.holes,
+        pass.written(),
+        pass.writtenOffsets(),
+        selection.aborted,
+        pass.holes(),
         outcomes == null || !isCommitted
             ? List.of()
             : outcomes.unended().stream().filter(this::concerns).toList(),
-        pass.heldBack,
-        refusals,
+        selection.heldBack,
+        pass.refused(),
         deletedKeys,
         keyless,
         compactedElsewhere,

@@ -23,6 +23,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
@@ -39,6 +40,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -270,7 +272,12 @@ final class GivenReplica implements Closeable {
       failures.add(file + ": holds no record batch; give a .log file or a partition directory");
       return Optional.empty();
     }
-    Segment segment = new Segment(base.getAsLong(), log, Optional.empty(), SegmentExtent.UNKNOWN);
+    Optional<OffsetIndexLookup> index =
+        name.kind() == LogFileName.Kind.LOG
+            ? SegmentOpener.index(
+                file.resolveSibling(file.getFileName().toString().replace(".log", ".index")))
+            : Optional.empty();
+    Segment segment = new Segment(base.getAsLong(), log, index, SegmentExtent.UNKNOWN);
     return Optional.of(
         new Replica(
             file.getFileName().toString(),

@@ -1,17 +1,30 @@
 package org.logdiff.analysis.rescue;
 
+import java.util.Optional;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
-/** Takes the exported records. */
+/** Takes the exported records. For one thread. */
 public interface RecordSink {
-
   /**
    * Takes the record that a cursor stands on.
    *
-   * @return why it cannot be written unchanged; null if it was written
+   * @return why it cannot be written unchanged; null if it was taken
    */
   String take(RecordBatchHeader batch, RecordCursor record);
+
+  /** Whether it should be flushed before it takes more. */
+  default boolean isFull() {
+    return false;
+  }
+
+  /** Passes on what it has taken. Sinks are flushed one at a time, in the order of the offsets. */
+  default void flush() {}
+
+  /** One for another thread; empty if what it does with a record depends on the earlier ones. */
+  default Optional<RecordSink> another() {
+    return Optional.empty();
+  }
 
   /** False once nobody reads on. */
   default boolean wantsMore() {

@@ -403,7 +403,8 @@ class SalvageOracleTest {
           (batch, record) -> {
             offsets.add(record.offset());
             return null;
-          });
+          },
+          1);
     }
     return offsets;
   }

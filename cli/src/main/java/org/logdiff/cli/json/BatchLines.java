@@ -1,6 +1,7 @@
 package org.logdiff.cli.json;
 
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**
@@ -9,44 +10,44 @@ import org.logdiff.format.batch.RecordBatchHeader;
  */
 final class BatchLines {
   private static final byte[][] BEFORE_ATTRIBUTES = {
-    AsciiText.ascii(",\"size\":"),
-    AsciiText.ascii(",\"baseOffset\":"),
-    AsciiText.ascii(",\"lastOffset\":"),
-    AsciiText.ascii(",\"count\":"),
-    AsciiText.ascii(",\"gapBefore\":"),
-    AsciiText.ascii(",\"partitionLeaderEpoch\":"),
-    AsciiText.ascii(",\"magic\":"),
-    AsciiText.ascii(",\"crc\":"),
-    AsciiText.ascii(",\"isvalid\":true,\"attributes\":")
+    ByteBuilder.ascii(",\"size\":"),
+    ByteBuilder.ascii(",\"baseOffset\":"),
+    ByteBuilder.ascii(",\"lastOffset\":"),
+    ByteBuilder.ascii(",\"count\":"),
+    ByteBuilder.ascii(",\"gapBefore\":"),
+    ByteBuilder.ascii(",\"partitionLeaderEpoch\":"),
+    ByteBuilder.ascii(",\"magic\":"),
+    ByteBuilder.ascii(",\"crc\":"),
+    ByteBuilder.ascii(",\"isvalid\":true,\"attributes\":")
   };
 
-  private static final byte[] CODEC = AsciiText.ascii(",\"compresscodec\":\"");
-  private static final byte[] TIMESTAMP_TYPE = AsciiText.ascii("\",\"timestampType\":\"");
-  private static final byte[] IS_TRANSACTIONAL = AsciiText.ascii("\",\"isTransactional\":");
-  private static final byte[] IS_CONTROL = AsciiText.ascii(",\"isControl\":");
+  private static final byte[] CODEC = ByteBuilder.ascii(",\"compresscodec\":\"");
+  private static final byte[] TIMESTAMP_TYPE = ByteBuilder.ascii("\",\"timestampType\":\"");
+  private static final byte[] IS_TRANSACTIONAL = ByteBuilder.ascii("\",\"isTransactional\":");
+  private static final byte[] IS_CONTROL = ByteBuilder.ascii(",\"isControl\":");
 
   private static final byte[][] TIMESTAMPS = {
-    AsciiText.ascii(",\"baseTimestamp\":"), AsciiText.ascii(",\"maxTimestamp\":")
+    ByteBuilder.ascii(",\"baseTimestamp\":"), ByteBuilder.ascii(",\"maxTimestamp\":")
   };
 
   private static final byte[][] PRODUCER = {
-    AsciiText.ascii(",\"producerId\":"),
-    AsciiText.ascii(",\"producerEpoch\":"),
-    AsciiText.ascii(",\"baseSequence\":"),
-    AsciiText.ascii(",\"lastSequence\":")
+    ByteBuilder.ascii(",\"producerId\":"),
+    ByteBuilder.ascii(",\"producerEpoch\":"),
+    ByteBuilder.ascii(",\"baseSequence\":"),
+    ByteBuilder.ascii(",\"lastSequence\":")
   };
 
-  private static final byte[] END = AsciiText.ascii(",\"trouble\":null}\n");
+  private static final byte[] END = ByteBuilder.ascii(",\"trouble\":null}\n");
 
   private final long atMs;
-  private final AsciiText text;
+  private final ByteBuilder text;
   private final LineStart start = new LineStart("batch", "position");
 
   /**
    * @param atMs when delete horizons are looked at
    * @param text takes the lines
    */
-  BatchLines(long atMs, AsciiText text) {
+  BatchLines(long atMs, ByteBuilder text) {
     this.atMs = atMs;
     this.text = text;
   }
@@ -62,7 +63,7 @@ final class BatchLines {
       return false;
     }
     RecordBatchHeader header = item.header();
-    text.text(file).number(item.position());
+    text.add(file).number(item.position());
     text.numbers(
         BEFORE_ATTRIBUTES,
         header.sizeBytes(),
@@ -74,10 +75,10 @@ final class BatchLines {
         header.magic(),
         header.crc(),
         header.attributes());
-    text.text(CODEC).word(LogItemJson.codec(header));
-    text.text(TIMESTAMP_TYPE).word(LogItemJson.typeOfTimestamps(header));
-    text.text(IS_TRANSACTIONAL).word(String.valueOf(header.isTransactional()));
-    text.text(IS_CONTROL).word(String.valueOf(header.isControl()));
+    text.add(CODEC).word(LogItemJson.codec(header));
+    text.add(TIMESTAMP_TYPE).word(LogItemJson.typeOfTimestamps(header));
+    text.add(IS_TRANSACTIONAL).word(String.valueOf(header.isTransactional()));
+    text.add(IS_CONTROL).word(String.valueOf(header.isControl()));
     text.numbers(TIMESTAMPS, header.baseTimestamp(), header.maxTimestamp());
     DeleteHorizonFields.write(header, atMs, text);
     text.numbers(
@@ -86,7 +87,7 @@ final class BatchLines {
         header.producerEpoch(),
         header.baseSequence(),
         header.lastSequence());
-    text.text(END);
+    text.add(END);
     return true;
   }
 }

@@ -1,15 +1,16 @@
 package org.logdiff.cli.json;
 
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** The delete horizon in the JSON lines of batches and records. */
 final class DeleteHorizonFields {
   private static final byte[][] NAMES = {
-    AsciiText.ascii(",\"deleteHorizonMs\":"), AsciiText.ascii(",\"deleteHorizonLeftMs\":")
+    ByteBuilder.ascii(",\"deleteHorizonMs\":"), ByteBuilder.ascii(",\"deleteHorizonLeftMs\":")
   };
 
   private static final byte[] NONE =
-      AsciiText.ascii(",\"deleteHorizonMs\":null,\"deleteHorizonLeftMs\":null");
+      ByteBuilder.ascii(",\"deleteHorizonMs\":null,\"deleteHorizonLeftMs\":null");
 
   private DeleteHorizonFields() {}
 
@@ -18,11 +19,11 @@ final class DeleteHorizonFields {
    *
    * @param atMs when it is looked at
    */
-  static void write(RecordBatchHeader header, long atMs, AsciiText text) {
+  static void write(RecordBatchHeader header, long atMs, ByteBuilder text) {
     if (header.hasDeleteHorizon()) {
       text.numbers(NAMES, header.baseTimestamp(), header.baseTimestamp() - atMs);
     } else {
-      text.text(NONE);
+      text.add(NONE);
     }
   }
 }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
@@ -29,7 +30,7 @@ final class ItemLines {
   private final List<Part> parts = new ArrayList<>();
   private int sizeBytes;
   private int next;
-  private final AsciiText text = new AsciiText();
+  private final ByteBuilder text = new ByteBuilder();
   private final BatchLines batches;
   private final RecordLines records;
   private final RecordCursor cursor = new RecordCursor();
@@ -115,7 +116,7 @@ final class ItemLines {
   }
 
   private boolean line(Object object) {
-    text.text(JsonLines.line(object));
+    text.add(JsonLines.line(object));
     return true;
   }
 

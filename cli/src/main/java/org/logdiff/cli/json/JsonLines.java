@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import org.logdiff.cli.record.ByteBuilder;
 
 /** Objects one by one, each on a line of its own; all ASCII, as {@link JsonDocument}. */
 final class JsonLines {
@@ -13,7 +14,7 @@ final class JsonLines {
 
   static byte[] line(Object object) {
     try {
-      return AsciiText.ascii(WRITER.writeValueAsString(object) + "\n");
+      return ByteBuilder.ascii(WRITER.writeValueAsString(object) + "\n");
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e); // all are records of ours
     }

@@ -2,6 +2,7 @@ package org.logdiff.cli.json;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.file.Path;
+import org.logdiff.cli.record.ByteBuilder;
 
 /** How JSON lines begin that say what stands at a position of a file: made once for each file. */
 final class LineStart {
@@ -30,7 +31,7 @@ final class LineStart {
 
   private byte[] text(String name) {
     return name.chars().allMatch(c -> c >= ' ' && c < 0x7f)
-        ? AsciiText.ascii(
+        ? ByteBuilder.ascii(
             "{\"type\":\"%s\",\"file\":\"%s\",\"%s\":".formatted(type, quoted(name), position))
         : null;
   }

@@ -1,13 +1,12 @@
 package org.logdiff.cli.json;
 
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.key.KeyDigest;
 import org.logdiff.cli.key.WellFormedText;
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -17,40 +16,40 @@ import org.logdiff.format.batch.RecordCursor;
  * test holds against it, in a fraction of the time. A log has hundreds of millions of them.
  */
 final class RecordLines {
-  private static final byte[] OFFSET = AsciiText.ascii(",\"offset\":");
-  private static final byte[] TIMESTAMP = AsciiText.ascii(",\"timestamp\":");
-  private static final byte[] TIMESTAMP_TYPE = AsciiText.ascii(",\"timestampType\":\"");
-  private static final byte[] SEQUENCE = AsciiText.ascii("\",\"sequence\":");
-  private static final byte[] ATTRIBUTES = AsciiText.ascii(",\"attributes\":");
+  private static final byte[] OFFSET = ByteBuilder.ascii(",\"offset\":");
+  private static final byte[] TIMESTAMP = ByteBuilder.ascii(",\"timestamp\":");
+  private static final byte[] TIMESTAMP_TYPE = ByteBuilder.ascii(",\"timestampType\":\"");
+  private static final byte[] SEQUENCE = ByteBuilder.ascii("\",\"sequence\":");
+  private static final byte[] ATTRIBUTES = ByteBuilder.ascii(",\"attributes\":");
 
   private static final byte[][] DATA = {
-    AsciiText.ascii(",\"kind\":\"data\",\"magic\":"), ATTRIBUTES
+    ByteBuilder.ascii(",\"kind\":\"data\",\"magic\":"), ATTRIBUTES
   };
 
   private static final byte[][] TOMBSTONE = {
-    AsciiText.ascii(",\"kind\":\"tombstone\",\"magic\":"), ATTRIBUTES
+    ByteBuilder.ascii(",\"kind\":\"tombstone\",\"magic\":"), ATTRIBUTES
   };
 
   private static final byte[][] PRODUCER = {
-    AsciiText.ascii(",\"headers\":[],\"producerId\":"),
-    AsciiText.ascii(",\"producerEpoch\":"),
-    AsciiText.ascii(",\"partitionLeaderEpoch\":")
+    ByteBuilder.ascii(",\"headers\":[],\"producerId\":"),
+    ByteBuilder.ascii(",\"producerEpoch\":"),
+    ByteBuilder.ascii(",\"partitionLeaderEpoch\":")
   };
 
-  private static final byte[] IS_TRANSACTIONAL = AsciiText.ascii(",\"isTransactional\":");
-  private static final byte[] END_OF_LINE = AsciiText.ascii("}\n");
-  private static final byte[] KEY = AsciiText.ascii(",\"key\":");
-  private static final byte[] VALUE = AsciiText.ascii(",\"value\":");
-  private static final byte[] NULL = AsciiText.ascii("null");
-  private static final byte[] SIZE = AsciiText.ascii("{\"size\":");
-  private static final byte[] HASH = AsciiText.ascii(",\"hash\":\"" + KeyDigest.ALGORITHM);
-  private static final byte[] TEXT = AsciiText.ascii("\",\"text\":\"");
-  private static final byte[] BASE64 = AsciiText.ascii("\",\"base64\":\"");
-  private static final byte[] END = AsciiText.ascii("\"}");
+  private static final byte[] IS_TRANSACTIONAL = ByteBuilder.ascii(",\"isTransactional\":");
+  private static final byte[] END_OF_LINE = ByteBuilder.ascii("}\n");
+  private static final byte[] KEY = ByteBuilder.ascii(",\"key\":");
+  private static final byte[] VALUE = ByteBuilder.ascii(",\"value\":");
+  private static final byte[] NULL = ByteBuilder.ascii("null");
+  private static final byte[] SIZE = ByteBuilder.ascii("{\"size\":");
+  private static final byte[] HASH = ByteBuilder.ascii(",\"hash\":\"" + KeyDigest.ALGORITHM);
+  private static final byte[] TEXT = ByteBuilder.ascii("\",\"text\":\"");
+  private static final byte[] BASE64 = ByteBuilder.ascii("\",\"base64\":\"");
+  private static final byte[] END = ByteBuilder.ascii("\"}");
 
   private final ShownParts shown;
   private final long atMs;
-  private final AsciiText text;
+  private final ByteBuilder text;
   private final WellFormedText.Test utf8 = new WellFormedText.Test();
   private final byte[] hash = new byte[KeyDigest.HASH_BYTES];
   private final LineStart lineStart = new LineStart("record", "batchPosition");
@@ -58,16 +57,16 @@ final class RecordLines {
   private long position;
 
   /** What is the same for all records of the batch, in three pieces. */
-  private final AsciiText beforeOffset = new AsciiText();
+  private final ByteBuilder beforeOffset = new ByteBuilder();
 
-  private final AsciiText beforeSequence = new AsciiText();
-  private final AsciiText afterValue = new AsciiText();
+  private final ByteBuilder beforeSequence = new ByteBuilder();
+  private final ByteBuilder afterValue = new ByteBuilder();
 
   /**
    * @param atMs when delete horizons are looked at
    * @param text takes the lines
    */
-  RecordLines(ShownParts shown, long atMs, AsciiText text) {
+  RecordLines(ShownParts shown, long atMs, ByteBuilder text) {
     this.shown = shown;
     this.atMs = atMs;
     this.text = text;
@@ -142,29 +141,29 @@ final class RecordLines {
       batch = header;
       position = batchPosition;
       beforeOffset.clear();
-      beforeOffset.text(start).number(position).text(OFFSET);
+      beforeOffset.add(start).number(position).add(OFFSET);
       beforeSequence.clear();
-      beforeSequence.text(TIMESTAMP_TYPE).word(LogItemJson.typeOfTimestamps(batch)).text(SEQUENCE);
+      beforeSequence.add(TIMESTAMP_TYPE).word(LogItemJson.typeOfTimestamps(batch)).add(SEQUENCE);
       afterValue.clear();
       afterValue.numbers(
           PRODUCER, batch.producerId(), batch.producerEpoch(), batch.partitionLeaderEpoch());
-      afterValue.text(IS_TRANSACTIONAL).word(String.valueOf(batch.isTransactional()));
+      afterValue.add(IS_TRANSACTIONAL).word(String.valueOf(batch.isTransactional()));
       DeleteHorizonFields.write(batch, atMs, afterValue);
-      afterValue.text(END_OF_LINE);
+      afterValue.add(END_OF_LINE);
     }
     return true;
   }
 
   private void start(
       long offset, long timestamp, int sequence, int attributes, boolean isTombstone) {
-    text.text(beforeOffset).number(offset).text(TIMESTAMP).number(timestamp);
-    text.text(beforeSequence).number(sequence);
+    text.add(beforeOffset).number(offset).add(TIMESTAMP).number(timestamp);
+    text.add(beforeSequence).number(sequence);
     text.numbers(isTombstone ? TOMBSTONE : DATA, batch.magic(), attributes);
   }
 
   private boolean end(int before, boolean isWhole) {
     if (isWhole) {
-      text.text(afterValue);
+      text.add(afterValue);
     } else {
       text.cut(before);
     }
@@ -177,32 +176,31 @@ final class RecordLines {
   }
 
   private boolean bytes(byte[] name, byte[] array, int at, int length, boolean isShown) {
-    text.text(name);
+    text.add(name);
     if (length < 0) {
-      text.text(NULL);
+      text.add(NULL);
       return true;
     }
     KeyDigest.hash(array, at, length, hash);
-    text.text(SIZE).number(length).text(HASH).hex(hash);
+    text.add(SIZE).number(length).add(HASH).hex(hash);
     if (isShown && !content(array, at, length)) {
       return false;
     }
-    text.text(END);
+    text.add(END);
     return true;
   }
 
   /** Leaves text that must be escaped to a real encoder. */
   private boolean content(byte[] array, int at, int length) {
     int before = text.length();
-    if (text.text(TEXT).plain(array, at, length)) {
+    if (text.add(TEXT).addPlain(array, at, length) == length) {
       return true;
     }
     if (utf8.isWellFormed(array, at, length)) {
       return false;
     }
     text.cut(before);
-    byte[] content = Arrays.copyOfRange(array, at, at + length);
-    text.text(BASE64).text(Base64.getEncoder().encode(content));
+    text.add(BASE64).base64(array, at, length);
     return true;
   }
 }

@@ -1,9 +1,8 @@
 package org.logdiff.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.logdiff.cli.record.ByteBuilder.ascii;
 
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Optional;
 import org.logdiff.cli.key.WellFormedText;
 import org.logdiff.format.Bytes;
@@ -26,15 +25,6 @@ public final class JsonForm implements RecordForm {
   private static final byte[] BASE64 = ascii("{\"base64\":\"");
   private static final byte[] HEX = ascii("0123456789abcdef");
 
-  /** By byte: whether it stands for itself in a string. */
-  private static final boolean[] IS_PLAIN = new boolean[256];
-
-  static {
-    Arrays.fill(IS_PLAIN, ' ', 0x7f, true);
-    IS_PLAIN['"'] = false;
-    IS_PLAIN['\\'] = false;
-  }
-
   private final WellFormedText.Test utf8 = new WellFormedText.Test();
   private final byte[] start;
 
@@ -43,10 +33,6 @@ public final class JsonForm implements RecordForm {
     bytes(partition.map(named -> Bytes.ofUtf8(named.topic())), text);
     String number = partition.map(named -> Integer.toString(named.partition())).orElse("null");
     start = text.add(ascii(",\"partition\":" + number + ",\"offset\":")).toArray();
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(UTF_8);
   }
 
   @Override
@@ -81,9 +67,7 @@ public final class JsonForm implements RecordForm {
     int end = from + length;
     out.add('"');
     for (int at = from; at < end; at++) {
-      int plainEnd = plainEnd(array, at, end);
-      out.add(array, at, plainEnd - at);
-      at = plainEnd;
+      at += out.addPlain(array, at, end - at);
       if (at < end && array[at] >= 0) {
         escape((char) array[at], out);
       } else if (at < end && utf8.isWellFormed(array, at, end - at)) {
@@ -91,7 +75,7 @@ public final class JsonForm implements RecordForm {
         break;
       } else if (at < end) {
         out.cut(before);
-        out.add(BASE64).add(Base64.getEncoder().encode(Arrays.copyOfRange(array, from, end)));
+        out.add(BASE64).base64(array, from, length);
         out.add('"').add('}');
         return;
       }
@@ -99,16 +83,8 @@ public final class JsonForm implements RecordForm {
     out.add('"');
   }
 
-  private static int plainEnd(byte[] array, int from, int end) {
-    int at = from;
-    while (at < end && IS_PLAIN[array[at] & 0xff]) {
-      at++;
-    }
-    return at;
-  }
-
   private static void escape(char c, ByteBuilder out) {
-    if (c < IS_PLAIN.length && IS_PLAIN[c]) {
+    if (ByteBuilder.isPlain(c)) {
       out.add(c);
     } else if (c == '"' || c == '\\' || c == '\n') {
       out.add('\\').add(c == '\n' ? 'n' : c);

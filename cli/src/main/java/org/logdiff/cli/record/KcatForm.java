@@ -57,4 +57,9 @@ public final class KcatForm implements RecordForm {
     }
     return settings;
   }
+
+  @Override
+  public boolean dependsOnEarlierRecords() {
+    return true;
+  }
 }

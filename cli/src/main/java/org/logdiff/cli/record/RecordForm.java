@@ -18,4 +18,9 @@ public interface RecordForm {
   default List<String> readerSettings() {
     return List.of();
   }
+
+  /** Whether what it does with a record depends on those before it. */
+  default boolean dependsOnEarlierRecords() {
+    return false;
+  }
 }

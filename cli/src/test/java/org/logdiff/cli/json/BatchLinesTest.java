@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.FieldBytes;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -48,7 +49,7 @@ class BatchLinesTest {
 
   @Test
   void saysTheSame() throws IOException {
-    AsciiText text = new AsciiText();
+    ByteBuilder text = new ByteBuilder();
     BatchLines lines = new BatchLines(AT_MS, text);
     long position = 0;
     for (RecordBatchHeader header : headersWithOtherFields()) {
@@ -62,7 +63,7 @@ class BatchLinesTest {
 
   @Test
   void leavesToTheOtherWhatIsOutOfTheOrdinary() throws IOException {
-    AsciiText text = new AsciiText();
+    ByteBuilder text = new ByteBuilder();
     BatchLines lines = new BatchLines(AT_MS, text);
     RecordBatchHeader header = headersWithOtherFields().get(0);
     List<FieldBytes> layout = List.of(new FieldBytes("crc", 17, Bytes.ofUtf8("abcd")));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -56,7 +57,7 @@ class RecordLinesTest {
             new ShownParts(true, false),
             new ShownParts(false, true),
             new ShownParts(true, true))) {
-      AsciiText text = new AsciiText();
+      ByteBuilder text = new ByteBuilder();
       RecordLines lines = new RecordLines(shown, AT_MS, text);
       for (short attributes : new short[] {0, 8, 16, 64, 88}) {
         RecordBatchHeader batch = batch(attributes);
@@ -82,7 +83,7 @@ class RecordLinesTest {
   @Test
   void followsEachFieldOfTheBatches() throws IOException {
     ShownParts shown = new ShownParts(true, true);
-    AsciiText text = new AsciiText();
+    ByteBuilder text = new ByteBuilder();
     RecordLines lines = new RecordLines(shown, AT_MS, text);
     for (RecordBatchHeader batch : BatchLinesTest.headersWithOtherFields()) {
       if (batch.isControl()) {
@@ -100,13 +101,13 @@ class RecordLinesTest {
 
   @Test
   void leavesOddFileNamesToTheOther() {
-    RecordLines lines = new RecordLines(new ShownParts(true, true), AT_MS, new AsciiText());
+    RecordLines lines = new RecordLines(new ShownParts(true, true), AT_MS, new ByteBuilder());
     Item.LogRecord item =
         record(Path.of("/d\u00efr/0.log"), batch((short) 0), CONTENTS.get(1), CONTENTS.get(1));
     assertFalse(lines.write(item));
   }
 
-  static String written(AsciiText text) throws IOException {
+  static String written(ByteBuilder text) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     text.writeTo(new Utf8Writer(bytes));
     text.clear();
