@@ -18,6 +18,9 @@ public final class Main {
   public static void main(String[] arguments) throws Exception {
     // Else an Arabic user would get other digits, in names of segments and in JSON too.
     Locale.setDefault(Locale.ROOT);
+    // Else picocli opens all jars in search of Groovy, and loads converters that no option needs.
+    System.setProperty("picocli.disable.closures", "true");
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     int status = NOT_DONE;
     StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
     try {

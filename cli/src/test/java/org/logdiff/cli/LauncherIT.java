@@ -339,14 +339,10 @@ class LauncherIT {
   }
 
   /** What is compared in each run has to say by itself how, or the JVM makes code for it. */
-  @Test
-  void theMainJobMakesTheJvmWriteNoMethodsForRecords() throws Exception {
+  @ParameterizedTest @CsvSource({"kafka2,1", "kafka3,0"}) void theMainJobMakesTheJvmWriteNoMethodsForRecords(String other, int status) throws Exception {
     Path sample = distribution.resolve("samples/captured/lost-tombstone");
     environment.put("LOGDIFF_OPTS", "-Xlog:class+load:file=" + folder.resolve("classes"));
-    assertEquals(
-        1,
-        launch(sample.resolve("kafka1").toString(), sample.resolve("kafka2").toString()).status());
-    List<String> loaded = Files.readAllLines(folder.resolve("classes"));
+    assertEquals(status, launch(sample.resolve("kafka1").toString(), sample.resolve(other).toString()).status()); List<String> loaded = Files.readAllLines(folder.resolve("classes"));
     assertTrue(loaded.stream().anyMatch(line -> line.contains("PartitionComparison")));
     assertEquals(
         List.of(), loaded.stream().filter(line -> line.contains("ObjectMethods")).toList());

@@ -66,7 +66,7 @@ public final class ExaminedFiles {
   public List<ExaminedFile> after(boolean withDigest, List<String> failures) {
     Map<Path, Segment> segments = new HashMap<>();
     replica.segments().forEach(segment -> segments.put(segment.log().path(), segment));
-    FileDigest digest = new FileDigest();
+    FileDigest digest = withDigest ? new FileDigest() : null;
     List<ExaminedFile> files = new ArrayList<>();
     for (DirectoryEntry entry : entries) {
       Segment segment = segments.get(entry.path());
