@@ -339,10 +339,15 @@ class LauncherIT {
   }
 
   /** What is compared in each run has to say by itself how, or the JVM makes code for it. */
-  @ParameterizedTest @CsvSource({"kafka2,1", "kafka3,0"}) void theMainJobMakesTheJvmWriteNoMethodsForRecords(String other, int status) throws Exception {
+  @ParameterizedTest
+  @CsvSource({"kafka2,1", "kafka3,0"})
+  void theMainJobMakesTheJvmWriteNoMethodsForRecords(String other, int status) throws Exception {
     Path sample = distribution.resolve("samples/captured/lost-tombstone");
     environment.put("LOGDIFF_OPTS", "-Xlog:class+load:file=" + folder.resolve("classes"));
-    assertEquals(status, launch(sample.resolve("kafka1").toString(), sample.resolve(other).toString()).status()); List<String> loaded = Files.readAllLines(folder.resolve("classes"));
+    assertEquals(
+        status,
+        launch(sample.resolve("kafka1").toString(), sample.resolve(other).toString()).status());
+    List<String> loaded = Files.readAllLines(folder.resolve("classes"));
     assertTrue(loaded.stream().anyMatch(line -> line.contains("PartitionComparison")));
     assertEquals(
         List.of(), loaded.stream().filter(line -> line.contains("ObjectMethods")).toList());

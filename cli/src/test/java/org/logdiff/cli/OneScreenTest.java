@@ -48,6 +48,18 @@ class OneScreenTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"healthy", "healthy-after-outage", "healthy-transactions-tv2"})
+  void everyCommandTellsOfAHealthyClusterInFiveLines(String sample) {
+    for (String command : List.of("start", "check", "risk")) {
+      String text = run(TestConsole.screen(), command, sample);
+      assertTrue(text.lines().count() <= 5, text);
+    }
+    TestConsole alone = TestConsole.screen();
+    assertEquals(0, Program.run(alone.console, "start", CAPTURED + sample + "/kafka1"));
+    assertTrue(alone.out().lines().count() <= 5 && alone.out().contains("--beside"), alone::out);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "'', lost-abort-marker-tv2-killed",
     "risk, behind",

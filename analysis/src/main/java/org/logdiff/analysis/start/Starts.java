@@ -158,7 +158,8 @@ public final class Starts {
       notes.add(
           new NotExamined(
               all.get(0).name(),
-              "truncation as a follower, and the KRaft quorum",
+              "truncation as a follower"
+                  + (cluster.quorum().copies().isEmpty() ? "" : ", and the KRaft quorum"),
               "give the other nodes' log dirs with --beside",
               false));
       return List.of();

@@ -122,8 +122,13 @@ final class OutcomeJudge {
     if (!history.isConsistent()) {
       return Optional.empty();
     }
-    List<Candidate> candidates = candidates();
     boolean mayHide = mayHide();
+    // What is asked about is mostly older than all that cleaning has left, which can be much.
+    boolean isTimed =
+        firstTimestampMs >= 0
+            && lastTimestampMs >= firstTimestampMs
+            && !mayBeHidden(LEAST_CLOCK_TOLERANCE_MS);
+    List<Candidate> candidates = candidates(mayHide && !isTimed ? 2 : Integer.MAX_VALUE);
     if (!mayHide && endAlike(candidates)) {
       CoordinatorOutcome.Basis basis =
           candidates.size() == 1
@@ -139,14 +144,17 @@ final class OutcomeJudge {
               OptionalLong.empty(),
               List.of(ONE_PROTOCOL)));
     }
-    return byTimes(candidates);
+    return isTimed ? byTimes(candidates) : Optional.empty();
   }
 
-  private List<Candidate> candidates() {
+  private List<Candidate> candidates(int most) {
     List<Candidate> candidates = new ArrayList<>();
     List<CoordinatorTransaction> all = history.transactions();
     for (int t : history.transactionsAt(dataEpoch)) {
       CoordinatorTransaction txn = all.get(t);
+      if (candidates.size() == most) {
+        break;
+      }
       if (txn.mayHold(partition)) {
         candidates.add(
             new Candidate(
@@ -180,11 +188,8 @@ final class OutcomeJudge {
 
   /** After a fence or a timeout, a new instance of the producer begins one epoch higher still. */
   private boolean goesOnUnderProtocol2() {
-    return history.transactions().stream()
-        .anyMatch(
-            next ->
-                next.clientSpeaksProtocol2().orElse(false)
-                    && next.dataEpochs().contains((short) (dataEpoch + 1)));
+    return history.transactionsAt((short) (dataEpoch + 1)).stream()
+        .anyMatch(next -> history.transactions().get(next).clientSpeaksProtocol2().orElse(false));
   }
 
   private static boolean endAlike(List<Candidate> candidates) {
@@ -194,9 +199,7 @@ final class OutcomeJudge {
   }
 
   private Optional<CoordinatorOutcome> byTimes(List<Candidate> candidates) {
-    if (firstTimestampMs < 0
-        || lastTimestampMs < firstTimestampMs
-        || !isDecidedByTimes(candidates, LEAST_CLOCK_TOLERANCE_MS)) {
+    if (!isDecidedByTimes(candidates, LEAST_CLOCK_TOLERANCE_MS)) {
       return Optional.empty();
     }
     long tolerates = LEAST_CLOCK_TOLERANCE_MS;

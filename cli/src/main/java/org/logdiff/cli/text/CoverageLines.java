@@ -131,7 +131,8 @@ public final class CoverageLines {
             .map(partition -> partition.background().coverage())
             .allMatch(
                 coverage ->
-                    coverage.replicasAssigned() == null && (coverage.isTiered() || !coverage.unknown().isEmpty()))) {
+                    coverage.replicasAssigned() == null
+                        && (coverage.isTiered() || !coverage.unknown().isEmpty()))) {
       lines.add("There may be more replicas: the files do not say.");
     }
     return lines;

@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.FindingGroup;
@@ -12,6 +13,9 @@ import org.logdiff.analysis.report.Words;
 
 /** Whose metadata log is the latest, and who can be elected. */
 final class QuorumLines {
+  private static final Set<Joining> EVENTFUL =
+      Set.of(Joining.FAILS, Joining.HANGS, Joining.TRUNCATES, Joining.MIXES_HISTORIES);
+
   private QuorumLines() {}
 
   static String line(MetadataCopy copy) {
@@ -42,6 +46,24 @@ final class QuorumLines {
         + named("; can be elected: ", copies, copy -> Boolean.TRUE.equals(copy.canBeElected()));
   }
 
+  /** Whether the voters among them can elect a leader, and all can follow it as they are. */
+  static boolean isUneventful(List<MetadataCopy> copies) {
+    return !hasVoter(copies)
+        || copies.size() < 2
+        || (copies.stream().anyMatch(copy -> Boolean.TRUE.equals(copy.canBeElected()))
+            && copies.stream().map(MetadataCopy::joining).noneMatch(EVENTFUL::contains));
+  }
+
+  static Optional<String> latestAmongVoters(List<MetadataCopy> copies) {
+    return Optional.of(named("The latest metadata log is on ", copies, MetadataCopy::isLatest))
+        .filter(names -> hasVoter(copies) && copies.size() > 1 && !names.isEmpty())
+        .map(names -> names + ".");
+  }
+
+  static boolean hasVoter(List<MetadataCopy> copies) {
+    return copies.stream().anyMatch(copy -> Boolean.TRUE.equals(copy.isVoter()));
+  }
+
   /** For one screen; empty unless there are logs to compare. */
   static Optional<String> inSentences(List<MetadataCopy> copies) {
     if (copies.size() < 2) {
@@ -62,7 +84,7 @@ final class QuorumLines {
     String electable = named("", copies, copy -> Boolean.TRUE.equals(copy.canBeElected()));
     if (!electable.isEmpty()) {
       sentences.add("Can be elected: " + electable + ".");
-    } else if (copies.stream().anyMatch(copy -> Boolean.TRUE.equals(copy.isVoter()))) {
+    } else if (hasVoter(copies)) {
       sentences.add("These voters alone cannot elect a leader.");
     } else {
       sentences.add("None of these nodes is a voter.");

@@ -2,10 +2,12 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.obstacle.Figures;
@@ -14,6 +16,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
@@ -47,6 +50,10 @@ public final class StartRenderer {
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    if (detail != Detail.VERBOSE && isAllSafe(report, gaps)) {
+      screen.render(allSafe(report, gaps), Plans.of(report), false);
+      return;
+    }
     List<PlacedFinding> all = new ArrayList<>();
     Style style = Style.GOOD;
     for (StartReport.StartedBroker broker : report.brokers()) {
@@ -62,7 +69,7 @@ public final class StartRenderer {
     }
     // Among brokers alone, the latest copy matters only if one must be restored.
     boolean matters =
-        report.quorum().stream().anyMatch(copy -> Boolean.TRUE.equals(copy.isVoter()))
+        QuorumLines.hasVoter(report.quorum())
             || report.assessments().stream().anyMatch(Assessment::isMetadataLog);
     Optional<String> quorum = QuorumLines.inSentences(report.quorum()).filter(any -> matters);
     if (quorum.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
@@ -86,6 +93,79 @@ public final class StartRenderer {
           NOT_EXAMINED_LINES,
           Optional.empty());
     }
+  }
+
+  private static boolean isAllSafe(StartReport report, NotExaminedLines gaps) {
+    return report.failures().isEmpty()
+        && gaps.open().isEmpty()
+        && report.otherErrors().isEmpty()
+        && !report.brokers().isEmpty()
+        && report.assessments().stream().noneMatch(Assessment::isMetadataLog)
+        && QuorumLines.isUneventful(report.quorum())
+        && !NotExaminedLines.countKnown(report.notExamined())
+        && report.brokers().stream()
+            .allMatch(
+                broker ->
+                    !broker.mustNotStart()
+                        && broker.replicaErrors().isEmpty()
+                        && broker.findings().stream()
+                            .allMatch(finding -> finding.severity() == Severity.INFO));
+  }
+
+  /** One paragraph for all brokers, of which each sentence fits a line. */
+  private Summary allSafe(StartReport report, NotExaminedLines gaps) {
+    List<StartReport.StartedBroker> brokers = report.brokers();
+    List<LoadedLog> logs = brokers.stream().flatMap(broker -> broker.logs().stream()).toList();
+    Recovery longest =
+        brokers.stream()
+            .map(broker -> Recovery.of(broker.logs()))
+            .max(Comparator.comparingLong(Recovery::estimatedMs))
+            .orElseThrow();
+    boolean isUnclean =
+        brokers.stream().anyMatch(broker -> shutdown(broker).equals(Optional.of("unclean")));
+    String startup =
+        longest.estimatedMs() < NOTICED_MS
+            ? Phrases.count(logs.size(), "log", "logs")
+                + " would be loaded"
+                + (isUnclean ? ", after an unclean shutdown." : ".")
+            : "Recovery can take "
+                + Figures.duration(longest.estimatedMs() / 1000 * 1000)
+                + "; allow for it in startup probes.";
+    long expiring =
+        logs.stream().filter(log -> expiredSegments(log) > 0 && changesOf(log).size() == 1).count();
+    int changed = changes(logs).size();
+    String change =
+        changed == expiring
+            ? "Retention would delete segments of "
+                + Phrases.count(changed, "log", "logs")
+                + " at once"
+            : "The start would truncate or delete data of " + Phrases.count(changed, "log", "logs");
+    return new Summary(
+        Style.GOOD,
+        Words.some(brokers.stream().map(StartReport.StartedBroker::name).toList(), FindingGroup.FEW)
+            + ": safe to start.",
+        List.of("Only simulated.", startup),
+        Stream.concat(
+                Stream.of(change + ": see --verbose.").filter(any -> changed > 0),
+                QuorumLines.latestAmongVoters(report.quorum()).stream())
+            .map(Paragraph::new)
+            .toList(),
+        new Causes(
+            brokers.stream()
+                .flatMap(broker -> PlacedFinding.of(null, broker.findings(), null).stream())
+                .toList()),
+        List.of(),
+        gaps);
+  }
+
+  /** Empty for a controller, which leaves no clean shutdown marker. */
+  private static Optional<String> shutdown(StartReport.StartedBroker broker) {
+    return broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
+        ? Optional.empty()
+        : Optional.of(
+            broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
+                ? "clean"
+                : "unclean");
   }
 
   private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
@@ -175,16 +255,9 @@ public final class StartRenderer {
     if (!broker.processStarts()) {
       return List.of("Only simulated; nothing was started. The broker would exit with an error.");
     }
-    String shutdown =
-        broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
-            ? "clean"
-            : "unclean";
     List<String> sentences = new ArrayList<>();
     sentences.add("Only simulated; nothing was started.");
-    // A controller leaves no clean shutdown marker.
-    if (!broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))) {
-      sentences.add("Its last shutdown was " + shutdown + ".");
-    }
+    shutdown(broker).ifPresent(kind -> sentences.add("Its last shutdown was " + kind + "."));
     if (!broker.mustNotStart()) {
       sentences.add("It would load " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
     }
@@ -334,8 +407,8 @@ public final class StartRenderer {
     if (log.segments().stream().anyMatch(segment -> segment.fate() != LoadedLog.Fate.KEPT)) {
       changes.add("truncated at offset " + log.logEndOffset());
     }
-    long expired = log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count();
-    if (expired > 0 && log.use() == LoadedLog.Use.SERVED) {
+    long expired = expiredSegments(log);
+    if (expired > 0) {
       changes.add(
           (log.retentionAssumes() == null
                   ? "retention deletes "
@@ -346,5 +419,11 @@ public final class StartRenderer {
               + " at once");
     }
     return changes;
+  }
+
+  private static long expiredSegments(LoadedLog log) {
+    return log.use() == LoadedLog.Use.SERVED
+        ? log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count()
+        : 0;
   }
 }
