@@ -157,7 +157,7 @@ final class ExportPass {
             hole = Math.max(found.firstOffset(), found.lastOffset()) >= firstOffset ? found : null;
           } else if (piece instanceof Batch batch && isTaken(batch)) {
             if (batch.header.sizeBytes() <= PART_BYTES) {
-              int size = (int) batch.header.sizeBytes();
+              int size = batch.header.sizeBytes();
               System.arraycopy(batch.array, batch.at, array, length, size);
               copies.add(new Copy(batch.header, length, walk.position()));
               length += size;

@@ -196,7 +196,7 @@ public final class ByteBuilder {
     long fromDelete = eight | (eight + EACH_BYTE);
     long quotes = (eight ^ ('"' * EACH_BYTE)) - EACH_BYTE;
     long backslashes = (eight ^ ('\\' * EACH_BYTE)) - EACH_BYTE;
-    return ((belowBlank | fromDelete | quotes | backslashes) & (0x80 * EACH_BYTE)) == 0;
+    return ((belowBlank | fromDelete | quotes | backslashes) & (EACH_BYTE << 7)) == 0;
   }
 
   byte[] toArray() {
