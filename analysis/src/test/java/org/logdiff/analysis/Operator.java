@@ -23,9 +23,11 @@ import org.logdiff.analysis.model.Outcome;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
 
 /**
@@ -46,7 +48,10 @@ final class Operator {
     DIRECTORY_IS_DROPPED_LATE,
     KEYS_WRITTEN_SINCE,
     KEYS_ARE_BEING_WRITTEN,
-    COPYING_PUT_OFF
+    COPYING_PUT_OFF,
+
+    /** Only plans that free a disk are touched by it. */
+    CONSUMERS_LAG
   }
 
   private final RunningCluster cluster;
@@ -157,6 +162,10 @@ final class Operator {
         require(target, Precondition.SAME_TOPIC_ID, () -> mishap != Mishap.OTHER_CLUSTER);
         if (action.type() instanceof ClusterAction type) {
           carryOut(type, target);
+        } else if (action.type() == FileAction.REPLACE_METADATA_LOG) {
+          replaceMetadataLog(target);
+        } else if (action.type() == SpaceAction.DELETE_RECORDS) {
+          deleteRecords(target);
         } else if (action.type() == Note.KEEP_UNCOMMITTED_TAIL) {
           areCopiesSaved |= mishap != Mishap.COPYING_PUT_OFF;
         }
@@ -171,10 +180,37 @@ final class Operator {
   /** Only what the plan names is checked. */
   private void require(Target target, Precondition precondition, BooleanSupplier holds)
       throws Refusal {
-    if (precondition != ignored
-        && target.preconditions().contains(precondition)
-        && !holds.getAsBoolean()) {
+    if (checks(target, precondition) && !holds.getAsBoolean()) {
       throw new Refusal(precondition);
+    }
+  }
+
+  private boolean checks(Target target, Precondition precondition) {
+    return precondition != ignored && target.preconditions().contains(precondition);
+  }
+
+  /** The brokers are the voters too, and those in the ISR are running. */
+  private void replaceMetadataLog(Target target) throws Refusal {
+    int node = node(target);
+    int majority = cluster.replicas().size() / 2 + 1;
+    require(target, Precondition.QUORUM_RUNS_WITHOUT_NODE, () -> runWithout(node, majority));
+    cluster.stop(node);
+    if (cluster.isr().size() < majority) {
+      harms.add("the quorum has no majority");
+    }
+    copyFromLeader(node);
+  }
+
+  /** The owners need what their consumers have not read. */
+  private void deleteRecords(Target target) throws Refusal {
+    long readBelow = mishap == Mishap.CONSUMERS_LAG ? 0 : Long.MAX_VALUE;
+    require(target, Precondition.RECORDS_NOT_NEEDED, () -> target.relief().offset() <= readBelow);
+    Aftermath before = cluster.aftermath();
+    cluster.apply(new Event.DeleteRecords(target.relief().offset()));
+    long start = cluster.aftermath().replica(cluster.leader()).logStartOffset();
+    if (before.replica(cluster.leader()).records().stream()
+        .anyMatch(record -> readBelow <= record.offset() && record.offset() < start)) {
+      harms.add("a record was deleted before it was read");
     }
   }
 
@@ -279,10 +315,14 @@ final class Operator {
   }
 
   private boolean holdsMinIsrWithout(int node) {
-    if (othersInIsr(node).size() < minIsr) {
+    return runWithout(node, minIsr);
+  }
+
+  private boolean runWithout(int node, int count) {
+    if (othersInIsr(node).size() < count) {
       bringBack(cluster.replicas().stream().filter(other -> other != node).toList());
     }
-    return othersInIsr(node).size() >= minIsr;
+    return othersInIsr(node).size() >= count;
   }
 
   private List<Integer> othersInIsr(int node) {
@@ -302,8 +342,7 @@ final class Operator {
     }
     takeOut(node);
     if (mishap == Mishap.DIRECTORY_IS_DROPPED_LATE
-        && (ignored == Precondition.DIRECTORY_DROPPED
-            || !target.preconditions().contains(Precondition.DIRECTORY_DROPPED))) {
+        && !checks(target, Precondition.DIRECTORY_DROPPED)) {
       cluster.apply(new Event.Return(node, cluster.leader()));
     } else {
       copyFromLeader(node);
@@ -339,6 +378,11 @@ final class Operator {
         () -> !cluster.isr().contains(node) || holdsMinIsrWithout(node));
     boolean wasInIsr = cluster.isr().contains(node);
     if (wasInIsr) {
+      if (!checks(target, Precondition.BROKER_STOPPED)) {
+        // At its next roll or checkpoint (LogDirFailureChannel, Kafka 4.2.1).
+        harms.add("the log dir of a running broker has gone offline");
+        return;
+      }
       if (othersInIsr(node).isEmpty()) {
         throw new Refusal(Precondition.SOURCE_LEADS);
       }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,6 +22,9 @@ import org.logdiff.analysis.model.History;
 final class RepairsCampaign {
   private static final int LIVES_PER_STEP = 5000;
   private static final int SEEDS_SHOWN = 6;
+  private static final List<Operator.Mishap> MISHAPS =
+      List.copyOf(
+          EnumSet.complementOf(EnumSet.of(Operator.Mishap.NONE, Operator.Mishap.CONSUMERS_LAG)));
 
   private final SortedMap<String, List<Long>> failures = new TreeMap<>();
   private int plans;
@@ -90,8 +94,7 @@ final class RepairsCampaign {
         for (int way = 0; way < check.ways(); way++) {
           problems.addAll(check.problems(way, Operator.Mishap.NONE, null));
         }
-        Operator.Mishap[] mishaps = Operator.Mishap.values();
-        Operator.Mishap mishap = mishaps[1 + (int) (seed / 9 % (mishaps.length - 1))];
+        Operator.Mishap mishap = MISHAPS.get((int) (seed / 9 % MISHAPS.size()));
         check.problems((int) (seed % check.ways()), mishap, null).stream()
             .filter(problem -> !problems.contains(problem))
             .forEach(problem -> problems.add(problem + ", with " + mishap));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,12 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
@@ -81,6 +86,7 @@ class RepairsTest {
         + ONE_WRONG,
     "NOT_IN_ISR_OR_ELR, 1, OTHERS_STOP_MEANWHILE, a replica with an empty log was elected, "
         + ONE_WRONG,
+    "BROKER_STOPPED, 1, NONE, the log dir of a running broker has gone offline, " + ONE_WRONG,
     "WRITERS_STOPPED, 2, KEYS_ARE_BEING_WRITTEN, a living key was deleted, " + ONE_WRONG,
     "KEYS_NOT_WRITTEN_SINCE, 2, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
     "COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
@@ -130,9 +136,39 @@ class RepairsTest {
     assertTrue(notHeeded.contains(harm), notHeeded::toString);
   }
 
-  /** The model has no raft quorum, no files that a running broker holds open, and no full disk. */
+  @ParameterizedTest
+  @CsvSource({
+    "QUORUM_RUNS_WITHOUT_NODE, NONE, the quorum has no majority, k=1 | away 3",
+    "RECORDS_NOT_NEEDED, CONSUMERS_LAG, a record was deleted before it was read, k=1 | j=1 | x=1"
+  })
+  void withoutTheChecksOfPlansForTheMetadataLogAndForRoomSomeHistoryBreaks(
+      Precondition ignored, Operator.Mishap mishap, String harm, String history) {
+    Broker broker = new Broker("kafka2", 2);
+    Finding damage =
+        new FindingBuilder(FindingKind.UNEXPLAINED_LOSS, "1", "kafka2", "").at(0).build();
+    Plan plan =
+        ignored == Precondition.RECORDS_NOT_NEEDED
+            ? SpacePlanner.of(
+                broker,
+                List.of(
+                    new SpacePlanner.Need(
+                        SpaceAction.DELETE_RECORDS,
+                        "foo-0",
+                        Path.of("kafka2"),
+                        List.of(),
+                        Relief.of(1).deleting(2, 2, 2))),
+                1)
+            : Planner.of(
+                Assessment.ofOne(
+                    "__cluster_metadata-0", broker, null, List.of(damage), Placement.UNKNOWN));
+    RepairCheck check =
+        new RepairCheck(new RealLife(History.history(history), 0), 0, Knowledge.METADATA, plan);
+    assertEquals(Set.of(), check.problems(0, mishap, null));
+    assertEquals(Set.of(harm), check.problems(0, mishap, ignored));
+  }
+
   @Test
-  void allOtherPreconditionsAreTried() {
+  void everyPreconditionIsTried() {
     Set<Precondition> untried = EnumSet.allOf(Precondition.class);
     for (Method test : RepairsTest.class.getDeclaredMethods()) {
       CsvSource rows = test.getAnnotation(CsvSource.class);
@@ -140,11 +176,6 @@ class RepairsTest {
         untried.remove(Precondition.valueOf(row.substring(0, row.indexOf(','))));
       }
     }
-    assertEquals(
-        EnumSet.of(
-            Precondition.BROKER_STOPPED,
-            Precondition.QUORUM_RUNS_WITHOUT_NODE,
-            Precondition.RECORDS_NOT_NEEDED),
-        untried);
+    assertEquals(Set.of(), untried);
   }
 }

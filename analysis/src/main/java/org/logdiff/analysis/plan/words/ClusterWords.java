@@ -9,8 +9,6 @@ import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +17,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
@@ -300,7 +299,7 @@ record ClusterWords(Subject subject) {
             (untilMs == Long.MAX_VALUE
                     ? ""
                     : "Unless compaction is paused, the others may remove what it needs from "
-                        + Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS)
+                        + Figures.time(untilMs)
                         + " on. ")
                 + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))

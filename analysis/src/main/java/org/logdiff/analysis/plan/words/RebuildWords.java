@@ -14,8 +14,6 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.SOURCE_COMPARED;
 import static org.logdiff.analysis.plan.Precondition.SOURCE_LEADS;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +24,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
@@ -109,7 +108,7 @@ record RebuildWords(Subject subject) {
             .map(target -> placement(target).asOfMs())
             .filter(Objects::nonNull)
             .min(Long::compare)
-            .map(ms -> "As of " + Instant.ofEpochMilli(ms).truncatedTo(ChronoUnit.SECONDS) + ", ")
+            .map(ms -> "As of " + Figures.time(ms) + ", ")
             .orElse("By the description that was given, ");
     String unknown = subject.partitions(target -> !isPlaced(target));
     return (sentences.isEmpty() ? "" : asOf + String.join("; ", sentences) + ".")
