@@ -205,19 +205,24 @@ public final class CutOffTails {
    */
   private long firstPossibleCut(KeyRecord value, List<Integer> losers, int epoch) {
     long offset = value.offset();
-    if (!outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList())) {
-      return context.startOfEpoch(epoch + 1);
+    boolean isHolderElected = outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList());
+    // One that stopped after the value had it then, and so must have had the tail itself.
+    long runsSince =
+        losers.stream()
+            .filter(r -> isHolderElected || outages.lastStopOffset(r).orElse(-1) > offset)
+            .flatMapToLong(r -> outages.lastStopOffset(r).stream())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    long first = context.startOfEpoch(epoch + 1);
+    if (!isHolderElected && first <= runsSince) {
+      return first;
     }
-    boolean hasLoserRun =
-        losers.stream().anyMatch(r -> outages.above(offset).byTraces(r) == Presence.RUNNING);
     return holders(value)
         .boxed()
         .flatMap(
             r ->
                 context.replicas().get(r).leaderEpochs().entries().stream()
-                    .filter(
-                        entry ->
-                            entry.epoch() > epoch && mayHaveBeenElected(r, entry, hasLoserRun)))
+                    .filter(entry -> entry.epoch() > epoch && mayHaveBeenElected(r, entry, runsSince < entry.startOffset())))
         .mapToLong(LeaderEpochs.Entry::startOffset)
         .min()
         .orElse(Long.MAX_VALUE);
@@ -227,7 +232,7 @@ public final class CutOffTails {
    * A new leader notes its epoch at its log end, so nobody has it begin earlier. And it was down,
    * with its log ending there: that shows, unless a later restart has erased it.
    *
-   * @param hasLoserRun whether a loser has neither restarted nor truncated since before the value
+   * @param hasLoserRun whether a loser has neither restarted nor truncated since before that epoch
    */
   private boolean mayHaveBeenElected(int r, LeaderEpochs.Entry entry, boolean hasLoserRun) {
     long lastStop = outages.lastStopOffset(r).orElse(Long.MAX_VALUE);
