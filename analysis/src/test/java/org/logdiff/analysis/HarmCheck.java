@@ -251,6 +251,7 @@ final class HarmCheck {
     Map.Entry<Long, List<ProducerEntry>> snapshot =
         aftermath.replica(loss.replica()).snapshots().lastEntry();
     return loss.transaction().isPresent()
+        && !isReleasedSoon(loss)
         && snapshot != null
         && snapshot.getKey() == aftermath.replica(loss.replica()).logEndOffset()
         && snapshot.getKey() > loss.offset()
@@ -258,6 +259,28 @@ final class HarmCheck {
             .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
             .anyMatch(first -> first == loss.transaction().get().firstOffset())
         && soundPast(loss).anyMatch(other -> other.snapshots().containsKey(snapshot.getKey()));
+  }
+
+  /**
+   * The producer's next marker ends whatever it has open: that of its running transaction, or one
+   * that the replica has still to fetch. And a replica that ends below the log start is emptied.
+   */
+  private boolean isReleasedSoon(Loss loss) {
+    long producerId = loss.transaction().orElseThrow().producerId();
+    long end = aftermath.replica(loss.replica()).logEndOffset();
+    List<ReplicaState> inSync = aftermath.replicas().stream().filter(ReplicaState::inSync).toList();
+    return aftermath.transactions().stream()
+            .anyMatch(
+                each ->
+                    each.isOpen() && each.producerId() == producerId && !each.batches().isEmpty())
+        || inSync.stream().allMatch(replica -> replica.logStartOffset() > end)
+        || inSync.stream()
+            .flatMap(replica -> replica.batches().stream())
+            .anyMatch(
+                batch ->
+                    batch.baseOffset() >= end
+                        && batch.marker().isPresent()
+                        && batch.producerId() == producerId);
   }
 
   private Stream<ReplicaState> soundPast(Loss loss) {

@@ -16,7 +16,6 @@ import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
-import org.logdiff.analysis.evidence.Presence;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -205,7 +204,8 @@ public final class CutOffTails {
    */
   private long firstPossibleCut(KeyRecord value, List<Integer> losers, int epoch) {
     long offset = value.offset();
-    boolean isHolderElected = outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList());
+    boolean isHolderElected =
+        outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList());
     // One that stopped after the value had it then, and so must have had the tail itself.
     long runsSince =
         losers.stream()
@@ -222,7 +222,10 @@ public final class CutOffTails {
         .flatMap(
             r ->
                 context.replicas().get(r).leaderEpochs().entries().stream()
-                    .filter(entry -> entry.epoch() > epoch && mayHaveBeenElected(r, entry, runsSince < entry.startOffset())))
+                    .filter(
+                        entry ->
+                            entry.epoch() > epoch
+                                && mayHaveBeenElected(r, entry, runsSince < entry.startOffset())))
         .mapToLong(LeaderEpochs.Entry::startOffset)
         .min()
         .orElse(Long.MAX_VALUE);

@@ -89,6 +89,10 @@ public final class InheritedOpenFindings {
                   + name
                   + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. See what would release it: "
                   + list;
+          case UNTIL_RESTART ->
+              "it has ended on another replica, and "
+                  + name
+                  + " lacks that marker. If its broker is running, read_committed consumers stop there when it is the leader. If kafka-transactions.sh describe-producers shows the transaction on that broker, rebuild its replica";
           case OUTDATED_SNAPSHOT ->
               "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. Otherwise logdiff start tells what the broker does with them";
         };
@@ -102,7 +106,9 @@ public final class InheritedOpenFindings {
             .formatted(
                 open.producerId(),
                 open.firstOffset(),
-                context.lastStableOffsets()[stuck.replica()]),
+                stuck.reason() == UnexplainedOpen.Reason.UNTIL_RESTART
+                    ? context.replicas().get(stuck.replica()).logStartOffset()
+                    : context.lastStableOffsets()[stuck.replica()]),
         why,
         !isHarmless,
         isHarmless);

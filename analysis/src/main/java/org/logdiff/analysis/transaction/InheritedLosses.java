@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.align.Candidates;
 import org.logdiff.analysis.align.OffsetRanges;
@@ -83,7 +84,8 @@ public final class InheritedLosses {
               || InheritedTransactions.of(replica).oldest().orElse(Long.MAX_VALUE)
                   < replica.logStartOffset();
       open.add(mayHaveOpen ? OpenAtLogEnd.of(r, replica, events) : List.of());
-      open.get(r).forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
+      Stream.concat(open.get(r).stream(), OpenAtLogEnd.untilNextStart(replica).stream())
+          .forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
     }
     if (!eventsOf.isEmpty()) {
       gatherAbove(events.table());
@@ -127,7 +129,7 @@ public final class InheritedLosses {
    */
   private void gatherAbove(List<ProducerEvent> events) {
     long lowest =
-        open.stream()
+        Stream.concat(open.stream(), replicas.stream().map(OpenAtLogEnd::untilNextStart))
             .flatMap(List::stream)
             .mapToLong(OpenAtLogEnd::firstOffset)
             .min()
@@ -148,6 +150,15 @@ public final class InheritedLosses {
             && transaction.lastOffset() < ranges.get(r).end()
             && !ranges.get(r).mayHideAtOrAbove(transaction.lastOffset())) {
           judge(r, transaction);
+        }
+      }
+      for (OpenAtLogEnd transaction : OpenAtLogEnd.untilNextStart(replicas.get(r))) {
+        if (!hasEndFrom(replicas.get(r).logStartOffset(), transaction.producerId())
+            && !isTold(r, transaction, told)
+            && witness(r, transaction, next(transaction)).isPresent()) {
+          unexplained.add(
+              new UnexplainedOpen(
+                  r, transaction, notOpenMask(r, transaction), Reason.UNTIL_RESTART));
         }
       }
     }
@@ -200,18 +211,27 @@ public final class InheritedLosses {
   }
 
   /**
-   * Whether another replica has seen the end of what was open at the transaction's first offset.
+   * Whether what was open at the transaction's first offset has ended. A snapshot from before the
+   * producer went on tells its epoch then, and a higher one shows an end as in row k.
    */
   private boolean hasBeginningEnded(int r, OpenAtLogEnd transaction) {
+    short firstEpoch =
+        replicas.get(r).snapshots().stream()
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .filter(transaction::isShownBy)
+            .map(ProducerEntry::epoch)
+            .findFirst()
+            .orElse(transaction.producerEpoch());
     OpenAtLogEnd beginning =
         new OpenAtLogEnd(
             transaction.producerId(),
-            transaction.producerEpoch(),
+            firstEpoch,
             transaction.firstOffset(),
             transaction.firstOffset(),
             transaction.lastTimestampMs(),
             false);
-    return witness(r, beginning, next(beginning)).isPresent();
+    return firstEpoch < transaction.producerEpoch()
+        || witness(r, beginning, next(beginning)).isPresent();
   }
 
   private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {
@@ -455,8 +475,12 @@ public final class InheritedLosses {
   }
 
   private boolean isEndStillToCome(int r, long producerId) {
+    return hasEndFrom(ranges.get(r).end(), producerId);
+  }
+
+  private boolean hasEndFrom(long offset, long producerId) {
     return eventsOf.get(producerId).stream()
-        .anyMatch(event -> event.kind().isEnd() && event.firstOffset() >= ranges.get(r).end());
+        .anyMatch(event -> event.kind().isEnd() && event.firstOffset() >= offset);
   }
 
   /** Empty if the end, or one that does as well, will still come, or the replica be copied anew. */

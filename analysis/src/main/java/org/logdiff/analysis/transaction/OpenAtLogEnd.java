@@ -61,6 +61,22 @@ public record OpenAtLogEnd(
         .toList();
   }
 
+  /**
+   * Those that only a snapshot at the log start shows. A broker deletes that when it starts, and
+   * forgets them; until then it has them open ({@code ProducerStateManager.truncateAndReload}).
+   */
+  static List<OpenAtLogEnd> untilNextStart(Replica replica) {
+    return replica.snapshots().stream()
+        .filter(
+            snapshot ->
+                snapshot.offset() == replica.logStartOffset()
+                    && replica.snapshotAtStart().isEmpty())
+        .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+        .filter(ProducerEntry::hasOpenTransaction)
+        .map(OpenAtLogEnd::of)
+        .toList();
+  }
+
   private static OpenAtLogEnd of(ProducerEntry entry) {
     long first = entry.currentTxnFirstOffset();
     return new OpenAtLogEnd(

@@ -21,6 +21,8 @@ public record UnexplainedOpen(int replica, OpenAtLogEnd open, int notOpenMask, R
     HANGS,
     /** The replica's cleaner has passed it, so it had ended there. */
     PASSED_BY_CLEANER,
+    /** It has ended elsewhere, and only the running broker still has it open. */
+    UNTIL_RESTART,
     /** Only a snapshot has it open, and the broker may have a newer one. */
     OUTDATED_SNAPSHOT
   }
