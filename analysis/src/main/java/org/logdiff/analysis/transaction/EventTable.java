@@ -35,6 +35,8 @@ public final class EventTable extends AbstractList<ProducerEvent>
   private int size;
   private boolean isAscending = true;
   private long latestOffset = Long.MIN_VALUE;
+  private long longestDelta;
+  private boolean areAllOfTransactions = true;
 
   /**
    * @param pool its pages are kept until the table is closed, whatever its budget
@@ -50,6 +52,8 @@ public final class EventTable extends AbstractList<ProducerEvent>
   public boolean add(ProducerEvent event) {
     isAscending &= latestOffset <= event.firstOffset();
     latestOffset = event.firstOffset();
+    longestDelta = Math.max(longestDelta, event.lastOffset() - event.firstOffset());
+    areAllOfTransactions &= event.isOfTransaction();
     growing[inGroup(size)] = event;
     size = Math.addExact(size, 1);
     if (inGroup(size) == 0) {
@@ -112,6 +116,27 @@ public final class EventTable extends AbstractList<ProducerEvent>
     return isAscending;
   }
 
+  /**
+   * Numbers of events that are surely all of transactions and within some offsets, without a look
+   * at each; perhaps none.
+   *
+   * @param endOffset exclusive
+   */
+  Numbers surelyWithin(long startOffset, long endOffset) {
+    return isAscending && areAllOfTransactions
+        ? new Numbers(
+            ProducerEvents.firstAbove(this, startOffset - 1),
+            ProducerEvents.firstAbove(this, endOffset - 1 - longestDelta))
+        : new Numbers(0, 0);
+  }
+
+  /** The last is exclusive. */
+  record Numbers(int from, int to) {
+    boolean contains(int number) {
+      return from <= number && number < to;
+    }
+  }
+
   @Override
   public int size() {
     return size;
@@ -127,5 +152,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
     size = 0;
     isAscending = true;
     latestOffset = Long.MIN_VALUE;
+    longestDelta = 0;
+    areAllOfTransactions = true;
   }
 }

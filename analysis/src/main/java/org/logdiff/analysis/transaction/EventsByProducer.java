@@ -27,8 +27,11 @@ public final class EventsByProducer implements AutoCloseable {
   /** By place: the event's number in the table. */
   private final PagedInts numbers;
 
-  /** Null if all count as they are. */
+  /** Null if all are plain. */
   private final ToIntFunction<ProducerEvent> counting;
+
+  /** Those that count as they are. */
+  private final EventTable.Numbers plain;
 
   /**
    * @param events must stay as they are until this is closed
@@ -36,6 +39,7 @@ public final class EventsByProducer implements AutoCloseable {
   public EventsByProducer(EventTable events, PagePool memory) {
     this.events = events;
     counting = null;
+    plain = new EventTable.Numbers(0, events.size());
     ProducerCounts counts = new ProducerCounts();
     for (int i = 0; i < events.size(); i++) {
       counts.add(events.producerId(i));
@@ -74,9 +78,15 @@ public final class EventsByProducer implements AutoCloseable {
    * Some of the events of another one, which may be closed afterwards.
    *
    * @param counting the replicas on which an event counts, as a mask, or {@link #LEFT_OUT}
+   * @param plain those that it leaves as they are
    */
-  EventsByProducer(EventsByProducer all, ToIntFunction<ProducerEvent> counting, PagePool memory) {
+  EventsByProducer(
+      EventsByProducer all,
+      ToIntFunction<ProducerEvent> counting,
+      EventTable.Numbers plain,
+      PagePool memory) {
     this.events = all.events;
+    this.plain = plain;
     this.counting = counting;
     numbers = new PagedInts(events.size(), memory);
     long[] ids = new long[all.producerCount()];
@@ -98,7 +108,7 @@ public final class EventsByProducer implements AutoCloseable {
     int to = from;
     for (int place = all.starts[producer]; place < all.starts[producer + 1]; place++) {
       int number = all.numbers.get(place);
-      if (counting.applyAsInt(events.get(number)) != LEFT_OUT) {
+      if (plain.contains(number) || counting.applyAsInt(events.get(number)) != LEFT_OUT) {
         numbers.set(to++, number);
       }
     }
@@ -185,8 +195,9 @@ public final class EventsByProducer implements AutoCloseable {
     @Override
     public ProducerEvent get(int index) {
       if (index != latestIndex) {
-        ProducerEvent event = events.get(numbers.get(from + index));
-        latest = counting == null ? event : event.withMask(counting.applyAsInt(event));
+        int number = numbers.get(from + index);
+        ProducerEvent event = events.get(number);
+        latest = plain.contains(number) ? event : event.withMask(counting.applyAsInt(event));
         latestIndex = index;
       }
       return latest;

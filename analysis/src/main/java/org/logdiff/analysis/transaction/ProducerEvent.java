@@ -69,4 +69,9 @@ public record ProducerEvent(
         && coordinatorEpoch == other.coordinatorEpoch
         && recordsCount == other.recordsCount;
   }
+
+  /** Whether it is data or an end of a producer's transaction. */
+  boolean isOfTransaction() {
+    return producerId >= 0 && kind != Kind.OTHER_CONTROL;
+  }
 }

@@ -60,7 +60,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     this.ranges = List.copyOf(ranges);
     this.nobody = nobody.without(deleted.offsets());
     this.coordinator = coordinator;
-    EventsByProducer ofLogs = new EventsByProducer(events, this::counting, memory);
+    EventsByProducer ofLogs = counted(events, memory);
     List<ProducerEvent> news = unknown(deleted.ends(), ofLogs);
     withDeleted = new EventTable(memory);
     if (news.isEmpty()) {
@@ -70,7 +70,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       withDeleted.addAll(events.table());
       withDeleted.addAll(news);
       try (EventsByProducer all = new EventsByProducer(withDeleted, memory)) {
-        byProducer = new EventsByProducer(all, this::counting, memory);
+        byProducer = counted(all, memory);
       }
     }
     table = new TransactionTable(memory);
@@ -384,9 +384,15 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     return nobody.intersects(after + 1, before - 1);
   }
 
+  private EventsByProducer counted(EventsByProducer all, PagePool memory) {
+    long start = ranges.stream().mapToLong(ReplicaRange::start).max().orElse(0);
+    long end = ranges.stream().mapToLong(ReplicaRange::end).min().orElse(0);
+    return new EventsByProducer(all, this::counting, all.table().surelyWithin(start, end), memory);
+  }
+
   /** The replicas on which an event counts. An end that only deleted segments have is on none. */
   private int counting(ProducerEvent event) {
-    if (event.producerId() < 0 || event.kind() == ProducerEvent.Kind.OTHER_CONTROL) {
+    if (!event.isOfTransaction()) {
       return EventsByProducer.LEFT_OUT;
     }
     if (event.mask() == 0) {
