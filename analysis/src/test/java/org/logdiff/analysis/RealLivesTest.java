@@ -60,4 +60,16 @@ class RealLivesTest {
             .map(NotExamined::replica)
             .toList());
   }
+
+  /**
+   * By its timestamps, the data seems to belong to another transaction of the coordinator's log.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {20115, 74119, 79165, 92392, 97888})
+  void aProducersWrongClockBlamesNoCorrectReplica(long seed) {
+    Tally tally =
+        RealLivesCampaign.judge(seed, 1, EnumSet.of(Knowledge.NO_METADATA))
+            .get(Knowledge.NO_METADATA);
+    assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
+  }
 }

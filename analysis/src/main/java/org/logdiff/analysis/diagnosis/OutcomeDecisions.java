@@ -410,13 +410,22 @@ public final class OutcomeDecisions {
   }
 
   /**
-   * Whether only clocks speak for a COMMIT, where an ABORT ends the part and leaves nothing to
-   * explain. A producer's timestamps can be of any time.
+   * Whether only clocks speak against the markers, which takes too much: an ABORT leaves nothing to
+   * explain, or several replicas would have lost the end, and not all were away. A producer's
+   * timestamps can be of any time.
    */
   private boolean isAgainstAll(TransactionPart part, int faultsIfAborted) {
-    return faultsIfAborted == 0
-        && part.decision().orElseThrow().isCommit()
-        && markerOf(part).filter(kind -> kind == ProducerEvent.Kind.ABORT).isPresent();
+    boolean isCommit = part.decision().orElseThrow().isCommit();
+    List<Integer> blamed =
+        IntStream.range(0, context.replicas().size())
+            .filter(r -> transactions.endsOtherwise(r, part, isCommit))
+            .boxed()
+            .toList();
+    Outages.Miss end = outages.above(part.firstOffset(), part.lastOffset(), -1);
+    return (isCommit
+            && faultsIfAborted == 0
+            && markerOf(part).filter(kind -> kind == ProducerEvent.Kind.ABORT).isPresent())
+        || (blamed.size() > 1 && blamed.stream().anyMatch(r -> end.presence(r) != Presence.AWAY));
   }
 
   /**
