@@ -65,7 +65,8 @@ class EventTableTest {
       List<ProducerEvent> events = events(random);
       events.add(random.nextInt(events.size()), events.remove(random.nextInt(events.size())));
       EventsByProducer byProducer =
-          new EventsByProducer(indexed(events), EventTableTest::onFirstTwo, memory);
+          new EventsByProducer(
+              indexed(events), EventTableTest::onFirstTwo, new EventTable.Numbers(0, 0), memory);
       for (long id = 0; id <= PRODUCERS; id++) {
         long producerId = id;
         List<ProducerEvent> expected =
@@ -77,6 +78,26 @@ class EventTableTest {
         assertEquals(expected, new ArrayList<>(byProducer.of(producerId)));
       }
     }
+  }
+
+  @Test
+  void namesOnlyEventsWithinSomeOffsets() {
+    int named = 0;
+    for (int seed = 0; seed < HISTORIES; seed++) {
+      Random random = new Random(seed);
+      try (EventTable table = new EventTable(memory)) {
+        table.addAll(events(random));
+        long last = table.get(table.size() - 1).lastOffset();
+        long start = random.nextLong(last / 2 + 1);
+        long end = start + random.nextLong(last + 1);
+        EventTable.Numbers within = table.surelyWithin(start, end);
+        for (int number = within.from(); number < within.to(); number++, named++) {
+          assertTrue(
+              start <= table.get(number).firstOffset() && table.get(number).lastOffset() < end);
+        }
+      }
+    }
+    assertTrue(named > HISTORIES);
   }
 
   @Test
