@@ -38,7 +38,7 @@ class OutagesTest {
       " | z=1 | away 1 | back 1 | away 2 | back 2 | away 3 | back 3 | z=2 | z=3 | clean";
 
   private static final String WITHOUT_TRANSACTIONS =
-      "k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | y=1 | away 3 | back 3 | x=1 | leader 3 | x=2 | clean";
+      "k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | y=1 | leader 3 | x=1 | leader 1 | x=2 | away 3 | back 3 | x=3 | clean";
 
   /** Broker 3 misses the ABORT of a tombstone, and nothing is left of that transaction. */
   private static final String MISSED_ABORT =
@@ -127,6 +127,19 @@ class OutagesTest {
       assertFalse(Trust.of(report).right().contains("kafka2"));
       assertEquals(List.of(), premises(report).stated());
     }
+  }
+
+  /** Broker 3 had the value when it restarted, and has not truncated since. */
+  @Test
+  void anElectionThatAReplicaHasRunThroughCutNothingOff() {
+    String history =
+        "k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | y=1 | away 3 | back 3 | x=1 | leader 3 | x=2 | clean";
+    PartitionReport report =
+        new RealLife(History.history(history), SEED)
+            .compare(Knowledge.NO_METADATA)
+            .partitions()
+            .get(0);
+    assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
   }
 
   @Test

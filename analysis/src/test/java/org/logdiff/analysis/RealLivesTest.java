@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,16 +42,11 @@ class RealLivesTest {
     assertTrue(tally.deadEndCount() <= ceiling, () -> tally + ": " + tally.deadEnds);
   }
 
-  /** The log start has passed the data, so only producer snapshots know of the transaction. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        // Its only snapshot lies at the log start, where a broker that starts would not load it.
-        "p1: begin | p1: k=1 | kill 1 | p1: abort | f=1 | clean | back 1 | roll | old 1 55",
-        // It has joined the producer's next transaction to the one whose end it lacks.
-        "p1: begin | p1: k=1 | kill 1 | p1: abort | f=1 | clean | back 1 | roll 1 | old 2 18 | p1: begin | p1: k=2"
-      })
-  void aReplicaThatIsStuckBelowItsLogStartIsNamed(String history) {
+  /** Its only snapshot lies at the log start, where a broker that starts would not load it. */
+  @Test
+  void aReplicaThatIsStuckUntilItsRestartIsNamed() {
+    String history =
+        "p1: begin | p1: k=1 | kill 1 | p1: abort | f=1 | clean | back 1 | roll | old 1 55";
     RealLife life = new RealLife(History.history("replicas 3 | " + history), 3);
     PartitionReport partition = life.compare(Knowledge.NO_METADATA).partitions().get(0);
     assertEquals(

@@ -211,27 +211,18 @@ public final class InheritedLosses {
   }
 
   /**
-   * Whether what was open at the transaction's first offset has ended. A snapshot from before the
-   * producer went on tells its epoch then, and a higher one shows an end as in row k.
+   * Whether another replica has seen the end of what was open at the transaction's first offset.
    */
   private boolean hasBeginningEnded(int r, OpenAtLogEnd transaction) {
-    short firstEpoch =
-        replicas.get(r).snapshots().stream()
-            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
-            .filter(transaction::isShownBy)
-            .map(ProducerEntry::epoch)
-            .findFirst()
-            .orElse(transaction.producerEpoch());
     OpenAtLogEnd beginning =
         new OpenAtLogEnd(
             transaction.producerId(),
-            firstEpoch,
+            transaction.producerEpoch(),
             transaction.firstOffset(),
             transaction.firstOffset(),
             transaction.lastTimestampMs(),
             false);
-    return firstEpoch < transaction.producerEpoch()
-        || witness(r, beginning, next(beginning)).isPresent();
+    return witness(r, beginning, next(beginning)).isPresent();
   }
 
   private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {

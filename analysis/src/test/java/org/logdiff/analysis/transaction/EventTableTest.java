@@ -86,10 +86,9 @@ class EventTableTest {
     for (int seed = 0; seed < HISTORIES; seed++) {
       Random random = new Random(seed);
       try (EventTable table = new EventTable(memory)) {
-        table.addAll(events(random));
-        long last = table.get(table.size() - 1).lastOffset();
-        long start = random.nextLong(last / 2 + 1);
-        long end = start + random.nextLong(last + 1);
+        table.addAll(events(random).stream().filter(ProducerEvent::isOfTransaction).toList());
+        long start = (table.isEmpty() ? 0 : table.get(0).firstOffset()) + random.nextInt(20);
+        long end = start + random.nextInt(5 * table.size() + 1);
         EventTable.Numbers within = table.surelyWithin(start, end);
         for (int number = within.from(); number < within.to(); number++, named++) {
           assertTrue(

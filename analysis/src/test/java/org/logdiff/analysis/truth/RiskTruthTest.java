@@ -191,7 +191,8 @@ class RiskTruthTest {
         risk.remedy().stream()
             .anyMatch(
                 step ->
-                    step.text().matches("Let kafka2 catch up .* from 2026-12-01T21:47:47Z on.*")),
+                    step.text()
+                        .matches("Let kafka2 catch up .* from 2026-12-01 21:47:47 UTC on.*")),
         risk.remedy()::toString);
   }
 

@@ -51,7 +51,10 @@ public final class StartRenderer {
     SummaryText screen = new SummaryText(page, detail);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
     if (detail != Detail.VERBOSE && isAllSafe(report, gaps)) {
-      screen.render(allSafe(report, gaps), Plans.of(report), false);
+      Summary summary = allSafe(report, gaps);
+      screen.head(summary);
+      new PlanSection(page).render(Plans.of(report), detail);
+      screen.foot(summary, NOT_EXAMINED_LINES, Optional.empty());
       return;
     }
     List<PlacedFinding> all = new ArrayList<>();
