@@ -436,6 +436,9 @@
             <configuration>
               <skip>${javadoc.skip}</skip>
               <doclint>all,-missing</doclint>
+              <!-- As a module, the javadoc of JDK 17 crashes at an exported record that holds one
+                   from a package that is not exported. -->
+              <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
               <quiet>true</quiet>
             </configuration>

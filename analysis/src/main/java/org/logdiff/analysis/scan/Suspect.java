@@ -7,7 +7,7 @@ import org.logdiff.analysis.key.KeyJudgement;
 /**
  * A key whose final states are not healthy at first sight.
  *
- * @param states as {@link KeyStateScan} gives them
+ * @param states as {@code KeyStateScan} gives them
  */
 public record Suspect(KeyHash hash, long[] states, List<KeyJudgement> judgements, long lowestOffset)
     implements Comparable<Suspect> {

@@ -17,7 +17,7 @@ public final class StateFiles {
     return ("version: " + PartitionMetadata.VERSION + "\ntopic_id: " + topicId).getBytes(UTF_8);
   }
 
-  /** See {@link LeaderEpochCheckpoint}. */
+  /** See {@code LeaderEpochCheckpoint}. */
   public static byte[] leaderEpochs(List<LeaderEpochs.Entry> entries) {
     StringBuilder text = new StringBuilder("0\n").append(entries.size()).append('\n');
     entries.forEach(
