@@ -92,7 +92,7 @@ public final class InheritedOpenFindings {
           case UNTIL_RESTART ->
               "it has ended on another replica, and "
                   + name
-                  + " lacks that marker. If its broker is running, read_committed consumers stop there when it is the leader. If kafka-transactions.sh describe-producers shows the transaction on that broker, rebuild its replica";
+                  + " lacks that marker. If its broker is running, read_committed consumers stop there when it is the leader. See whether kafka-transactions.sh describe-producers --broker-id shows the transaction on it. If so, compare again after its next segment has rolled, or with --bootstrap-server; do not abort the transaction";
           case OUTDATED_SNAPSHOT ->
               "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. Otherwise logdiff start tells what the broker does with them";
         };

@@ -139,7 +139,7 @@ public final class StartRenderer {
     int changed = changes(logs).size();
     String change =
         changed == expiring
-            ? "Retention would delete segments of "
+            ? "Retention could delete segments of "
                 + Phrases.count(changed, "log", "logs")
                 + " at once"
             : "The start would truncate or delete data of " + Phrases.count(changed, "log", "logs");
