@@ -49,8 +49,6 @@ import picocli.CommandLine.Parameters;
 /** The main job: compares the replicas that several brokers hold. */
 @Command(
     name = "logdiff",
-    // None is there, and to look for them takes a hundredth of a second at every start.
-    addMethodSubcommands = false,
     sortOptions = false,
     versionProvider = VersionText.class,
     synopsisHeading = "Usage: ",

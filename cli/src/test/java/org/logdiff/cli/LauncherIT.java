@@ -322,6 +322,25 @@ class LauncherIT {
     assertTrue(Files.exists(cache.resolve("logdiff/archives/days 1/logdiff.jsa")));
   }
 
+  /** It costs a short run more than it gives, and nobody looks at the sizes of what is not read. */
+  @ParameterizedTest
+  @CsvSource({"3,--all,false", "100,--all,false", "100,--partition=foo-0,true", "600,--all,true"})
+  void theSecondCompilerIsForMuchOrUnknownWork(int partitions, String option, boolean isUsed)
+      throws Exception {
+    Path home = fakeJava("17");
+    Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
+    environment.put("JAVA_HOME", home.toString());
+    Path logDir = folder.resolve("a log dir");
+    for (int p = 0; p < partitions; p++) {
+      Files.write(
+          Files.createDirectories(logDir.resolve("foo-" + p)).resolve("0".repeat(20) + ".log"),
+          new byte[100]);
+    }
+    Outcome outcome = launch(logDir + "/", option);
+    assertEquals("", outcome.err());
+    assertEquals(isUsed, !outcome.out().contains("-XX:TieredStopAtLevel=1"), outcome.out());
+  }
+
   private void useJavaThatArchivesOnceThereIs(Path cache, Path signal) throws IOException {
     Path home = fakeJava("17");
     Files.writeString(

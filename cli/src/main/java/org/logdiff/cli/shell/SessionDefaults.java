@@ -72,7 +72,9 @@ final class SessionDefaults {
   }
 
   private static Optional<String> value(ParseResult parsed, String option) {
-    return Optional.ofNullable(parsed.matchedOption(option)).map(OptionSpec::getValue);
+    // A method reference would keep picocli's class out of the archive of classes: see Program.
+    OptionSpec matched = parsed.matchedOption(option);
+    return Optional.ofNullable(matched == null ? null : matched.getValue());
   }
 
   private List<String> settings(ParseResult parsed) {
