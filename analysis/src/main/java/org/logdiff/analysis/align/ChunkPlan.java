@@ -42,15 +42,19 @@ final class ChunkPlan {
         largest = replica;
       }
     }
+    long leftBytes = largest.segments().stream().mapToLong(ChunkPlan::endOfBatches).sum();
+    long wantedBytes = leftBytes <= chunkBytes ? chunkBytes : nextChunkBytes(leftBytes);
     long sinceCut = 0;
     for (Segment segment : largest.segments()) {
       long end = endOfBatches(segment);
       for (long position = 0; position < end; ) {
-        long step = Math.min(chunkBytes - sinceCut, end - position);
+        long step = Math.min(wantedBytes - sinceCut, end - position);
         position += step;
         sinceCut += step;
-        if (sinceCut >= chunkBytes) {
+        if (sinceCut >= wantedBytes) {
           cutNear(segment, position, offsets, cuts);
+          leftBytes -= sinceCut;
+          wantedBytes = nextChunkBytes(leftBytes);
           sinceCut = 0;
         }
       }
@@ -61,6 +65,11 @@ final class ChunkPlan {
       chunks.add(new Chunk(1, cuts.get(i), cuts.get(i + 1), size(cuts.get(i), cuts.get(i + 1))));
     }
     return chunks;
+  }
+
+  /** The last chunks are smaller, so that no thread waits long for another to finish. */
+  private long nextChunkBytes(long leftBytes) {
+    return Math.min(chunkBytes, Math.max(leftBytes / 4, chunkBytes / 16 + 1));
   }
 
   /** Zeros need no cuts, and a sparse file may claim to have terabytes. */

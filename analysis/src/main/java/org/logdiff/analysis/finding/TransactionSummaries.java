@@ -45,8 +45,7 @@ public final class TransactionSummaries {
   TouchedTransactions summaries() {
     List<ProducerTransaction> all = transactions.ledger().transactions();
     List<ProducerTransaction> chosen =
-        Stream.concat(losers.keySet().stream(), latest(all))
-            .distinct()
+        Stream.concat(losers.keySet().stream(), latest(all).filter(t -> !losers.containsKey(t)))
             .sorted(
                 Comparator.comparing((ProducerTransaction t) -> !losers.containsKey(t))
                     .thenComparing(ProducerTransaction::firstOffset, Comparator.reverseOrder()))

@@ -72,11 +72,12 @@ public record TransactionIndex(
     List<AbortedTxn> entries = new ArrayList<>();
     List<UnrecognisedTxnIndexEntry> unrecognised = new ArrayList<>();
     Damages damages = new Damages();
+    ByteBuffer in = ByteBuffer.wrap(file);
     long lastOffset = -1;
     for (int at = 0; at <= file.length - ENTRY_SIZE_BYTES; at += ENTRY_SIZE_BYTES) {
-      short version = ByteBuffer.wrap(file).getShort(at + VERSION_POSITION);
+      short version = in.getShort(at + VERSION_POSITION);
       if (version == VERSION) {
-        AbortedTxn entry = readEntry(file, at);
+        AbortedTxn entry = readEntry(in, at);
         check(entry, lastOffset, at, damages);
         lastOffset = entry.lastOffset();
         entries.add(entry);
@@ -114,8 +115,7 @@ public record TransactionIndex(
         ENTRY_SIZE_BYTES);
   }
 
-  private static AbortedTxn readEntry(byte[] file, int at) {
-    ByteBuffer in = ByteBuffer.wrap(file);
+  private static AbortedTxn readEntry(ByteBuffer in, int at) {
     return new AbortedTxn(
         in.getShort(at + VERSION_POSITION),
         in.getLong(at + PRODUCER_ID_POSITION),
