@@ -123,6 +123,7 @@ class WrittenHistoriesTest {
   @Test
   void f_oneLostEndExplainsAllPartsBeforeIt() {
     finds(
+        new OperatorStatement(true, Optional.empty()),
         """
         replicas 3 | p1: protocol 1 | cut 3 | p1: abort | back 3 from 2 | p3: begin | kill 2
         cut 3 | p3: commit | p1: begin | p1: [k2=v15 k3=v16 k2=-] | p1: k4=- | p3: begin
@@ -868,6 +869,7 @@ class WrittenHistoriesTest {
   @Test
   void k_anEpochBumpMayJoinThemAsWell() {
     finds(
+        new OperatorStatement(true, Optional.empty()),
         """
         replicas 3 | p3: begin | p2: begin | p2: k4=v1 | [k3=v2 k1=v3 k0=-] | p2: k1=v5 | p1: k3=-
         away 1 | p1: commit | roll 3 | p3: commit | rollnext 2 | p2: fence | p3: begin

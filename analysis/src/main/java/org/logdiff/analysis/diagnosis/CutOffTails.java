@@ -16,6 +16,7 @@ import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.evidence.Outages;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.Presence;
 import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -147,14 +148,11 @@ public final class CutOffTails {
   }
 
   /**
-   * Offsets of values, of keys in unproven transactions, that a known unclean election can have
+   * Offsets of values, of keys in unproven transactions, that an unclean election can well have
    * cost all who lack them. That they are gone says nothing of the outcome.
    */
   Set<Long> explained(List<KeyEvaluation> keys) throws IOException {
     Set<Long> offsets = new HashSet<>();
-    if (context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()) {
-      return offsets;
-    }
     for (KeyEvaluation key : keys) {
       for (KeyRecord value : key.history.records()) {
         TransactionPart part = key.partOf(value);
@@ -192,9 +190,17 @@ public final class CutOffTails {
                         outages.lastStopOffset(r).equals(OptionalLong.of(cut))
                             && context.replicas().get(r).leaderEpochs().nextStartAbove(cut - 1)
                                 == cut)
-            || losers.stream()
-                .allMatch(loser -> seemsTruncated(context.replicas().get(loser), offset));
+            || showTruncation(losers, offset);
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
+  }
+
+  /** One of them does, and each that does not can have restarted or copied that log since. */
+  private boolean showTruncation(List<Integer> losers, long offset) {
+    List<Integer> without =
+        losers.stream().filter(r -> !seemsTruncated(context.replicas().get(r), offset)).toList();
+    return without.size() < losers.size()
+        && without.stream()
+            .allMatch(r -> outages.above(offset).presence(r).compareTo(Presence.UNKNOWN) >= 0);
   }
 
   /**
