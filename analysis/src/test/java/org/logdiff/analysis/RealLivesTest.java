@@ -57,6 +57,39 @@ class RealLivesTest {
             .toList());
   }
 
+  /** The leader's transaction index lets the later ABORT end less data than it would on kafka1. */
+  @Test
+  void aCommitThatIsGoneIsFoundBeforeTheReplicaCatchesUp() {
+    String history =
+        """
+        replicas 2 | brokers 3 | p1: begin k=1 | wait 600 | kill 1 | k=2 | roll 2 | p1: commit
+        wait 60000 | p1: begin j=1 | roll 2 | fullpass 2 | p1: abort | pass 2 | wait 1000 | fullpass 2""";
+    assertEquals(
+        List.of("marker-gone-before-catch-up on kafka1 at 2"),
+        ComparedHistory.findings(
+            new RealLife(History.history(history), 3)
+                .compare(Knowledge.NO_METADATA)
+                .partitions()
+                .get(0)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      longs = {
+        // The value of a transaction went for a record that was truncated, not as aborted.
+        25332,
+        49825,
+        // One replica shows the truncation, and the other has copied it.
+        10234,
+        65365
+      })
+  void anUncleanElectionThatLeftTracesBlamesNoCorrectReplica(long seed) {
+    Tally tally =
+        RealLivesCampaign.judge(seed, 1, EnumSet.of(Knowledge.NO_METADATA))
+            .get(Knowledge.NO_METADATA);
+    assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
+  }
+
   /**
    * By its timestamps, the data seems to belong to another transaction of the coordinator's log.
    */

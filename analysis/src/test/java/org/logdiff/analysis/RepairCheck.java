@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.model.Aftermath;
@@ -19,7 +18,6 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.report.Finding;
@@ -45,8 +43,6 @@ final class RepairCheck {
   private final Knowledge knowledge;
   private final Plan plan;
   private final Map<History, List<Finding>> compared = new HashMap<>();
-  private boolean isSecondPlan;
-  private boolean tookSecondPlan;
 
   RepairCheck(RealLife life, long seed, Knowledge knowledge) {
     this(life, seed, knowledge, Plans.of(life.compare(knowledge)));
@@ -110,39 +106,11 @@ final class RepairCheck {
               && operator.refusals().stream()
                   .noneMatch(refusal -> refusal.endsWith("comparison-clean"));
       if (!wasClean) {
-        problems.addAll(afterNewComparison(cluster.history()));
+        open(cluster.history())
+            .forEach(finding -> problems.add("a new comparison finds " + finding.kind().id()));
       }
     }
     return problems;
-  }
-
-  /**
-   * What a replica lacks that was out of the ISR may show only once it has caught up. The next plan
-   * must then repair it.
-   */
-  private Set<String> afterNewComparison(History history) {
-    List<Finding> left = open(history);
-    if (!left.isEmpty() && !isSecondPlan && left.stream().allMatch(this::isOfCaughtUpReplica)) {
-      tookSecondPlan = true;
-      RepairCheck second = new RepairCheck(new RealLife(history, seed), seed, knowledge);
-      second.isSecondPlan = true;
-      return second.problems(0, Operator.Mishap.NONE, null);
-    }
-    return left.stream()
-        .map(finding -> "a new comparison finds " + finding.kind().id())
-        .collect(Collectors.toSet());
-  }
-
-  private boolean isOfCaughtUpReplica(Finding finding) {
-    return life.aftermath().replicas().stream()
-            .anyMatch(each -> !each.inSync() && ("kafka" + each.nodeId()).equals(finding.replica()))
-        && plan.actions().stream()
-            .filter(action -> action.phase() == Phase.REBUILD)
-            .noneMatch(action -> action.broker().name().equals(finding.replica()));
-  }
-
-  boolean tookSecondPlan() {
-    return tookSecondPlan;
   }
 
   private boolean has(ActionType type) {

@@ -30,7 +30,6 @@ final class RepairsCampaign {
   private int plans;
   private int decided;
   private int runs;
-  private int secondPlans;
 
   public static void main(String[] arguments) {
     RepairsCampaign campaign = of(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]));
@@ -98,7 +97,6 @@ final class RepairsCampaign {
         check.problems((int) (seed % check.ways()), mishap, null).stream()
             .filter(problem -> !problems.contains(problem))
             .forEach(problem -> problems.add(problem + ", with " + mishap));
-        secondPlans += check.tookSecondPlan() ? 1 : 0;
       }
     } catch (RuntimeException e) {
       problems.add(
@@ -117,12 +115,11 @@ final class RepairsCampaign {
 
   @Override
   public String toString() {
-    return "%d plans, %d of them without a decision to make; carried out %d times; %d took a second plan; %d lives failed"
+    return "%d plans, %d of them without a decision to make; carried out %d times; %d lives failed"
         .formatted(
             plans,
             decided,
             runs,
-            secondPlans,
             failures.values().stream().flatMap(List::stream).distinct().count());
   }
 }

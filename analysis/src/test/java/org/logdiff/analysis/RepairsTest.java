@@ -62,9 +62,11 @@ class RepairsTest {
         42212,
         // After the rebuild, only a producer's wrong clock speaks for a COMMIT.
         92392,
-        // A loss shows only after a replica has caught up.
+        // A replica that is behind would fetch from one that has removed the tombstone.
         36783,
+        // Beside the one that is rebuilt, another is behind and can no longer get a marker.
         55096,
+        71832,
         89632
       })
   void rareLivesAreRepaired(long seed) {

@@ -76,8 +76,12 @@ final class MarkerKinds {
           part.decision().map(CoordinatorWord.Decision::confidence).orElse(Confidence.DERIVED),
           List.of(new Step(Confidence.OBSERVED, part.proof(), proofRule(part))));
     }
-    return byKeys(part, loss.replica())
-        .orElse(new Kind(FindingKind.LOST_END_MARKER, Confidence.DERIVED, List.of()));
+    Kind kind =
+        byKeys(part, loss.replica())
+            .orElse(new Kind(FindingKind.LOST_END_MARKER, Confidence.DERIVED, List.of()));
+    return loss.candidates().ranges().get(0).first() < context.ranges().get(loss.replica()).end()
+        ? kind
+        : new Kind(FindingKind.MARKER_GONE_BEFORE_CATCH_UP, kind.confidence(), kind.steps());
   }
 
   /** The kind that the keys speak for; empty if they do not, or not clearly enough. */
@@ -186,7 +190,8 @@ final class MarkerKinds {
       readings.addAll(missedEnds.ofOtherOutcome(keys, loss.part(), abortFirst));
       return List.copyOf(readings);
     }
-    if (kind.confidence() != Confidence.INFERRED) {
+    if (kind.confidence() != Confidence.INFERRED
+        || kind.kind() == FindingKind.MARKER_GONE_BEFORE_CATCH_UP) {
       return List.of();
     }
     return kind.kind() == FindingKind.LOST_ABORT_MARKER

@@ -98,15 +98,14 @@ final class MarkerSteps {
           List.of(
               new Step(
                   Confidence.OBSERVED,
-                  "according to the .txnindex of "
+                  "on "
                       + replica
-                      + " and of "
-                      + witness
-                      + ", the ABORT at offset "
+                      + " the ABORT at offset "
                       + end.orElseThrow().offset()
-                      + " ends transactions that begin at different offsets: on "
+                      + ((end.get().fullMask() & 1 << loss.replica()) == 0 ? " will end" : " ends")
+                      + " this data too, but according to the .txnindex of "
                       + witness
-                      + " this data had an earlier marker",
+                      + " its transaction begins later: there this data had an earlier marker",
                   "5.2 k"),
               new Step(
                   Confidence.DERIVED, "no replica has that marker any more; " + lawM, "law M"));

@@ -221,12 +221,10 @@ final class PartitionPlanner {
     }
   }
 
-  /** Its records are exported or its log is salvaged, or it only has to catch up. */
+  /** Its records are exported, or its log is salvaged. */
   private boolean isSettledByStart(Finding finding) {
-    KindMeaning meaning = KindMeaning.of(finding);
     return finding.replica() != null
-        && (meaning == KindMeaning.CONTRADICTION
-            || meaning == KindMeaning.AT_RISK
+        && (KindMeaning.of(finding) == KindMeaning.CONTRADICTION
             || actions.has(FileAction.SALVAGE, assessment.replica(finding.replica()).orElse(null)));
   }
 

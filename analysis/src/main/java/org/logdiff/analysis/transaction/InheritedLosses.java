@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.align.Candidates;
@@ -154,12 +155,26 @@ public final class InheritedLosses {
       }
       for (OpenAtLogEnd transaction : OpenAtLogEnd.untilNextStart(replicas.get(r))) {
         if (!hasEndFrom(replicas.get(r).logStartOffset(), transaction.producerId())
-            && !isTold(r, transaction, told)
-            && witness(r, transaction, next(transaction)).isPresent()) {
-          unexplained.add(
-              new UnexplainedOpen(
-                  r, transaction, notOpenMask(r, transaction), Reason.UNTIL_RESTART));
+            && !isTold(r, transaction, told)) {
+          judgeUntilRestart(r, transaction);
         }
+      }
+    }
+  }
+
+  /**
+   * One that is behind may keep it open even over a restart: recovery goes by the log start in the
+   * checkpoint, which can be older than the snapshot. Source: {@code LogLoader.recoverSegment},
+   * Kafka 4.4.0.
+   */
+  private void judgeUntilRestart(int r, OpenAtLogEnd transaction) throws IOException {
+    Optional<ProducerEvent> next = next(transaction);
+    Optional<Witness> witness = witness(r, transaction, next);
+    if (witness.isPresent()) {
+      unexplained.add(
+          new UnexplainedOpen(r, transaction, notOpenMask(r, transaction), Reason.UNTIL_RESTART));
+      if (next.isPresent() && next.get().firstOffset() >= ranges.get(r).end()) {
+        addLoss(r, transaction, witness.get(), next, fate -> InheritedLoss.Fate.AT_RISK);
       }
     }
   }
@@ -189,7 +204,7 @@ public final class InheritedLosses {
     if (witness.isEmpty() && notOpen != 0) {
       witness = withoutTrace(transaction, Integer.numberOfTrailingZeros(notOpen), isPassed);
     }
-    if (witness.isPresent() && addLoss(r, transaction, witness.get(), next)) {
+    if (witness.isPresent() && addLoss(r, transaction, witness.get(), next, fate -> fate)) {
       return;
     }
     if ((notOpen != 0 || isPassed) && !isEndStillToCome(r, transaction.producerId())) {
@@ -284,7 +299,11 @@ public final class InheritedLosses {
    * Whether the end can have been anywhere. If it will still come, nothing is added all the same.
    */
   private boolean addLoss(
-      int r, OpenAtLogEnd transaction, Witness witness, Optional<ProducerEvent> next)
+      int r,
+      OpenAtLogEnd transaction,
+      Witness witness,
+      Optional<ProducerEvent> next,
+      UnaryOperator<InheritedLoss.Fate> told)
       throws IOException {
     Optional<ProducerEvent> end = next.filter(e -> e.kind() != ProducerEvent.Kind.DATA);
     long before = next.map(ProducerEvent::firstOffset).orElse(witness.before());
@@ -308,6 +327,7 @@ public final class InheritedLosses {
       return false;
     }
     fate(r, transaction.producerId(), places.get(0).first(), places.get(places.size() - 1).last())
+        .map(told)
         .map(
             fate ->
                 new InheritedLoss(

@@ -55,9 +55,10 @@ public final class MarkerJudge {
         continue;
       }
       if (transaction.end().isPresent()) {
-        add(losses, judgeKnownEnd(q, transaction, transaction.end().get()));
+        MarkerLoss ofEnd = judgeKnownEnd(q, transaction, transaction.end().get());
+        add(losses, ofEnd);
         for (TransactionPart part : transaction.parts()) {
-          if ((part.holders() & 1 << q) != 0) {
+          if ((part.holders() & 1 << q) != 0 && ofEnd == null) {
             add(losses, judgeByIndex(q, transaction, part));
           }
         }
@@ -114,15 +115,28 @@ public final class MarkerJudge {
   }
 
   /**
-   * Row k by the transaction indexes: two replicas let the same ABORT end data of different length.
+   * Row k by the transaction indexes: two replicas let the same ABORT end data of different length,
+   * or will once the one that is behind has fetched it.
    */
   private MarkerLoss judgeByIndex(int q, ProducerTransaction transaction, TransactionPart part) {
     TransactionEnd end = transaction.end().orElseThrow();
-    boolean isAbortHere =
-        (end.fullMask() & 1 << q) != 0
-            && end.kind().orElse(null) == ProducerEvent.Kind.ABORT
-            && part.outcome() == Outcomes.Outcome.UNPROVEN;
-    long own = isAbortHere ? firstOffsetInIndex(q, part.producerId(), end.offset()) : -1;
+    if (end.kind().orElse(null) != ProducerEvent.Kind.ABORT
+        || part.outcome() != Outcomes.Outcome.UNPROVEN) {
+      return null;
+    }
+    ReplicaRange range = ranges.get(q);
+    boolean isStillToCome =
+        end.offset() >= range.end()
+            && !range.partsAtEnd()
+            && part.equals(lastPartOn(q, transaction))
+            && catchUp.hasSource(q, part, end.offset())
+            && !catchUp.mayBeHealed(q, part, end.offset());
+    long own =
+        isStillToCome
+            ? part.firstOffset()
+            : (end.fullMask() & 1 << q) != 0
+                ? firstOffsetInIndex(q, part.producerId(), end.offset())
+                : -1;
     if (own < 0 || own > part.firstOffset()) {
       return null;
     }
