@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.ReadingOptions;
@@ -143,7 +144,15 @@ final class CommandTree {
                 .formatted(name, String.join(" ", words.subList(0, words.indexOf(name))), name));
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
-      return ReadingOptions.atPace(command, console, () -> new RunLast().execute(parsed));
+      return ReadingOptions.atPace(command, console, new Last(parsed));
+    }
+  }
+
+  /** No lambda either. */
+  private record Last(ParseResult parsed) implements IntSupplier {
+    @Override
+    public int getAsInt() {
+      return new RunLast().execute(parsed);
     }
   }
 }

@@ -22,7 +22,6 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.html.HtmlReport;
 import org.logdiff.cli.json.JsonRenderer;
 import org.logdiff.cli.json.RunJson;
-import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.key.KeyDisclosure;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ClusterOptions;
@@ -230,21 +229,20 @@ final class CompareCommand extends ConsoleCommand {
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
-    ToolJson tool = tool(redaction);
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     boolean written =
         output.write(
             console,
-            json -> new JsonRenderer(tool, run, keys).render(shown, json),
+            json -> new JsonRenderer(tool(redaction), run, keys).render(shown, json),
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
                     .render(shown, text));
     boolean allWritten =
         pages.write(
                 console,
-                page -> new HtmlReport(tool, run, keys).render(shown, page),
-                script -> new RemedyScript(tool, run).render(shown, script),
-                script -> new PlanScript(tool, run).render(Plans.of(shown), script))
+                page -> new HtmlReport(tool(redaction), run, keys).render(shown, page),
+                script -> new RemedyScript(tool(redaction), run).render(shown, script),
+                script -> new PlanScript(tool(redaction), run).render(Plans.of(shown), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
     return monitoring.write(console, shown, ExitStatus.of(shown).code()) && allWritten
