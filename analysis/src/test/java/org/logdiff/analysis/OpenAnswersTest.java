@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,32 @@ class OpenAnswersTest {
         replicas 2 | brokers 4 | k=1 | p1: begin {f=1 / k=-}
         kill 1 | p1: abort | f=2 | clean | back 1 | p1: begin f=3 commit
         kill 2 | {k=- / f=4} | f=5 | clean | back 2 | f=6 | clean
+        """);
+  }
+
+  @Test
+  void aTombstoneThatIsGoneBeforeAReplicaCatchesUpOrATailThatTheOthersCutOff() {
+    assertOpen(
+        Knowledge.NO_METADATA,
+        """
+        replicas 3 | brokers 4 | k=1
+        {leader 2 / cut 2 | k=2 | clean | unclean 2 at once | back 1 3} | meanwhile
+        f=1 | f=2 | clean | away 1 | back 1 | away 3 | back 3 | away 2 | back 2 | f=3
+        away 2 | {k=- / f=4} | f=5 | clean | f=6 | clean
+        """);
+  }
+
+  /** The older protocol leaves no trace of an end between two transactions. */
+  @ParameterizedTest
+  @EnumSource
+  void aLostAbortOfTheValueOrOfATombstoneThatMisledTheOthersCleaner(Knowledge knowledge) {
+    assertOpen(
+        knowledge,
+        """
+        replicas 2 | brokers 3 | coordinator elsewhere | p1: begin k=1 | kill 2
+        {p1: abort | p1: begin / f=0 | wait 1} | p1: g=1 commit | f=1 | clean | meanwhile | back 2
+        p1: begin {g=2 / k=-} | kill 1 | p1: abort | p1: begin g=3 commit | f=2 | clean | back 1
+        f=3 | clean
         """);
   }
 
