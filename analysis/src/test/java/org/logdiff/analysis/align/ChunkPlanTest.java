@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Samples;
+import org.logdiff.samples.generate.GenerateReplicas;
 
 @Isolated("counts what the whole program reads")
 class ChunkPlanTest {
@@ -42,6 +43,23 @@ class ChunkPlanTest {
       long read = ReadOnlyFile.totalBytesRead() - before;
       assertEquals(replica.sizeBytes(), chunks.stream().mapToLong(Chunk::sizeBytes).sum());
       assertTrue(read < 1 << 20, () -> read + " bytes read");
+    }
+  }
+
+  @Test
+  void theLastChunksAreSmallerSoThatThreadsFinishTogether() throws IOException {
+    Path generated = directory.resolve("generated");
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            new String[] {generated.toString(), "--shape", "equal", "--records", "40000"}));
+    try (Replica replica = open(generated.resolve("kafka1/foo-0"))) {
+      long chunkBytes = replica.sizeBytes() / 8;
+      List<Long> sizes =
+          new ChunkPlan(List.of(replica), chunkBytes)
+              .chunks().stream().map(Chunk::sizeBytes).toList();
+      assertEquals(replica.sizeBytes(), sizes.stream().mapToLong(Long::longValue).sum());
+      assertTrue(sizes.get(0) > chunkBytes * 3 / 4, sizes::toString);
+      assertTrue(sizes.get(sizes.size() - 2) < chunkBytes / 4, sizes::toString);
     }
   }
 
