@@ -92,6 +92,11 @@
       <artifactId>lz4-java</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fulcrumgenomics</groupId>
+      <artifactId>jlibdeflate</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
     </dependency>
@@ -156,7 +161,7 @@ build=${commit}
               <addClasspath>true</addClasspath>
             </manifest>
             <manifestEntries>
-              <!-- zstd, lz4 and snappy are native; newer JVMs warn without this. -->
+              <!-- The codecs are native; newer JVMs warn without this. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
@@ -187,13 +192,13 @@ build=${commit}
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>zstd-jni,lz4-java,snappy-java</includeArtifactIds>
-              <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so</includes>
+              <includeArtifactIds>zstd-jni,lz4-java,snappy-java,jlibdeflate</includeArtifactIds>
+              <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so,native/linux-*/*.so</includes>
               <outputDirectory>${logdiff.lib}/native</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  <pattern>.*inux/</pattern>
+                  <pattern>.*inux[/-]</pattern>
                   <replacement>linux-</replacement>
                 </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

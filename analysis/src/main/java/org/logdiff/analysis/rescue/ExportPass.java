@@ -104,7 +104,7 @@ final class ExportPass {
 
   private final class Reader implements WorkThreads.Worker {
     private final RecordSink sink;
-    private final RecordCursor records = new RecordCursor();
+    private final RecordCursor records = RecordCursor.lenient();
     private final List<Copy> copies = new ArrayList<>();
     private final byte[] array = new byte[2 * PART_BYTES];
     private long part;

@@ -25,10 +25,18 @@ public final class WellFormedText {
     private CharBuffer text = CharBuffer.allocate(0);
 
     public boolean isWellFormed(byte[] array, int at, int length) {
+      if (length > 1 && cannotBegin(array[at], array[at + 1])) {
+        return false;
+      }
       text = text.capacity() < length ? CharBuffer.allocate(length) : text.clear();
       // The decoder's simpler method throws: for logs of binary values that was a third of all
       // time.
       return !decoder.reset().decode(ByteBuffer.wrap(array, at, length), text, true).isError();
+    }
+
+    /** Spares the decoder most binary data. Source: RFC 3629, section 4. */
+    private static boolean cannotBegin(byte first, byte second) {
+      return first < 0 && (first < (byte) 0xc2 || (second & 0xc0) != 0x80);
     }
   }
 }

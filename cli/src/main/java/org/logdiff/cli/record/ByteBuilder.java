@@ -7,7 +7,6 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import org.logdiff.cli.console.Utf8Writer;
 
 /** Bytes that are put together without an object for each part. For one thread. */
@@ -24,8 +23,6 @@ public final class ByteBuilder {
   private static final short[] DECIMAL_PAIRS = pairs("0123456789");
 
   private static final short[] HEX_PAIRS = pairs("0123456789abcdef");
-  private static final short[] BASE64_PAIRS =
-      pairs("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
   private static final long[] POWERS_OF_TEN = powersOfTen();
   private static final int LONGEST_NUMBER = 20;
   private static final int WRITE_BYTES = 64 << 10;
@@ -33,6 +30,7 @@ public final class ByteBuilder {
 
   private byte[] bytes = new byte[1 << 10];
   private int length;
+  private Base64Pieces base64;
 
   public static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
@@ -151,26 +149,10 @@ public final class ByteBuilder {
     return this;
   }
 
-  /**
-   * As {@link Base64#getEncoder}, which gets only the last few bytes: it takes no part of an array,
-   * and on JDK 17 without AVX-512 it is half as fast.
-   */
   public ByteBuilder base64(byte[] source, int from, int count) {
-    reserve(Math.toIntExact(count * 4L / 3 + 4));
-    int at = from;
-    int to = length;
-    for (; at <= from + count - Long.BYTES; at += 6, to += Long.BYTES) {
-      long six = (long) EIGHT.get(source, at);
-      EIGHT.set(
-          bytes,
-          to,
-          (long) BASE64_PAIRS[(int) (six >>> 52)] << 48
-              | (long) BASE64_PAIRS[(int) (six >>> 40) & 0xfff] << 32
-              | (long) BASE64_PAIRS[(int) (six >>> 28) & 0xfff] << 16
-              | BASE64_PAIRS[(int) (six >>> 16) & 0xfff]);
-    }
-    length = to;
-    return add(Base64.getEncoder().encode(Arrays.copyOfRange(source, at, from + count)));
+    base64 = base64 == null ? new Base64Pieces() : base64;
+    base64.append(source, from, count, this);
+    return this;
   }
 
   /** Adds bytes for as long as they stand for themselves in a JSON string, and returns how many. */

@@ -12,7 +12,8 @@ import org.logdiff.format.Bytes;
 
 class WellFormedTextTest {
   @ParameterizedTest
-  @ValueSource(strings = {"", "a", "d\u00efr", "\u20ac", "\ud83d\ude00\u0000", "\ufffd"})
+  @ValueSource(
+      strings = {"", "a", "\u0080", "\u00bf", "d\u00efr", "\u20ac", "\ud83d\ude00\u0000", "\ufffd"})
   void utf8IsText(String text) {
     Bytes bytes = Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8));
     assertEquals(Optional.of(text), WellFormedText.of(bytes));
@@ -20,7 +21,7 @@ class WellFormedTextTest {
 
   /** A lone byte, a sequence cut short, one that is too long for what it says, a surrogate. */
   @ParameterizedTest
-  @ValueSource(strings = {"ff", "61c3", "e282", "c080", "eda080", "f09f98"})
+  @ValueSource(strings = {"ff", "8061", "c361", "61c3", "e282", "c080", "eda080", "f09f98"})
   void theRestIsNot(String hex) {
     assertEquals(Optional.empty(), WellFormedText.of(Bytes.copyOf(HexFormat.of().parseHex(hex))));
   }

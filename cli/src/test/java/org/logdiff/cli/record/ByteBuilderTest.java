@@ -11,12 +11,14 @@ import org.junit.jupiter.api.Test;
 class ByteBuilderTest {
   @Test
   void base64IsThatOfTheJdk() {
-    byte[] source = new byte[1500];
+    byte[] source = new byte[7000];
     new Random(1).nextBytes(source);
+    ByteBuilder text = new ByteBuilder();
     for (int from = 0; from <= source.length; from++) {
+      text.clear();
       assertArrayEquals(
           Base64.getEncoder().encode(Arrays.copyOfRange(source, from, source.length)),
-          new ByteBuilder().base64(source, from, source.length - from).toArray());
+          text.base64(source, from, source.length - from).toArray());
     }
   }
 

@@ -74,8 +74,21 @@ public final class RecordCursor {
    * @param largestDecompressedBytes what a batch may decompress to
    */
   RecordCursor(int largestDecompressedBytes) {
-    payload = new Payload(largestDecompressedBytes);
+    this(largestDecompressedBytes, false);
+  }
+
+  private RecordCursor(int largestDecompressedBytes, boolean isLenient) {
+    payload = new Payload(largestDecompressedBytes, isLenient);
     messages = new MessageSetCursor(largestDecompressedBytes);
+  }
+
+  /**
+   * One for getting records out rather than judging them. With {@code
+   * com.fulcrumgenomics:jlibdeflate} on the class path it reads gzip faster, and may read a payload
+   * that Kafka refuses if the checksum of its content is right.
+   */
+  public static RecordCursor lenient() {
+    return new RecordCursor(FormatLimits.largestDecompressedBytes(), true);
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.Random;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -55,6 +56,61 @@ class PayloadTest {
     byte[] both = ScratchLog.concat(first, second);
     assertArrayEquals(both, fill(new Payload(LIMIT_BYTES), codec, frames));
     assertArrayEquals(both, byKafka(codec, frames));
+  }
+
+  @Test
+  void lenientGzipReadsMembersOfAnySizeAndNumberUpToTheLimit() throws IOException {
+    Payload payload = new Payload(64 << 20, true);
+    for (int size : new int[] {0, 1, 300_000, 20 << 20}) {
+      byte[] content = Arrays.copyOf("some content".getBytes(), size);
+      byte[] member = compress(Compression.GZIP, content);
+      assertArrayEquals(content, fill(payload, Compression.GZIP, member));
+      assertArrayEquals(
+          ScratchLog.concat(content, content),
+          fill(payload, Compression.GZIP, ScratchLog.concat(member, member)));
+    }
+    assertEquals(
+        "gzip: more than 99 decompressed bytes",
+        trouble(
+            new Payload(99, true), Compression.GZIP, compress(Compression.GZIP, new byte[100])));
+  }
+
+  @Test
+  void changedGzipIsJudgedAsByKafkaAndLenientlyGivesNothingButTheContent() throws IOException {
+    Random random = new Random(3);
+    Payload strict = new Payload(LIMIT_BYTES);
+    Payload lenient = new Payload(LIMIT_BYTES, true);
+    int readLenientlyOnly = 0;
+    for (int letters : new int[] {1, 20, 256}) {
+      byte[] content = new byte[600];
+      for (int i = 0; i < content.length; i++) {
+        content[i] = (byte) random.nextInt(letters);
+      }
+      byte[] whole = compress(Compression.GZIP, content);
+      for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
+        byte[] flipped = whole.clone();
+        flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+        String trouble = strict.fill(Compression.GZIP.id(), flipped, 0, flipped.length);
+        assertEquals(isReadByKafka(Compression.GZIP, flipped), trouble == null, "bit " + bit);
+        String lenientTrouble = lenient.fill(Compression.GZIP.id(), flipped, 0, flipped.length);
+        if (lenientTrouble == null) {
+          assertArrayEquals(content, content(lenient), "bit " + bit);
+          readLenientlyOnly += trouble == null ? 0 : 1;
+        } else {
+          assertEquals(trouble, lenientTrouble, "bit " + bit);
+        }
+      }
+    }
+    assertTrue(readLenientlyOnly > 0, "libdeflate is not used, or has become as strict as zlib");
+  }
+
+  private static boolean isReadByKafka(Compression codec, byte[] compressed) {
+    try {
+      byKafka(codec, compressed);
+      return true;
+    } catch (IOException | KafkaException e) {
+      return false;
+    }
   }
 
   @Test
