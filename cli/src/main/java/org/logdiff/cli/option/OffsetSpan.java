@@ -10,6 +10,12 @@ import picocli.CommandLine.TypeConversionException;
  * @param last MAX_VALUE if it is open
  */
 public record OffsetSpan(long first, long last) {
+  /** picocli asks for it at each start, and the generated one takes 10 ms to link. */
+  @Override
+  public String toString() {
+    return first + ".." + last;
+  }
+
   /** Reads one. */
   public static final class Converter implements ITypeConverter<OffsetSpan> {
     @Override

@@ -10,6 +10,12 @@ import picocli.CommandLine.TypeConversionException;
  * @param toMs MAX_VALUE if it is open
  */
 public record TimeSpan(long fromMs, long toMs) {
+  /** See {@link OffsetSpan#toString}. */
+  @Override
+  public String toString() {
+    return fromMs + ".." + toMs;
+  }
+
   /** Reads one. */
   public static final class Converter implements ITypeConverter<TimeSpan> {
     @Override
