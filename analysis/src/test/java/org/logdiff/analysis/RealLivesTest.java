@@ -42,6 +42,27 @@ class RealLivesTest {
     assertTrue(tally.deadEndCount() <= ceiling, () -> tally + ": " + tally.deadEnds);
   }
 
+  /**
+   * kafka2 lacks k0 for an aborted tombstone; that looks as if k0's own transaction was aborted.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void aReplicaIsNotBlamedForWhatAnAbortThatAnotherMissedExplainsAsWell(Knowledge knowledge) {
+    String history =
+        """
+        replicas 3 | brokers 3 | away 1 | p2: begin | p2: k0=v4 | cut 3 | p3: begin
+        p3: [k3=- k0=- k2=v8] | p1: abort | p2: commit | roll 2 | p2: begin | p2: [k0=v15 k3=v16]
+        back 1 from 2 | away 2 | p1: begin | p1: [k2=v17]lz4 | p2: timeout | p1: commit | roll 1
+        fullpass 1 | filler=v2 | roll 1 | pass 1 | wait 1000 | fullpass 1 | back 2 from 1
+        p3: commit | pass 2 | fullpass 2 | wait 1000 | coordinator compacted | fullpass 2
+        back 3 from 2
+        """;
+    RealLife life = new RealLife(History.history(history), 3);
+    HarmCheck truth = new HarmCheck(life.aftermath());
+    assertEquals(List.of("kafka1"), truth.sound());
+    assertEquals(List.of(), truth.problems(life.compare(knowledge)));
+  }
+
   /** Its only snapshot lies at the log start, where a broker that starts would not load it. */
   @Test
   void aReplicaThatIsStuckUntilItsRestartIsNamed() {

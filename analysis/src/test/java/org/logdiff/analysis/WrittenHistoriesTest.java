@@ -715,11 +715,9 @@ class WrittenHistoriesTest {
             wait 1000 | filler=v2 | roll 3 | pass 3 | p2: begin | p2: k6=v34 | back 2 from 3
             fullpass 2 | fullpass 3
             """,
-            "lost-abort-marker on kafka2 at 7-8",
-            "marker-gone-before-catch-up on kafka1 at 7-8",
-            "disputed-value on null at 2");
+            "disputed-value on null at 3");
     assertTrue(
-        findings.get(1).readings().stream()
+        findings.get(0).readings().stream()
             .anyMatch(reading -> "kafka2".equals(reading.replica())));
   }
 
@@ -786,8 +784,7 @@ class WrittenHistoriesTest {
             p2: k1=- | p1: begin | p1: k1=v24 | back 3 from 2 | p2: commit | p1: abort | roll 3
             pass 3 | wait 1000 | fullpass 3
             """,
-            "lost-abort-marker on kafka1 at 2-3",
-            "lost-abort-marker on kafka2 at 2-3");
+            "disputed-value on null at 1");
     assertTrue(
         findings.stream()
             .allMatch(
@@ -1039,7 +1036,7 @@ class WrittenHistoriesTest {
             p3: k0=- | p3: commit | back 1 from 3 | rollnext 3 | pass 1 | p2: abort | pass 3
             wait 1000 | roll 1 | fullpass 1
             """,
-            "lost-abort-marker on kafka3 at 3-4");
+            "disputed-value on null at 0");
     assertTrue(
         findings.get(0).readings().stream()
             .map(reading -> reading.assumptions().toString())

@@ -47,12 +47,15 @@ final class MissedAborts {
   private final Outages outages;
   private final TransactionUse use;
 
-  MissedAborts(PartitionEvidence evidence, OutcomeDecisions decisions) {
-
+  /**
+   * @param undecided see {@link OutcomeDecisions#undecided}
+   */
+  MissedAborts(
+      PartitionEvidence evidence, OutcomeReading reading, List<TransactionPart> undecided) {
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
-    reading = decisions.reading();
-    undecided = decisions.undecided();
+    this.reading = reading;
+    this.undecided = undecided;
     outages = evidence.details().orElseThrow().outages();
     use = evidence.details().orElseThrow().transactionUse();
   }

@@ -122,7 +122,7 @@ public final class OutcomeDecisions {
                 part ->
                     !reading.isCommitted(part)
                         && ownIsCommit(part)
-                        && !isCertainlyLost(part)
+                        && transactions.contradicting(part, false) > 0
                         && mayHaveEndedOtherwise(part))
             .toList();
     new UnlikelyAborts(evidence, reading)

@@ -48,7 +48,7 @@ final class StorySearch {
     }
     tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
     commits = new MissedCommits(context, transactions, details.vanished());
-    aborts = new MissedAborts(evidence, decisions);
+    aborts = new MissedAborts(evidence, decisions.reading(), decisions.undecided());
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);

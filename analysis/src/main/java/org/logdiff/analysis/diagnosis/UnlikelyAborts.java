@@ -18,8 +18,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
  *
  * <p>One absence loses any number of tombstones, but only the ends of the transactions that were
  * open when it began. So if the ABORTs that keys speak for would take three absences or more, and
- * lost tombstones on the same replica explain those keys too, its own markers stand ({@code
- * UnlikelyAborts}).
+ * lost tombstones on the same replica explain those keys too, its own markers stand. So they do
+ * where an ABORT that the other side missed is as likely, by the rule of {@link MissedAborts}.
  */
 final class UnlikelyAborts {
   /**
@@ -28,6 +28,7 @@ final class UnlikelyAborts {
    */
   private static final int TOO_MANY_ABSENCES = 3;
 
+  private final PartitionEvidence evidence;
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final KeysOfParts keys;
@@ -35,6 +36,7 @@ final class UnlikelyAborts {
   private final OutcomeReading reading;
 
   UnlikelyAborts(PartitionEvidence evidence, OutcomeReading reading) {
+    this.evidence = evidence;
     context = evidence.context();
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keysOfParts();
@@ -47,6 +49,19 @@ final class UnlikelyAborts {
    *     keys speak
    */
   List<TransactionPart> among(List<TransactionPart> aborted) {
+    return Stream.concat(
+            takingTooManyAbsences(aborted), aborted.stream().filter(this::isAsLikelyMissedByOthers))
+        .distinct()
+        .toList();
+  }
+
+  private boolean isAsLikelyMissedByOthers(TransactionPart part) {
+    MissedAborts ofOthers = new MissedAborts(evidence, reading.with(part, true), List.of());
+    List<Difference> differences = ifCommitted(part).toList();
+    return !differences.isEmpty() && differences.stream().allMatch(ofOthers::isAsLikely);
+  }
+
+  private Stream<TransactionPart> takingTooManyAbsences(List<TransactionPart> aborted) {
     return aborted.stream()
         .filter(
             part ->
@@ -57,8 +72,7 @@ final class UnlikelyAborts {
         .values()
         .stream()
         .filter(parts -> absencesNeeded(parts) >= TOO_MANY_ABSENCES)
-        .flatMap(List::stream)
-        .toList();
+        .flatMap(List::stream);
   }
 
   /** One absence loses only the ends of the transactions that were open when it began. */
