@@ -50,10 +50,6 @@ final class DeletedKeys {
         .anyMatch(cause -> cause.replica() != null && !cause.replica().equals(finding.replica()));
   }
 
-  private static boolean isOfLaterKind(Finding finding) {
-    return KindMeaning.of(finding).isOfReplicaBehind();
-  }
-
   private static boolean isDeleted(Finding finding) {
     return hadTombstone(finding.kind())
         && !finding.detail().has(Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION)

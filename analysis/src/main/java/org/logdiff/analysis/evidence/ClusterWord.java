@@ -159,10 +159,6 @@ public interface ClusterWord {
       return untilMs != null;
     }
 
-    public boolean includes(long atMs) {
-      return fromMs <= atMs && (!isOver() || atMs < untilMs);
-    }
-
     /** Whether it is known to have come back within a time. */
     public boolean isShorterThan(long ms) {
       return isOver() && !isLeftBefore && untilMs - fromMs < ms;

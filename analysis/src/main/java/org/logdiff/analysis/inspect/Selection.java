@@ -60,10 +60,6 @@ public record Selection(
     kinds = Set.copyOf(kinds);
   }
 
-  boolean hasOffsets() {
-    return firstOffset != Long.MIN_VALUE || lastOffset != Long.MAX_VALUE;
-  }
-
   boolean hasTimes() {
     return fromMs != Long.MIN_VALUE || toMs != Long.MAX_VALUE;
   }

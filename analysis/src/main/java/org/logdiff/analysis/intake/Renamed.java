@@ -49,11 +49,6 @@ final class Renamed {
     return held;
   }
 
-  /** All that were taken. */
-  List<Held> all() {
-    return all;
-  }
-
   /** What a directory holds, if that is not what its name says as it is. */
   Optional<Identity> identify(Held held) {
     if (held.proper().isPresent() && isSharedAs(held, held.proper().get())) {

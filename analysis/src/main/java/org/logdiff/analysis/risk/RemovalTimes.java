@@ -24,7 +24,6 @@ final class RemovalTimes {
   /** What waits for a thousand years never comes. */
   private static final long MILLENNIUM_MS = Duration.ofDays(365_000).toMillis();
 
-  private final long atMs;
   private final List<ReplicaConfig> configs;
   private final long[] firstPassMs;
 
@@ -33,7 +32,6 @@ final class RemovalTimes {
    * @param dirtySegmentMs per replica: the latest timestamp in the first segment that is dirty
    */
   RemovalTimes(long atMs, List<ReplicaConfig> configs, long[] dirtySegmentMs) {
-    this.atMs = atMs;
     this.configs = configs;
     firstPassMs = new long[configs.size()];
     for (int r = 0; r < firstPassMs.length; r++) {

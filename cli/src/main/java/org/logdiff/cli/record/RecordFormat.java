@@ -109,11 +109,6 @@ public final class RecordFormat {
     return new RecordFormat(parts, escapes);
   }
 
-  /** Whether it prints keys, values or headers, which are private data. */
-  public boolean showsContent() {
-    return List.of(parts).stream().anyMatch(part -> "ksh".indexOf(part.field()) >= 0);
-  }
-
   /**
    * Adds the record that a cursor stands on.
    *
