@@ -22,7 +22,6 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.scan.BeyondStableScan;
 import org.logdiff.analysis.scan.DeletedSegments;
 import org.logdiff.analysis.scan.DetailScan;
-import org.logdiff.analysis.scan.DifferenceScan;
 import org.logdiff.analysis.scan.KeyHistory;
 import org.logdiff.analysis.scan.KeyRecord;
 import org.logdiff.analysis.scan.LonelyBatches;
@@ -197,7 +196,7 @@ public final class EvidenceScan implements AutoCloseable {
       close();
       survey = new Survey(replicas, request.memory());
       walk.walk(
-          () -> new DifferenceScan(replicas, notedKeys),
+          () -> survey.newScan(notedKeys),
           scan -> {
             survey.take(scan);
             table.shrinkToFit();

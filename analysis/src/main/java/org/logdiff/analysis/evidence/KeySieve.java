@@ -13,7 +13,6 @@ import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.KeyTable;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.scan.DifferenceScan;
 import org.logdiff.analysis.scan.Survey;
 import org.logdiff.analysis.scan.Suspects;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -135,8 +134,8 @@ final class KeySieve {
       }
       table.restart(postponed.poll());
       walk.walk(
-          () -> new DifferenceScan(replicas, notedKeys),
-          scan -> {},
+          () -> survey.newScan(notedKeys),
+          survey::drop,
           request.progress().apply(inRound(round + 1, postponed) + "comparing"));
     }
   }

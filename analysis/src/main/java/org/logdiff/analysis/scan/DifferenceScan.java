@@ -3,6 +3,7 @@ package org.logdiff.analysis.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.logdiff.analysis.align.Alignment;
 import org.logdiff.analysis.align.AlignmentListener;
 import org.logdiff.analysis.align.OffsetRanges;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.KeyState;
 import org.logdiff.analysis.key.KeyUpdates;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
@@ -38,10 +40,10 @@ public final class DifferenceScan implements AlignmentListener {
   /** Whether the keys' notes leave records to a further pass, see {@link KeyStateScan}. */
   boolean leavesRecords;
 
-  final ProducerEvents events = new ProducerEvents();
+  final ProducerEvents events;
 
   /** See {@link Survey#lackedTransactional}. */
-  final ProducerEvents lackedTransactional = new ProducerEvents();
+  final ProducerEvents lackedTransactional;
 
   boolean lacksNonTransactional;
 
@@ -89,7 +91,12 @@ public final class DifferenceScan implements AlignmentListener {
   private long firstOffset = Long.MIN_VALUE;
   private long nextOffset = Long.MIN_VALUE;
 
-  public DifferenceScan(List<Replica> replicas, KeyNotes notes) {
+  /**
+   * @param tables gives empty ones, and sees to it that they are closed
+   */
+  DifferenceScan(List<Replica> replicas, KeyNotes notes, Supplier<EventTable> tables) {
+    events = new ProducerEvents(tables.get());
+    lackedTransactional = new ProducerEvents(tables.get());
     this.notes = notes;
     this.keys = new KeyUpdates(notes);
     replicaCount = replicas.size();

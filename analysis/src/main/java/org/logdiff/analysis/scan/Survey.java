@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.key.KeyNotes;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.transaction.EventTable;
@@ -48,6 +51,10 @@ public final class Survey implements AutoCloseable {
   public final BitSet leavingRecords = new BitSet();
 
   private final PagePool memory;
+
+  /** Closed with this, since a walk that fails leaves chunks that are never taken. */
+  private final Queue<EventTable> ofChunks = new ConcurrentLinkedQueue<>();
+
   private int chunks;
 
   /** What damage at the logs' ends is; known when the survey is finished. */
@@ -80,6 +87,23 @@ public final class Survey implements AutoCloseable {
     }
   }
 
+  /** For one chunk; to be taken or dropped. May be called by several threads. */
+  public DifferenceScan newScan(KeyNotes notes) {
+    return new DifferenceScan(replicas, notes, this::newTable);
+  }
+
+  private EventTable newTable() {
+    EventTable table = new EventTable(memory);
+    ofChunks.add(table);
+    return table;
+  }
+
+  /** For a chunk of a further pass, of which only the keys' notes are wanted. */
+  public void drop(DifferenceScan scan) {
+    scan.events.all().close();
+    scan.lackedTransactional.all().close();
+  }
+
   /** Takes the next chunk's findings. */
   public void take(DifferenceScan scan) {
     join(scan);
@@ -108,6 +132,7 @@ public final class Survey implements AutoCloseable {
   /** Gives the memory back. */
   @Override
   public void close() {
+    ofChunks.forEach(EventTable::close);
     events.close();
     lackedTransactional.close();
     if (byProducer != null) {
@@ -122,8 +147,8 @@ public final class Survey implements AutoCloseable {
 
   private void join(DifferenceScan scan) {
     leavingRecords.set(chunks++, scan.leavesRecords);
-    events.addAll(scan.events.sorted());
-    lackedTransactional.addAll(scan.lackedTransactional.sorted());
+    events.takeOver(scan.events.all());
+    lackedTransactional.takeOver(scan.lackedTransactional.all());
     lacksNonTransactional |= scan.lacksNonTransactional;
     addUpTo(damages, scan.damages);
     addUpTo(unread, scan.unread);

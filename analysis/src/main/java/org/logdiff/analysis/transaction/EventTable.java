@@ -27,6 +27,15 @@ public final class EventTable extends AbstractList<ProducerEvent>
 
   private final int groupBits;
   private PackedEvents[] groups = new PackedEvents[1];
+  private int groupCount;
+
+  /** The number of each group's first event, and after the last group that of the growing one. */
+  private int[] firsts = new int[2];
+
+  /** By an event's number divided by the size of a full group: a group at or before its own. */
+  private int[] nearGroups = new int[1];
+
+  private int packed;
   private long[] scratch;
 
   /** The last page; its position is where the next group begins. */
@@ -54,23 +63,57 @@ public final class EventTable extends AbstractList<ProducerEvent>
     latestOffset = event.firstOffset();
     longestDelta = Math.max(longestDelta, event.lastOffset() - event.firstOffset());
     areAllOfTransactions &= event.isOfTransaction();
-    growing[inGroup(size)] = event;
+    growing[size - packed] = event;
     size = Math.addExact(size, 1);
-    if (inGroup(size) == 0) {
-      pack();
+    if (size - packed == growing.length) {
+      pack(growing);
     }
     return true;
   }
 
-  private void pack() {
-    int group = (size >>> groupBits) - 1;
-    if (group == groups.length) {
-      groups = Arrays.copyOf(groups, 2 * group);
+  /** Adds the events of another table of the same pool, with its pages. That is empty then. */
+  public void takeOver(EventTable other) {
+    if (other.groupCount > 0) {
+      if (size > packed) {
+        pack(Arrays.copyOf(growing, size - packed));
+      }
+      isAscending &= other.isAscending && latestOffset <= other.firstOffset(0);
+      latestOffset = other.firstOffset(other.packed - 1);
+      longestDelta = Math.max(longestDelta, other.longestDelta);
+      areAllOfTransactions &= other.areAllOfTransactions;
+      size = Math.addExact(size, other.packed);
+      for (int g = 0; g < other.groupCount; g++) {
+        addGroup(other.groups[g], other.firsts[g + 1] - other.firsts[g]);
+      }
+      pages.addAll(other.pages);
+      other.pages.clear();
     }
+    for (int i = 0; i < other.size - other.packed; i++) {
+      add(other.growing[i]);
+    }
+    other.close();
+  }
+
+  private void pack(ProducerEvent[] events) {
     if (scratch == null) {
       scratch = PackedEvents.scratchFor(growing.length);
     }
-    groups[group] = new PackedEvents(growing, scratch, this::room);
+    addGroup(new PackedEvents(events, scratch, this::room), events.length);
+  }
+
+  private void addGroup(PackedEvents group, int count) {
+    if (groupCount == groups.length) {
+      groups = Arrays.copyOf(groups, 2 * groupCount);
+      firsts = Arrays.copyOf(firsts, 2 * groupCount + 1);
+      nearGroups = Arrays.copyOf(nearGroups, 2 * groupCount);
+    }
+    int near = (packed + count - 1) >>> groupBits;
+    if (near << groupBits >= packed) {
+      nearGroups[near] = groupCount;
+    }
+    packed += count;
+    groups[groupCount++] = group;
+    firsts[groupCount] = packed;
   }
 
   private ByteBuffer room(int bytes) {
@@ -83,32 +126,37 @@ public final class EventTable extends AbstractList<ProducerEvent>
 
   @Override
   public ProducerEvent get(int index) {
-    PackedEvents group = groupOf(index);
-    return group == null ? growing[inGroup(index)] : group.get(inGroup(index));
+    if (Objects.checkIndex(index, size) >= packed) {
+      return growing[index - packed];
+    }
+    int group = groupOf(index);
+    return groups[group].get(index - firsts[group]);
   }
 
   /** As of {@link #get}, and faster. */
   long producerId(int index) {
-    PackedEvents group = groupOf(index);
-    return group == null ? growing[inGroup(index)].producerId() : group.producerId(inGroup(index));
+    if (index >= packed) {
+      return get(index).producerId();
+    }
+    int group = groupOf(index);
+    return groups[group].producerId(index - firsts[group]);
   }
 
   /** As of {@link #get}, and faster. */
   long firstOffset(int index) {
-    PackedEvents group = groupOf(index);
-    return group == null
-        ? growing[inGroup(index)].firstOffset()
-        : group.firstOffset(inGroup(index));
+    if (index >= packed) {
+      return get(index).firstOffset();
+    }
+    int group = groupOf(index);
+    return groups[group].firstOffset(index - firsts[group]);
   }
 
-  /** Null for the one that is growing. */
-  private PackedEvents groupOf(int index) {
-    int group = Objects.checkIndex(index, size) >>> groupBits;
-    return group == size >>> groupBits ? null : groups[group];
-  }
-
-  private int inGroup(int index) {
-    return index & growing.length - 1;
+  private int groupOf(int index) {
+    int group = nearGroups[index >>> groupBits];
+    while (firsts[group + 1] <= index) {
+      group++;
+    }
+    return group;
   }
 
   /** Whether the first offsets never go down, as they may where damage has moved a batch. */
@@ -148,7 +196,13 @@ public final class EventTable extends AbstractList<ProducerEvent>
     pages.forEach(pool::release);
     pages.clear();
     page = null;
+    scratch = null;
     groups = new PackedEvents[1];
+    groupCount = 0;
+    firsts = new int[2];
+    nearGroups = new int[1];
+    Arrays.fill(growing, null);
+    packed = 0;
     size = 0;
     isAscending = true;
     latestOffset = Long.MIN_VALUE;

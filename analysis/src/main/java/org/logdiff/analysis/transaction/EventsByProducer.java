@@ -50,20 +50,13 @@ public final class EventsByProducer implements AutoCloseable {
       starts[p + 1] = starts[p] + counts.of(producerIds[p]);
     }
     numbers = new PagedInts(events.size(), memory);
+    int[] next = starts.clone();
     for (int i = 0; i < events.size(); i++) {
-      place(i, counts);
+      numbers.set(next[numberOf(events.producerId(i))]++, i);
     }
     for (int p = 0; p < producerIds.length && !events.isAscending(); p++) {
       sort(starts[p], starts[p + 1]);
     }
-  }
-
-  /** Each event is counted once more, which tells how many of its producer are placed. */
-  private void place(int number, ProducerCounts counts) {
-    long producerId = events.producerId(number);
-    int p = numberOf(producerId);
-    numbers.set(starts[p] + counts.of(producerId) - (starts[p + 1] - starts[p]), number);
-    counts.add(producerId);
   }
 
   private void sort(int from, int to) {

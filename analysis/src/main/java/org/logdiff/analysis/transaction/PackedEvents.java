@@ -51,7 +51,7 @@ final class PackedEvents {
       spread(events[i], scratch, i * FIELDS);
     }
     for (int field = 0; field < FIELDS; field++) {
-      starts[field + 1] = (byte) (starts[field] + measure(field, scratch));
+      starts[field + 1] = (byte) (starts[field] + measure(field, scratch, events.length));
     }
     int bytes = events.length * starts[FIELDS];
     page = room.of(bytes);
@@ -78,10 +78,10 @@ final class PackedEvents {
   }
 
   /** Notes a field's least value, and gives the bytes that it needs. Differences wrap around. */
-  private int measure(int field, long[] values) {
+  private int measure(int field, long[] values, int count) {
     long lowest = Long.MAX_VALUE;
     long highest = Long.MIN_VALUE;
-    for (int i = field; i < values.length; i += FIELDS) {
+    for (int i = field; i < count * FIELDS; i += FIELDS) {
       lowest = Math.min(lowest, values[i]);
       highest = Math.max(highest, values[i]);
     }

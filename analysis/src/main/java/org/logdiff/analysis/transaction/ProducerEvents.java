@@ -9,10 +9,24 @@ import org.logdiff.format.batch.SegmentCursor;
 
 /** Collects the transactional and control batches of one chunk. */
 public final class ProducerEvents {
+  /** So many of the latest events at least wait for one that belongs before them. */
+  private static final int WAITING = 512;
+
+  /** Packed by the thread that walks: as objects they would outlive collections of the heap. */
+  private final EventTable settled;
+
+  /** The latest, by offset; the same batch on several replicas is one event. */
   private final List<ProducerEvent> events = new ArrayList<>();
 
   /** Made for the first marker. */
   private MarkerReader markers;
+
+  /**
+   * @param settled empty
+   */
+  public ProducerEvents(EventTable settled) {
+    this.settled = settled;
+  }
 
   /** Takes a batch if transactions are concerned by it. */
   public void add(int mask, ReplicaCursor cursor) {
@@ -43,6 +57,16 @@ public final class ProducerEvents {
     } else {
       events.add(place, event);
     }
+    if (events.size() == 2 * WAITING) {
+      settle(WAITING);
+    }
+  }
+
+  private void settle(int count) {
+    for (int i = 0; i < count; i++) {
+      settled.add(events.get(i));
+    }
+    events.subList(0, count).clear();
   }
 
   private static int compare(ProducerEvent a, ProducerEvent b) {
@@ -102,9 +126,10 @@ public final class ProducerEvents {
     return batch.isControl() ? new MarkerReader().of(batch) : Optional.empty();
   }
 
-  /** All events by offset; the same batch on several replicas is one event. */
-  public List<ProducerEvent> sorted() {
-    return events;
+  /** All events; by offset, unless damage has moved one far. */
+  public EventTable all() {
+    settle(events.size());
+    return settled;
   }
 
   /** Number of the first of some events, sorted by offset, that starts above one. */

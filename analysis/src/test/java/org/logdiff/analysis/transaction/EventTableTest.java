@@ -33,6 +33,38 @@ class EventTableTest {
   }
 
   @Test
+  void tablesThatAreTakenOverAreAsOneThatWasFilledAlone() {
+    for (int seed = 0; seed < HISTORIES; seed++) {
+      Random random = new Random(seed);
+      List<ProducerEvent> events = events(random);
+      if (random.nextBoolean()) {
+        events.add(random.nextInt(events.size()), events.remove(random.nextInt(events.size())));
+      }
+      try (EventTable alone = new EventTable(memory);
+          EventTable joined = new EventTable(memory)) {
+        alone.addAll(events);
+        for (int from = 0; from < events.size(); ) {
+          int to = Math.min(events.size(), from + random.nextInt(100));
+          try (EventTable piece = new EventTable(memory)) {
+            piece.addAll(events.subList(from, to));
+            joined.takeOver(piece);
+            assertEquals(0, piece.size());
+          }
+          from = to;
+        }
+        assertEquals(events, new ArrayList<>(joined));
+        for (int i = 0; i < events.size(); i++) {
+          assertEquals(events.get(i).producerId(), joined.producerId(i));
+          assertEquals(events.get(i).firstOffset(), joined.firstOffset(i));
+        }
+        assertEquals(alone.isAscending(), joined.isAscending());
+        long end = events.get(events.size() / 2).firstOffset();
+        assertEquals(alone.surelyWithin(0, end), joined.surelyWithin(0, end));
+      }
+    }
+  }
+
+  @Test
   void keepsFieldsOfEveryWidthAcrossPages() {
     Random random = new Random(1);
     List<ProducerEvent> events = new ArrayList<>();
