@@ -81,10 +81,16 @@ public final class ClusterMetadataLog {
    */
   public static ClusterMetadataLog read(
       List<Path> logDirs, Set<String> topics, boolean isMigrating) {
+    return readMatching(logDirs, topics::contains, isMigrating);
+  }
+
+  /** As above, for the topics whose names pass a test. */
+  public static ClusterMetadataLog readMatching(
+      List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
     List<NotExamined> notes = new ArrayList<>();
     MetadataReplay best = null;
     for (Copy copy : copies(logDirs, notes)) {
-      MetadataReplay replay = MetadataReplay.of(copy.logDir(), copy.directory(), topics::contains);
+      MetadataReplay replay = MetadataReplay.of(copy.logDir(), copy.directory(), topics);
       if (!isMigrating
           && isOnZooKeeper(metaProperties(copy.logDir()), replay.state().kraftBrokers())) {
         notes.add(
