@@ -102,11 +102,6 @@
         <version>1.1.10.12</version>
       </dependency>
       <dependency>
-        <groupId>com.fulcrumgenomics</groupId>
-        <artifactId>jlibdeflate</artifactId>
-        <version>0.1.0</version>
-      </dependency>
-      <dependency>
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>0.31.0</version>
@@ -239,7 +234,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- exports, requires-automatic: lz4-java, snappy-java and jlibdeflate are automatic modules (architecture).
+              <!-- exports, requires-automatic: lz4-java and snappy-java are automatic modules (architecture).
                    processing: annotation processors that claim nothing are no fault of the code.
                    deprecation: what was exported by accident is deprecated for others, not for us; NoDeprecatedCallsTest
                    sees to the rest. -->

@@ -92,11 +92,6 @@
       <artifactId>lz4-java</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fulcrumgenomics</groupId>
-      <artifactId>jlibdeflate</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
     </dependency>
@@ -192,13 +187,13 @@ build=${commit}
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>zstd-jni,lz4-java,snappy-java,jlibdeflate</includeArtifactIds>
-              <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so,native/linux-*/*.so</includes>
+              <includeArtifactIds>zstd-jni,lz4-java,snappy-java</includeArtifactIds>
+              <includes>**/?inux/amd64/*.so,**/?inux/x86_64/*.so,**/?inux/aarch64/*.so</includes>
               <outputDirectory>${logdiff.lib}/native</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  <pattern>.*inux[/-]</pattern>
+                  <pattern>.*inux/</pattern>
                   <replacement>linux-</replacement>
                 </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

@@ -3,7 +3,6 @@ module org.logdiff.format {
   requires com.github.luben.zstd_jni;
   requires org.lz4.java;
   requires org.xerial.snappy;
-  requires static jlibdeflate; // only makes RecordCursor.lenient() faster
   requires jdk.unsupported; // reads past the page cache
 
   exports org.logdiff.format;

@@ -21,9 +21,6 @@ import org.logdiff.format.batch.RecordCursor;
 final class ExportPass {
   private static final int PART_BYTES = 256 << 10;
 
-  /** So that the threads do not all hold such records in their sinks at once. */
-  private static final int LARGE_RECORD_BYTES = 1 << 20;
-
   /** Of offsets that are refused for one reason; the last range covers all further ones. */
   private static final int REFUSED_RANGES = 100_000;
 
@@ -104,7 +101,7 @@ final class ExportPass {
 
   private final class Reader implements WorkThreads.Worker {
     private final RecordSink sink;
-    private final RecordCursor records = RecordCursor.lenient();
+    private final RecordCursor usualRecords = new RecordCursor();
     private final List<Copy> copies = new ArrayList<>();
     private final byte[] array = new byte[2 * PART_BYTES];
     private long part;
@@ -196,10 +193,17 @@ final class ExportPass {
     private boolean read(RecordBatchHeader batch, byte[] bytes, int at, long position)
         throws IOException {
       long dueOffset = batch.baseOffset();
-      records.open(bytes, at);
+      RecordCursor records = usualRecords;
+      if (!records.open(bytes, at) && FormatLimits.excess(records.trouble()).isPresent()) {
+        if (!awaitTurn()) {
+          return false;
+        }
+        records = RecordCursor.lenient();
+        records.open(bytes, at);
+      }
       while (records.next()) {
         dueOffset = records.offset() + 1;
-        if (choice.takes(records) && !write(batch)) {
+        if (choice.takes(records) && !write(batch, records)) {
           return false;
         }
       }
@@ -224,8 +228,8 @@ final class ExportPass {
                       + FormatLimits.excess(records.trouble()).orElse(records.trouble())));
     }
 
-    private boolean write(RecordBatchHeader batch) {
-      if (records.keyLength() + records.valueLength() > LARGE_RECORD_BYTES && !awaitTurn()) {
+    private boolean write(RecordBatchHeader batch, RecordCursor records) {
+      if (RecordSink.isLarge(records) && !awaitTurn()) {
         return false;
       }
       String refusal = sink.take(batch, records);

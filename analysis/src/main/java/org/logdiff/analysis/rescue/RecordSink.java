@@ -6,6 +6,21 @@ import org.logdiff.format.batch.RecordCursor;
 
 /** Takes the exported records. For one thread. */
 public interface RecordSink {
+  /** The size of a record's key, value and headers. */
+  static int sizeBytes(RecordCursor record) {
+    return Math.max(0, record.keyLength())
+        + Math.max(0, record.valueLength())
+        + record.headersLength();
+  }
+
+  /**
+   * A sink is given a large record only when all earlier records are flushed or in this same sink,
+   * so it may write the record without holding it.
+   */
+  static boolean isLarge(RecordCursor record) {
+    return sizeBytes(record) > 1 << 20;
+  }
+
   /**
    * Takes the record that a cursor stands on.
    *

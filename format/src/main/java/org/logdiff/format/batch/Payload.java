@@ -16,11 +16,7 @@ final class Payload {
   private final Decompressor lz4 = new Lz4Frame(true);
   private final Decompressor lz4OfMagic0 = new Lz4Frame(false);
   private final Decompressor zstd = new ZstdFrames();
-
-  private final boolean isLenient;
-
-  /** Chosen at the first such batch, so that no other log has a library loaded for it. */
-  private Decompressor gzip;
+  private final Decompressor gzip = new GzipMembers();
 
   private byte[] bytes;
   private int from;
@@ -30,14 +26,6 @@ final class Payload {
    * @param limitBytes what a batch may decompress to
    */
   Payload(int limitBytes) {
-    this(limitBytes, false);
-  }
-
-  /**
-   * @param isLenient whether {@link LenientGzip} may be used
-   */
-  Payload(int limitBytes, boolean isLenient) {
-    this.isLenient = isLenient;
     buffer = new PayloadBuffer(limitBytes);
   }
 
@@ -125,21 +113,10 @@ final class Payload {
     return length;
   }
 
-  private Decompressor gzip() {
-    if (gzip == null) {
-      try {
-        gzip = isLenient ? new LenientGzip() : new GzipMembers();
-      } catch (LinkageError e) { // libdeflate is not there, or not for this platform
-        gzip = new GzipMembers();
-      }
-    }
-    return gzip;
-  }
-
   private Decompressor decompressor(Compression compression) {
     return switch (compression) {
       case NONE -> throw new IllegalArgumentException("nothing to decompress");
-      case GZIP -> gzip();
+      case GZIP -> gzip;
       case SNAPPY -> snappy;
       case LZ4 -> lz4;
       case ZSTD -> zstd;

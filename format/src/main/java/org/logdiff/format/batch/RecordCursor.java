@@ -74,21 +74,17 @@ public final class RecordCursor {
    * @param largestDecompressedBytes what a batch may decompress to
    */
   RecordCursor(int largestDecompressedBytes) {
-    this(largestDecompressedBytes, false);
-  }
-
-  private RecordCursor(int largestDecompressedBytes, boolean isLenient) {
-    payload = new Payload(largestDecompressedBytes, isLenient);
+    payload = new Payload(largestDecompressedBytes);
     messages = new MessageSetCursor(largestDecompressedBytes);
   }
 
   /**
-   * One for getting records out rather than judging them. With {@code
-   * com.fulcrumgenomics:jlibdeflate} on the class path it reads gzip faster, and may read a payload
-   * that Kafka refuses if the checksum of its content is right.
+   * A cursor for getting records out of very large batches: one batch may decompress to a third of
+   * the heap. Only one thread at a time should use such a cursor.
    */
   public static RecordCursor lenient() {
-    return new RecordCursor(FormatLimits.largestDecompressedBytes(), true);
+    long thirdOfHeap = Runtime.getRuntime().maxMemory() / 3;
+    return new RecordCursor((int) Math.min(FormatLimits.LARGEST_DECOMPRESSED_BYTES, thirdOfHeap));
   }
 
   /**
@@ -679,7 +675,8 @@ public final class RecordCursor {
     return length < 0 ? Optional.empty() : Optional.of(Bytes.copyOf(bytes, at, length));
   }
 
-  private List<RecordHeader> headers() {
+  /** The current record's headers, to be kept. Its key and value are not copied. */
+  public List<RecordHeader> headers() {
     if (headersCount == 0) {
       return List.of();
     }

@@ -59,8 +59,8 @@ class PayloadTest {
   }
 
   @Test
-  void lenientGzipReadsMembersOfAnySizeAndNumberUpToTheLimit() throws IOException {
-    Payload payload = new Payload(64 << 20, true);
+  void gzipReadsMembersOfAnySizeAndNumberUpToTheLimit() throws IOException {
+    Payload payload = new Payload(64 << 20);
     for (int size : new int[] {0, 1, 300_000, 20 << 20}) {
       byte[] content = Arrays.copyOf("some content".getBytes(), size);
       byte[] member = compress(Compression.GZIP, content);
@@ -71,16 +71,13 @@ class PayloadTest {
     }
     assertEquals(
         "gzip: more than 99 decompressed bytes",
-        trouble(
-            new Payload(99, true), Compression.GZIP, compress(Compression.GZIP, new byte[100])));
+        trouble(new Payload(99), Compression.GZIP, compress(Compression.GZIP, new byte[100])));
   }
 
   @Test
-  void changedGzipIsJudgedAsByKafkaAndLenientlyGivesNothingButTheContent() throws IOException {
+  void changedGzipIsJudgedAsByKafka() throws IOException {
     Random random = new Random(3);
     Payload strict = new Payload(LIMIT_BYTES);
-    Payload lenient = new Payload(LIMIT_BYTES, true);
-    int readLenientlyOnly = 0;
     for (int letters : new int[] {1, 20, 256}) {
       byte[] content = new byte[600];
       for (int i = 0; i < content.length; i++) {
@@ -92,16 +89,8 @@ class PayloadTest {
         flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
         String trouble = strict.fill(Compression.GZIP.id(), flipped, 0, flipped.length);
         assertEquals(isReadByKafka(Compression.GZIP, flipped), trouble == null, "bit " + bit);
-        String lenientTrouble = lenient.fill(Compression.GZIP.id(), flipped, 0, flipped.length);
-        if (lenientTrouble == null) {
-          assertArrayEquals(content, content(lenient), "bit " + bit);
-          readLenientlyOnly += trouble == null ? 0 : 1;
-        } else {
-          assertEquals(trouble, lenientTrouble, "bit " + bit);
-        }
       }
     }
-    assertTrue(readLenientlyOnly > 0, "libdeflate is not used, or has become as strict as zlib");
   }
 
   private static boolean isReadByKafka(Compression codec, byte[] compressed) {
