@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:The archive was written.",
-      "2:Something that was asked for could not be done."
+      "2:Something that was asked for could not be done, or a backup is incomplete."
     },
     footerHeading = "%nExample:%n",
     footer = "  ssh kafka1 logdiff collect /var/lib/kafka -p foo-0 >kafka1.tar.zst")

@@ -45,6 +45,8 @@ public final class ClusterFetch implements AutoCloseable {
   private final Map<TopicPartition, PartitionFetch.Result> asked = new ConcurrentSkipListMap<>();
   private final Map<Integer, Map<String, FetchManifest.Settings>> settings = new HashMap<>();
   private final Set<Integer> notServing = ConcurrentHashMap.newKeySet();
+  private final Map<TopicPartition, Brokers.Partition> atStart = new HashMap<>();
+  private final Map<String, String> goneTopics = new ConcurrentSkipListMap<>();
   private Brokers.Cluster cluster;
   private Map<String, Integer> features;
   private Optional<Path> metadataLog = Optional.empty();
@@ -95,6 +97,7 @@ public final class ClusterFetch implements AutoCloseable {
               + e.getMessage()
               + ". Check the address, and security.protocol and the credentials in --command-config");
     }
+    cluster.partitions().forEach(partition -> atStart.put(partition.name(), partition));
     List<TopicPartition> partitions = select();
     if (plan.withCoordinators() && !partitions.isEmpty()) {
       fetchCoordinators(partitions, progress);
@@ -129,6 +132,14 @@ public final class ClusterFetch implements AutoCloseable {
   /** What was refused or left out. */
   public List<FetchManifest.Note> notes() {
     return omissions.notes();
+  }
+
+  /**
+   * The topics that were deleted before all their partitions were copied, each with a clause that
+   * says so. A comparison can do without them, and a backup cannot.
+   */
+  public Map<String, String> goneTopics() {
+    return new TreeMap<>(goneTopics);
   }
 
   /** The selected partitions that could be asked for. */
@@ -325,8 +336,7 @@ public final class ClusterFetch implements AutoCloseable {
                   ? Optional.of(forbidden.get(partition.topic()))
                   : fetchOne(partition, wanted, progress);
           if (result.isEmpty()) {
-            omissions.mention(List.of(partition.topic()));
-            omissions.add(partition.topic(), "it was deleted while it was read", false);
+            noteGone(partition, "it was deleted while it was read");
           } else {
             results.put(partition, result.get());
             if (result.get().isForbidden()) {
@@ -337,10 +347,18 @@ public final class ClusterFetch implements AutoCloseable {
     return results;
   }
 
+  private void noteGone(TopicPartition partition, String why) {
+    if (goneTopics.putIfAbsent(partition.topic(), why) == null) {
+      omissions.mention(List.of(partition.topic()));
+      omissions.add(partition.topic(), why, false);
+    }
+  }
+
   private Optional<PartitionFetch.Result> fetchOne(
       TopicPartition partition, FetchPlan.Replicas wanted, Progress progress) throws IOException {
     try {
-      return new PartitionFetch(
+      PartitionFetch fetch =
+          new PartitionFetch(
               brokers,
               evidence,
               partition,
@@ -351,8 +369,14 @@ public final class ClusterFetch implements AutoCloseable {
                         partition + " on broker " + node + ": fetching", doneBytes, totalBytes);
                     plan.pace().spent(bytes);
                   },
-              notServing)
-          .run();
+              notServing);
+      Optional<PartitionFetch.Result> result = fetch.run();
+      if (result.isPresent() && fetch.isOtherLogThan(atStart.get(partition))) {
+        noteGone(
+            partition,
+            "it was deleted and created again while it was read, so the earlier topic's records are missing");
+      }
+      return result;
     } catch (Refusal e) {
       throw new IOException("no broker describes the cluster any more: the one " + e.getMessage());
     }
@@ -361,7 +385,11 @@ public final class ClusterFetch implements AutoCloseable {
   private String whyNothing() {
     List<String> reasons = new ArrayList<>();
     omissions.notes().stream()
-        .filter(note -> note.leavesVerdictOpen() || plan.selection().takesAll())
+        .filter(
+            note ->
+                note.leavesVerdictOpen()
+                    || plan.selection().takesAll()
+                    || goneTopics.containsKey(note.what()))
         .forEach(note -> reasons.add(note.what() + ": " + note.why()));
     asked.values().stream()
         .flatMap(result -> result.described().unread().entrySet().stream())

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.format.TopicPartition;
@@ -29,6 +30,7 @@ final class PartitionFetch {
   private final Set<Integer> notServing;
   private final Map<Integer, ReplicaFetch> copies = new ConcurrentHashMap<>();
   private final Map<Integer, Refusal> refusals = new ConcurrentHashMap<>();
+  private final AtomicLong highestDiscardedOffset = new AtomicLong();
   private Brokers.Cluster cluster;
   private Brokers.Partition partition;
   private long describedAtMs;
@@ -80,7 +82,7 @@ final class PartitionFetch {
         if (!exists
             || !Objects.equals(before.topicId(), partition.topicId())
             || !partition.replicas().contains(node)) {
-          copies.remove(node).discard();
+          discard(node);
         }
       }
       if (!exists || attempt == MOST_ATTEMPTS || !isWorthAnother(before)) {
@@ -99,6 +101,24 @@ final class PartitionFetch {
           }
         });
     return Optional.of(result());
+  }
+
+  private void discard(int node) throws IOException {
+    ReplicaFetch copy = copies.remove(node);
+    highestDiscardedOffset.accumulateAndGet(copy.endOffset(), Math::max);
+    copy.discard();
+  }
+
+  /**
+   * After {@link #run}: whether the copies are of another log than the one that was selected.
+   * Before Kafka 2.8 a topic has no id, and only committed offsets that have gone again show this.
+   */
+  boolean isOtherLogThan(Brokers.Partition selected) {
+    if (selected.topicId() != null && partition.topicId() != null) {
+      return !selected.topicId().equals(partition.topicId());
+    }
+    ReplicaFetch ofLeader = copies.get(partition.leader());
+    return ofLeader != null && ofLeader.endOffset() < highestDiscardedOffset.get();
   }
 
   private List<Integer> wantedNodes() {
@@ -140,7 +160,7 @@ final class PartitionFetch {
           } catch (Refusal e) {
             refusals.put(node, e);
             if (copies.containsKey(node)) {
-              copies.remove(node).discard();
+              discard(node);
             }
           }
         });

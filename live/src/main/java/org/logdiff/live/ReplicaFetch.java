@@ -116,6 +116,11 @@ final class ReplicaFetch {
     } while (nextOffset < highWatermark);
   }
 
+  /** The offset after the last batch that has been copied. */
+  long endOffset() {
+    return nextOffset;
+  }
+
   /** Returns whether the response had a batch. */
   private boolean fetchOnce(boolean isReadCommitted) throws IOException {
     Brokers.Records response = brokers.fetch(node, partition, nextOffset, isReadCommitted);

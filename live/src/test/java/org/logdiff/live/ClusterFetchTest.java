@@ -99,6 +99,46 @@ class ClusterFetchTest {
     return compare();
   }
 
+  @Test
+  void aTopicThatIsDeletedDuringTheFetchIsNamedAsGone() throws IOException {
+    write("a=1", "b=2", "c=3");
+    brokers.add(new TopicPartition("bar", 0), 1, new ModelReplica()).write("a", "1");
+    when(1, 2, () -> brokers.replicas.remove(FOO));
+    firstRead();
+    assertEquals(Map.of("foo", "it was deleted while it was read"), fetch.goneTopics());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTopicThatIsCreatedAgainDuringTheFetchIsNamedAsGone(boolean hasIds) throws IOException {
+    write("a=1", "b=2", "c=3");
+    if (hasIds) {
+      brokers.topicIds.put("foo", "c0qhth5BTCiYb1kfZt6KVw");
+    }
+    when(
+        1,
+        2,
+        () -> {
+          for (int node = 1; node <= 3; node++) {
+            ModelReplica created = new ModelReplica();
+            created.write("new", "1");
+            brokers.add(FOO, node, created);
+          }
+          brokers.topicIds.replace("foo", "d0qhth5BTCiYb1kfZt6KVw");
+        });
+    firstRead();
+    assertEquals(Set.of("foo"), fetch.goneTopics().keySet());
+    assertTrue(fetch.goneTopics().get("foo").contains("created again"));
+  }
+
+  @Test
+  void aTopicThatIsOnlyWrittenToIsNotGone() throws IOException {
+    write("a=1", "b=2", "c=3");
+    when(1, 2, () -> write("d=4"));
+    firstRead();
+    assertEquals(Map.of(), fetch.goneTopics());
+  }
+
   private static void assertUndetermined(ComparisonReport report, String words) {
     assertEquals(List.of(), report.failures());
     assertEquals(Verdict.UNDETERMINED, report.verdict());

@@ -28,6 +28,7 @@ class ModelBrokers implements Brokers {
   final Map<Integer, String> addresses = new ConcurrentSkipListMap<>();
   final Map<String, FetchManifest.Settings> settings = new TreeMap<>();
   final Set<String> forbidden = ConcurrentHashMap.newKeySet();
+  final Map<String, String> topicIds = new ConcurrentHashMap<>();
   volatile int responseBytes = 1;
   volatile Hook beforeFetch = (node, offset) -> {};
   String clusterId = "model";
@@ -102,7 +103,12 @@ class ModelBrokers implements Brokers {
                   .toList();
           partitions.add(
               new Partition(
-                  name, null, isr.isEmpty() ? -1 : isr.get(0), 0, List.copyOf(own.keySet()), isr));
+                  name,
+                  topicIds.get(name.topic()),
+                  isr.isEmpty() ? -1 : isr.get(0),
+                  0,
+                  List.copyOf(own.keySet()),
+                  isr));
         });
     return new Cluster(clusterId, Map.copyOf(addresses), partitions);
   }

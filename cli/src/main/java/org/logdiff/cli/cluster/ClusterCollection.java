@@ -8,17 +8,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.collect.ArchiveSink;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.text.Phrases;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.live.ClusterFetch;
 import picocli.CommandLine;
 
@@ -54,6 +60,7 @@ public final class ClusterCollection {
       evidence.confirm(
           FetchedEvidence.comparison(List.of(), request.threads()).with(request.config(), false));
       if (isWhole) {
+        tellOfTieredOffsets(evidence.fetch());
         Files.move(evidence.root(), place, StandardCopyOption.ATOMIC_MOVE);
       } else {
         slim(evidence.fetch().directories(), place);
@@ -101,6 +108,26 @@ public final class ClusterCollection {
     }
   }
 
+  /** A broker serves only its local segments as its own replica. */
+  private void tellOfTieredOffsets(ClusterFetch fetch) throws IOException {
+    Set<String> topics = new TreeSet<>();
+    for (TopicPartition partition : fetch.partitions().keySet()) {
+      for (Path replica : fetch.replicasOf(partition)) {
+        if (FetchedReplica.in(PartitionDirectory.list(replica).orElseThrow())
+            .filter(copy -> copy.logStartOffset() < copy.localStartOffset())
+            .isPresent()) {
+          topics.add(partition.topic());
+        }
+      }
+    }
+    for (String topic : topics) {
+      console.advise(
+          "not collected: the older records of "
+              + topic
+              + " that are only in tiered storage. The copy has the brokers' local segments.");
+    }
+  }
+
   private boolean tell(ClusterFetch fetch, boolean isWhole) {
     fetch
         .notes()
@@ -132,6 +159,15 @@ public final class ClusterCollection {
             + (isWhole
                 ? ", each up to its high watermark."
                 : ". They have hashes in place of values, and are no backup: --whole makes one."));
-    return unread.isEmpty() && fetch.notes().stream().noneMatch(note -> note.leavesVerdictOpen());
+    boolean lacksTopics = isWhole && !fetch.goneTopics().isEmpty();
+    if (lacksTopics) {
+      console.complain(
+          "the backup is INCOMPLETE: it lacks records of "
+              + Words.and(List.copyOf(fetch.goneTopics().keySet()))
+              + ", deleted during the fetch. The brokers keep a deleted topic's files for file.delete.delay.ms (one minute by default): to save them, copy the -delete directories out of the log dirs now");
+    }
+    return !lacksTopics
+        && unread.isEmpty()
+        && fetch.notes().stream().noneMatch(note -> note.leavesVerdictOpen());
   }
 }
