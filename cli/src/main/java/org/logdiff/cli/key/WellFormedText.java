@@ -3,6 +3,7 @@ package org.logdiff.cli.key;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.logdiff.format.Bytes;
@@ -13,14 +14,16 @@ public final class WellFormedText {
 
   /** Empty if the bytes are not well-formed UTF-8. */
   public static Optional<String> of(Bytes bytes) {
-    Test test = new Test();
-    return test.isWellFormed(bytes.toArray(), 0, bytes.length())
-        ? Optional.of(test.text.flip().toString())
+    byte[] array = bytes.toArray();
+    return new Test().isWellFormed(array, 0, array.length)
+        ? Optional.of(new String(array, StandardCharsets.UTF_8))
         : Optional.empty();
   }
 
   /** Tells it of one after another. Not for use by several threads. */
   public static final class Test {
+    private static final int PIECE_CHARS = 8 << 10;
+
     private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     private CharBuffer text = CharBuffer.allocate(0);
 
@@ -28,10 +31,17 @@ public final class WellFormedText {
       if (length > 1 && cannotBegin(array[at], array[at + 1])) {
         return false;
       }
-      text = text.capacity() < length ? CharBuffer.allocate(length) : text.clear();
+      int chars = Math.min(length, PIECE_CHARS);
+      text = text.capacity() < chars ? CharBuffer.allocate(chars) : text;
+      ByteBuffer bytes = ByteBuffer.wrap(array, at, length);
+      decoder.reset();
       // The decoder's simpler method throws: for logs of binary values that was a third of all
       // time.
-      return !decoder.reset().decode(ByteBuffer.wrap(array, at, length), text, true).isError();
+      CoderResult result;
+      do {
+        result = decoder.decode(bytes, text.clear(), true);
+      } while (result.isOverflow());
+      return !result.isError();
     }
 
     /** Spares the decoder most binary data. Source: RFC 3629, section 4. */

@@ -2,6 +2,7 @@ package org.logdiff.cli.record;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -31,6 +32,7 @@ public final class ByteBuilder {
   private byte[] bytes = new byte[1 << 10];
   private int length;
   private Base64Pieces base64;
+  private OutputStream overflow;
 
   public static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
@@ -56,6 +58,16 @@ public final class ByteBuilder {
 
   public void clear() {
     length = 0;
+  }
+
+  /**
+   * From now on the bytes are written to a stream whenever the array is full, so that the array
+   * does not grow with a large record. {@link #cut} must not be used meanwhile.
+   *
+   * @param out null to end that. A failure to write is an {@link UncheckedIOException}
+   */
+  void overflowInto(OutputStream out) {
+    overflow = out;
   }
 
   public int length() {
@@ -91,6 +103,12 @@ public final class ByteBuilder {
   }
 
   ByteBuilder add(byte[] source, int at, int count) {
+    if (overflow != null && count > WRITE_BYTES) {
+      for (int done = 0; done < count; done += WRITE_BYTES) {
+        add(source, at + done, Math.min(WRITE_BYTES, count - done));
+      }
+      return this;
+    }
     reserve(count);
     System.arraycopy(source, at, bytes, length, count);
     length += count;
@@ -157,6 +175,13 @@ public final class ByteBuilder {
 
   /** Adds bytes for as long as they stand for themselves in a JSON string, and returns how many. */
   public int addPlain(byte[] source, int from, int count) {
+    int plain = countPlain(source, from, count);
+    add(source, from, plain);
+    return plain;
+  }
+
+  /** How many of the first bytes stand for themselves in a JSON string. */
+  static int countPlain(byte[] source, int from, int count) {
     int plain = 0;
     while (plain <= count - Long.BYTES && arePlain((long) EIGHT.get(source, from + plain))) {
       plain += Long.BYTES;
@@ -164,7 +189,6 @@ public final class ByteBuilder {
     while (plain < count && isPlain(source[from + plain])) {
       plain++;
     }
-    add(source, from, plain);
     return plain;
   }
 
@@ -200,6 +224,19 @@ public final class ByteBuilder {
   }
 
   private void reserve(int more) {
+    if (more > bytes.length - length) {
+      makeRoom(more);
+    }
+  }
+
+  private void makeRoom(int more) {
+    if (overflow != null && length >= WRITE_BYTES) {
+      try {
+        moveTo(overflow);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
     if (more > bytes.length - length) {
       bytes = Arrays.copyOf(bytes, Math.addExact(length, Math.max(more, length / 2)));
     }

@@ -21,36 +21,36 @@ public final class ConsoleProducerForm implements RecordForm {
 
   @Override
   public String append(RecordBatchHeader batch, RecordCursor record, ByteBuilder out) {
-    int before = out.length();
+    List<RecordHeader> headers = record.hasHeaders() ? record.headers() : List.of();
     refusal = null;
-    if (record.hasHeaders()) {
-      for (RecordHeader header : record.record().headers()) {
-        out.add(out.length() == before ? new byte[0] : HEADER.bytes);
-        byte[] key = header.key().toArray();
-        part(key, 0, key.length, out, Separator.FIELD, HEADER, HEADER_KEY);
-        byte[] value = header.value().map(Bytes::toArray).orElse(null);
-        out.add(HEADER_KEY.bytes);
-        part(value, 0, value == null ? -1 : value.length, out, Separator.FIELD, HEADER);
-      }
-    } else {
-      out.add(NULL.bytes);
+    for (RecordHeader header : headers) {
+      check(header.key().toArray(), Separator.FIELD, HEADER, HEADER_KEY);
+      header.value().ifPresent(value -> check(value.toArray(), Separator.FIELD, HEADER));
     }
-    out.add(Separator.FIELD.bytes);
-    part(record.array(), record.keyAt(), record.keyLength(), out, Separator.FIELD);
-    out.add(Separator.FIELD.bytes);
-    part(record.array(), record.valueAt(), record.valueLength(), out);
-    out.add('\n');
+    check(record.array(), record.keyAt(), record.keyLength(), Separator.FIELD);
+    check(record.array(), record.valueAt(), record.valueLength());
     if (refusal != null) {
-      out.cut(before);
+      return refusal;
     }
-    return refusal;
+    for (int i = 0; i < headers.size(); i++) {
+      (i == 0 ? out : out.add(HEADER.bytes)).add(headers.get(i).key().toArray());
+      out.add(HEADER_KEY.bytes).add(headers.get(i).value().map(Bytes::toArray).orElse(NULL.bytes));
+    }
+    (headers.isEmpty() ? out.add(NULL.bytes) : out).add(Separator.FIELD.bytes);
+    add(record.array(), record.keyAt(), record.keyLength(), out).add(Separator.FIELD.bytes);
+    add(record.array(), record.valueAt(), record.valueLength(), out).add('\n');
+    return null;
   }
 
-  private void part(byte[] array, int at, int length, ByteBuilder out, Separator... ends) {
-    if (length < 0) {
-      out.add(NULL.bytes);
-      return;
-    }
+  private static ByteBuilder add(byte[] array, int at, int length, ByteBuilder out) {
+    return length < 0 ? out.add(NULL.bytes) : out.add(array, at, length);
+  }
+
+  private void check(byte[] part, Separator... ends) {
+    check(part, 0, part.length, ends);
+  }
+
+  private void check(byte[] array, int at, int length, Separator... ends) {
     boolean isAscii = true;
     for (int i = at; i < at + length; i++) {
       isAscii &= array[i] >= 0;
@@ -69,7 +69,6 @@ public final class ConsoleProducerForm implements RecordForm {
         refusal = "a key or header has the separator " + end.text + " in it";
       }
     }
-    out.add(array, at, length);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.logdiff.cli.record;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.logdiff.cli.record.ByteBuilder.ascii;
 
 import java.util.Optional;
@@ -43,12 +42,13 @@ public final class JsonForm implements RecordForm {
     bytes(record.array(), record.valueAt(), record.valueLength(), out.add(VALUE));
     out.add(HEADERS);
     if (record.hasHeaders()) {
-      for (RecordHeader header : record.record().headers()) {
-        bytes(Optional.of(header.key()), out.add(KEY));
+      boolean isFirst = true;
+      for (RecordHeader header : record.headers()) {
+        bytes(Optional.of(header.key()), (isFirst ? out : out.add(',')).add(KEY));
         bytes(header.value(), out.add(VALUE));
-        out.add('}').add(',');
+        out.add('}');
+        isFirst = false;
       }
-      out.cut(out.length() - 1);
     }
     out.add(END);
     return null;
@@ -63,30 +63,50 @@ public final class JsonForm implements RecordForm {
       out.add(NULL);
       return;
     }
-    int before = out.length();
     int end = from + length;
-    out.add('"');
-    for (int at = from; at < end; at++) {
+    int at = from + ByteBuilder.countPlain(array, from, length);
+    if (at < end && !isText(array, at, end)) {
+      out.add(BASE64).base64(array, from, length).add('"').add('}');
+      return;
+    }
+    out.add('"').add(array, from, at - from);
+    while (at < end) {
+      at += escapeCharacter(array, at, out);
       at += out.addPlain(array, at, end - at);
-      if (at < end && array[at] >= 0) {
-        escape((char) array[at], out);
-      } else if (at < end && utf8.isWellFormed(array, at, end - at)) {
-        new String(array, at, end - at, UTF_8).chars().forEach(c -> escape((char) c, out));
-        break;
-      } else if (at < end) {
-        out.cut(before);
-        out.add(BASE64).base64(array, from, length);
-        out.add('"').add('}');
-        return;
-      }
     }
     out.add('"');
   }
 
+  private boolean isText(byte[] array, int from, int end) {
+    int at = from;
+    while (at < end && array[at] >= 0) {
+      at++;
+    }
+    return at == end || utf8.isWellFormed(array, at, end - at);
+  }
+
+  /** Escapes the well-formed UTF-8 sequence at a position, and returns its length (RFC 3629). */
+  private static int escapeCharacter(byte[] array, int at, ByteBuilder out) {
+    if (array[at] >= 0) {
+      escape((char) array[at], out);
+      return 1;
+    }
+    int length = Integer.numberOfLeadingZeros(~array[at] << 24);
+    int codePoint = array[at] & (0x7f >> length);
+    for (int i = 1; i < length; i++) {
+      codePoint = codePoint << 6 | (array[at + i] & 0x3f);
+    }
+    if (Character.isBmpCodePoint(codePoint)) {
+      escape((char) codePoint, out);
+    } else {
+      escape(Character.highSurrogate(codePoint), out);
+      escape(Character.lowSurrogate(codePoint), out);
+    }
+    return length;
+  }
+
   private static void escape(char c, ByteBuilder out) {
-    if (ByteBuilder.isPlain(c)) {
-      out.add(c);
-    } else if (c == '"' || c == '\\' || c == '\n') {
+    if (c == '"' || c == '\\' || c == '\n') {
       out.add('\\').add(c == '\n' ? 'n' : c);
     } else {
       out.add('\\').add('u');

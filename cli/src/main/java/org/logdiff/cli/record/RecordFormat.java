@@ -123,7 +123,7 @@ public final class RecordFormat {
         case 'K' -> out.number(record.keyLength());
         case 'S' -> out.number(record.valueLength());
         case 'R' -> binary(record.valueLength(), out);
-        case 'h' -> headers(record.hasHeaders() ? record.record().headers() : List.of(), out);
+        case 'h' -> headers(record.hasHeaders() ? record.headers() : List.of(), out);
         default -> place(part, topic, partition, record.offset(), record.timestamp(), out);
       }
     }

@@ -38,9 +38,11 @@ public final class RecordWriter implements RecordSink {
 
   @Override
   public String take(RecordBatchHeader batch, RecordCursor record) {
-    int before = buffer.length();
+    buffer.overflowInto(RecordSink.isLarge(record) ? out : null);
     String refusal = form.append(batch, record, buffer);
-    largestRecordBytes = Math.max(largestRecordBytes, buffer.length() - before);
+    if (refusal == null) {
+      largestRecordBytes = Math.max(largestRecordBytes, RecordSink.sizeBytes(record));
+    }
     return refusal;
   }
 
@@ -74,7 +76,9 @@ public final class RecordWriter implements RecordSink {
     return wantsMore;
   }
 
-  /** As written, by this one or by those for other threads. */
+  /**
+   * Of key, value and headers, among the records taken by this one or by those for other threads.
+   */
   public int largestRecordBytes() {
     return others.stream()
         .mapToInt(RecordWriter::largestRecordBytes)
