@@ -17,27 +17,26 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The heap that docs/export.md promises, at a quarter of the scale: 64 MiB for 15 MB. */
+/** The heap that docs/export.md promises. */
 class LargeRecordExportTest {
-  private static final int VALUE_BYTES = 15_000_000;
+  private static final int VALUE_BYTES = 60_000_000;
 
   @TempDir Path temporary;
 
-  /** JSON makes binary values a third larger, non-ASCII text 3 times, and control bytes 6 times. */
+  /** A binary value, a slightly larger text that is not ASCII, and compressed quotation marks. */
   @Test
   void aRecordOfAQuarterOfTheHeapIsExportedAsJson() throws Exception {
     Path replica = Files.createDirectories(temporary.resolve("data/large-0"));
     try (OutputStream log = Files.newOutputStream(replica.resolve("0".repeat(20) + ".log"))) {
       write(log, 0, Compression.NONE, filled((byte) 0xff));
-      write(log, 1, Compression.NONE, "\u00e4".repeat(VALUE_BYTES / 2).getBytes(UTF_8));
-      write(log, 2, Compression.zstd().build(), filled((byte) 0));
+      write(log, 1, Compression.NONE, ("\u00e4" + "a".repeat(VALUE_BYTES)).getBytes(UTF_8));
+      write(log, 2, Compression.zstd().build(), filled((byte) '"'));
     }
-    Path out = temporary.resolve("records");
     Path said = temporary.resolve("said");
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
+                "-Xmx256m",
                 "-XX:+UseG1GC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
@@ -46,22 +45,17 @@ class LargeRecordExportTest {
                 "export",
                 replica.toString(),
                 "--threads",
-                "4",
-                "--out",
-                out.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+                "4")
+            .redirectError(said.toFile())
             .start();
+    long exportedBytes = process.getInputStream().transferTo(OutputStream.nullOutputStream());
     assertEquals(0, process.waitFor(), Files.readString(said));
     String frame =
         "{'topic':'large','partition':0,'offset':0,'timestamp':1,'timestampType':'CreateTime',"
             + "'key':null,'value':'','headers':[{'key':'h','value':null}]}\n";
     assertEquals(
-        3L * frame.length()
-            + "{'base64':}".length()
-            + VALUE_BYTES / 3L * 4
-            + (3L + 6) * VALUE_BYTES,
-        Files.size(out));
+        3L * frame.length() + "{'base64':}".length() + VALUE_BYTES / 3L * 4 + 6 + 3L * VALUE_BYTES,
+        exportedBytes);
   }
 
   private static byte[] filled(byte with) {

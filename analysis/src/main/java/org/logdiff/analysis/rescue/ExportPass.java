@@ -193,7 +193,8 @@ final class ExportPass {
     private boolean read(RecordBatchHeader batch, byte[] bytes, int at, long position)
         throws IOException {
       long dueOffset = batch.baseOffset();
-      RecordCursor records = usualRecords;
+      // A cursor keeps its last batch from being collected.
+      RecordCursor records = bytes == array ? usualRecords : new RecordCursor();
       if (!records.open(bytes, at) && FormatLimits.excess(records.trouble()).isPresent()) {
         if (!awaitTurn()) {
           return false;

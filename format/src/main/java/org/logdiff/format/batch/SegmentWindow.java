@@ -249,6 +249,11 @@ final class SegmentWindow {
     if (isForHeaders) {
       settleHeaderBlock(from);
     }
+    if (wanted > array.length && array.length > BLOCK_BYTES) {
+      // The heap need not hold two very large batches at once; what was read is read again.
+      array = ownBlock;
+      length = 0;
+    }
     byte[] target = array;
     if (wanted > array.length) {
       target = new byte[wanted];
