@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -35,15 +36,9 @@ final class BrokerGroups {
   }
 
   private String key(Place place) {
-    if (place.kind() == Place.Kind.LOG_DIR) {
-      try {
-        var meta = LogDirectory.list(place.path()).flatMap(BrokerGroups::node);
-        if (meta.isPresent()) {
-          return meta.get();
-        }
-      } catch (IOException e) {
-        return place.path().toString(); // who reads it says so
-      }
+    Optional<String> node = nodeOf(place);
+    if (node.isPresent()) {
+      return node.get();
     }
     for (Path given : argument) {
       if (place.path().startsWith(given) && !place.path().equals(given)) {
@@ -53,21 +48,15 @@ final class BrokerGroups {
     return "";
   }
 
-  private static java.util.Optional<String> node(LogDirectory listing) {
-    try {
-      return listing
-          .metaProperties()
-          .value()
-          .filter(meta -> meta.nodeId().isPresent())
-          .map(meta -> meta.clusterId().orElse("") + "/" + meta.nodeId().getAsInt());
-    } catch (IOException e) {
-      return java.util.Optional.empty();
-    }
+  private static Optional<String> nodeOf(Place place) {
+    return place.kind() == Place.Kind.LOG_DIR
+        ? SameNode.nodeOf(List.of(place.path()))
+        : Optional.empty();
   }
 
   /** One broker has a partition once: directories that share some are of different ones. */
   private static List<List<Place>> apart(List<Place> group) {
-    if (group.size() == 1 || isNamed(group)) {
+    if (group.size() == 1 || nodeOf(group.get(0)).isPresent()) {
       return List.of(group);
     }
     Set<String> held = new HashSet<>();
@@ -79,15 +68,6 @@ final class BrokerGroups {
       }
     }
     return List.of(group);
-  }
-
-  private static boolean isNamed(List<Place> group) {
-    try {
-      return group.get(0).kind() == Place.Kind.LOG_DIR
-          && LogDirectory.list(group.get(0).path()).flatMap(BrokerGroups::node).isPresent();
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private static List<String> partitions(Place place) {

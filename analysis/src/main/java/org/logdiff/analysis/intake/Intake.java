@@ -53,17 +53,22 @@ public final class Intake {
   public static Intake of(List<List<Path>> given) {
     Intake intake = new Intake();
     List<Place> places = new ArrayList<>();
+    List<List<Path>> found = new ArrayList<>();
     for (List<Path> argument : given) {
       for (List<Place> broker : intake.brokersIn(argument, given.size() == 1)) {
-        intake.brokers.add(broker.stream().map(Place::path).toList());
+        found.add(broker.stream().map(Place::path).toList());
         places.addAll(broker);
       }
     }
+    intake.brokers.addAll(SameNode.joined(found));
     intake.nameDirectories(places);
     return intake;
   }
 
-  /** The directories to work on: log dirs, partition directories, and what could not be told. */
+  /**
+   * The directories of each broker ({@link SameNode}): log dirs, partition directories, and what
+   * could not be told.
+   */
   public List<List<Path>> brokers() {
     return List.copyOf(brokers);
   }

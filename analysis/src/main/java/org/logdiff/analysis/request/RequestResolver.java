@@ -226,7 +226,7 @@ public final class RequestResolver {
     return brokers;
   }
 
-  /** Directories of one node are one broker. */
+  /** A node counts once, also if it is given as single partition directories or as two copies. */
   private List<Broker> joinNodes(List<Broker> brokers) {
     Map<String, Broker> joined = new LinkedHashMap<>();
     for (Broker broker : brokers) {

@@ -59,6 +59,10 @@ final class BrokerLogDirs {
     return listings;
   }
 
+  List<Path> paths() {
+    return listings.stream().map(LogDirectory::path).toList();
+  }
+
   Path first() {
     return listings.get(0).path();
   }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
+import org.logdiff.analysis.intake.SameNode;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -48,12 +50,14 @@ public final class Starts {
     List<StartReport.ReplicaError> otherErrors = List.of();
     List<Assessment> assessed = List.of();
     try {
-      List<List<LogDirectory>> asked = listed(request.brokers());
-      for (List<LogDirectory> own : asked) {
-        FetchManifest.requireBrokersOwn(own.get(0).path(), "start");
+      List<List<Path>> asked = found(request.brokers());
+      for (List<Path> own : asked) {
+        FetchManifest.requireBrokersOwn(own.get(0), "start");
       }
       List<BrokerLogDirs> all =
-          named(Stream.concat(asked.stream(), listed(request.beside()).stream()).toList());
+          named(
+              SameNode.joined(
+                  Stream.concat(asked.stream(), found(request.beside()).stream()).toList()));
       List<BrokerLogDirs> brokers = all.subList(0, asked.size());
       BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
       copies = cluster.quorum().copies();
@@ -78,43 +82,50 @@ public final class Starts {
     return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
   }
 
-  private List<BrokerLogDirs> named(List<List<LogDirectory>> all) throws IOException {
-    List<String> names =
-        DirectoryNames.ofBrokers(
-            all.stream().map(own -> own.stream().map(LogDirectory::path).toList()).toList(),
-            request.namesNodes());
+  private List<BrokerLogDirs> named(List<List<Path>> all) throws IOException {
+    List<String> names = DirectoryNames.ofBrokers(all, request.namesNodes());
     List<BrokerLogDirs> nodes = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      nodes.add(new BrokerLogDirs(names.get(i), all.get(i)));
+      List<LogDirectory> listings = new ArrayList<>();
+      for (Path path : all.get(i)) {
+        listings.add(
+            LogDirectory.list(path).orElseThrow(() -> new NoSuchFileException(path.toString())));
+      }
+      BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings);
+      for (BrokerLogDirs earlier : nodes) {
+        if (earlier.nodeId().equals(node.nodeId())
+            && SameNode.areCopies(earlier.paths(), node.paths())) {
+          throw new IOException(
+              "%s and %s are the same log dir or copies of it; give each broker once"
+                  .formatted(earlier.first(), node.first()));
+        }
+      }
+      nodes.add(node);
     }
     return nodes;
   }
 
-  private List<List<LogDirectory>> listed(List<List<Path>> given) throws IOException {
+  /** The log dirs of each broker, without brokers of which something else was given. */
+  private List<List<Path>> found(List<List<Path>> given) throws IOException {
     Intake intake = Intake.of(given);
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
-    List<List<LogDirectory>> brokers = new ArrayList<>();
+    List<List<Path>> brokers = new ArrayList<>();
     for (List<Path> paths : intake.brokers()) {
-      List<LogDirectory> own = new ArrayList<>();
+      int failed = failures.size();
       for (Path path : paths) {
         DirectoryEntry entry = ReadOnlyFile.describe(path);
-        Optional<LogDirectory> listing =
-            entry != null && entry.isDirectory() ? LogDirectory.list(path) : Optional.empty();
-        listing
-            .filter(logDir -> !logDir.brokerFiles().isEmpty())
-            .ifPresentOrElse(
-                own::add,
-                () ->
-                    failures.add(
-                        path
-                            + (entry == null
-                                ? ": does not exist"
-                                : ": is not a complete log dir; give the directory that has meta.properties and the"
-                                    + " checkpoints")));
+        if (entry == null) {
+          failures.add(path + ": does not exist");
+        } else if (!entry.isDirectory()
+            || LogDirectory.list(path).filter(own -> !own.brokerFiles().isEmpty()).isEmpty()) {
+          failures.add(
+              path
+                  + ": is not a complete log dir; give the directory that has meta.properties and the checkpoints");
+        }
       }
-      if (own.size() == paths.size()) {
-        brokers.add(own);
+      if (failures.size() == failed) {
+        brokers.add(paths);
       }
     }
     return brokers;
