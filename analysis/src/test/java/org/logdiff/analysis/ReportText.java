@@ -33,6 +33,7 @@ final class ReportText {
         line(text, "    ", finding.picture());
       }
       partition.notExamined().forEach(note -> line(text, "  ", note));
+      line(text, "  ", partition.background().differingKeys());
     }
     report.failures().forEach(failure -> line(text, failure));
     report.notExamined().forEach(note -> line(text, note));

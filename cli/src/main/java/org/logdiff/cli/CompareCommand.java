@@ -105,7 +105,7 @@ final class CompareCommand extends ConsoleCommand {
   @Option(
       names = "--max-keys",
       paramLabel = "N",
-      description = "Diagnose at most N suspicious keys per partition. Default: 50000.")
+      description = "Diagnose and list at most N keys per partition. Default: 50000.")
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   @Mixin private ConfigOption config;

@@ -14,10 +14,12 @@ import org.logdiff.analysis.evidence.ScanRequest;
 import org.logdiff.analysis.finding.OpenQuestion;
 import org.logdiff.analysis.finding.PartitionFindings;
 import org.logdiff.analysis.finding.StatementCheck;
+import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.served.KeyComparison;
 import org.logdiff.analysis.transaction.Outcomes;
 
 /** Compares the replicas of one partition: scan, evidence, diagnosis, findings. */
@@ -47,6 +49,17 @@ public final class PartitionComparison implements AutoCloseable {
    * @throws IOException if the medium fails or a file shrinks while it is read
    */
   public PartitionReport run() throws IOException {
+    PartitionReport report = judge();
+    if (report.findings().isEmpty() && evidence.details().isEmpty()) {
+      return report; // a healthy partition is not read again
+    }
+    DifferingKeys keys =
+        new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
+            .run();
+    return report.withBackground(report.background().withDifferingKeys(keys));
+  }
+
+  private PartitionReport judge() throws IOException {
     PartitionReport unaided = judge(request.withoutStatement());
     Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
     if (request.statement().isEmpty() || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {

@@ -12,6 +12,9 @@ public final class Capacity {
   /** Of heap, with what it takes to work it out and to write it. */
   private static final long BYTES_PER_FINDING = 16 << 10;
 
+  /** How many listed keys take as much heap as a finding. */
+  private static final int KEYS_PER_FINDING = 16;
+
   private static final int FEWEST_FINDINGS = 100;
 
   private final AtomicLong roomForFindings =
@@ -65,7 +68,7 @@ public final class Capacity {
     return (int) Math.min(wanted, Math.max(FEWEST_FINDINGS, roomForFindings.get()));
   }
 
-  void keep(int findings) {
-    roomForFindings.addAndGet(-findings);
+  void keep(int findings, int keys) {
+    roomForFindings.addAndGet(-findings - keys / KEYS_PER_FINDING);
   }
 }

@@ -199,7 +199,8 @@ public final class PartitionJob {
                   .withCoverage(coverage)
                   .withPlacement(
                       cluster.placement(partition).until(witnesses.metadata().lastRecordMs())));
-      work.capacity().keep(compared.findings().size());
+      work.capacity()
+          .keep(compared.findings().size(), compared.background().differingKeys().listed().size());
       ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
       compared =
           compared.with(

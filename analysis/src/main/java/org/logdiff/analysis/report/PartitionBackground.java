@@ -21,6 +21,7 @@ import org.logdiff.analysis.assess.Placement;
  * @param premises what the answer takes from the operator, and what it would still need
  * @param placement for logdiff's own planning; its type is not exported
  * @param quorum of {@code __cluster_metadata-0}, each node's part in it; else empty
+ * @param differingKeys the keys on which consumers of the replicas disagree
  */
 @SuppressWarnings("exports")
 public record PartitionBackground(
@@ -32,13 +33,38 @@ public record PartitionBackground(
     Coverage coverage,
     Premises premises,
     Placement placement,
-    List<MetadataCopy> quorum) {
+    List<MetadataCopy> quorum,
+    DifferingKeys differingKeys) {
   public static final PartitionBackground NONE =
       new PartitionBackground(List.of(), null, null, List.of());
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
     impacts = List.copyOf(impacts);
+  }
+
+  /** Without the keys that differ. */
+  public PartitionBackground(
+      List<Finding> knownFindings,
+      List<GroupStanding> readers,
+      String clusterId,
+      List<TimelineEntry> leaders,
+      List<Impact> impacts,
+      Coverage coverage,
+      Premises premises,
+      Placement placement,
+      List<MetadataCopy> quorum) {
+    this(
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        placement,
+        quorum,
+        DifferingKeys.NONE);
   }
 
   /** Without knowing where the cluster has the partition. */
@@ -73,22 +99,58 @@ public record PartitionBackground(
 
   public PartitionBackground withImpacts(List<Impact> others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, others, coverage, premises, placement, quorum);
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        others,
+        coverage,
+        premises,
+        placement,
+        quorum,
+        differingKeys);
   }
 
   public PartitionBackground withCoverage(Coverage other) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, other, premises, placement, quorum);
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        other,
+        premises,
+        placement,
+        quorum,
+        differingKeys);
   }
 
   public PartitionBackground withPlacement(Placement other) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, premises, other, quorum);
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        other,
+        quorum,
+        differingKeys);
   }
 
   public PartitionBackground withPremises(Premises others) {
     return new PartitionBackground(
-        knownFindings, readers, clusterId, leaders, impacts, coverage, others, placement, quorum);
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        others,
+        placement,
+        quorum,
+        differingKeys);
   }
 
   public PartitionBackground withQuorum(List<MetadataCopy> copies) {
@@ -101,7 +163,22 @@ public record PartitionBackground(
         coverage,
         premises,
         placement,
-        List.copyOf(copies));
+        List.copyOf(copies),
+        differingKeys);
+  }
+
+  public PartitionBackground withDifferingKeys(DifferingKeys keys) {
+    return new PartitionBackground(
+        knownFindings,
+        readers,
+        clusterId,
+        leaders,
+        impacts,
+        coverage,
+        premises,
+        placement,
+        quorum,
+        keys);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
@@ -114,7 +191,8 @@ public record PartitionBackground(
         coverage,
         premises,
         placement,
-        quorum);
+        quorum,
+        differingKeys);
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
@@ -127,10 +205,11 @@ public record PartitionBackground(
         coverage,
         premises,
         placement,
-        quorum);
+        quorum,
+        differingKeys);
   }
 
-  /** Readers and impacts of nothing but known findings are left out with them. */
+  /** Readers, impacts and keys of nothing but known findings are left out with them. */
   PartitionBackground withKnown(Stream<Finding> further) {
     List<Finding> known = Stream.concat(knownFindings.stream(), further).toList();
     Set<String> fingerprints = known.stream().map(Finding::fingerprint).collect(Collectors.toSet());
@@ -149,6 +228,11 @@ public record PartitionBackground(
         coverage,
         premises,
         placement,
-        quorum);
+        quorum,
+        differingKeys.without(
+            known.stream()
+                .filter(finding -> finding.key() != null)
+                .map(finding -> finding.key().bytes())
+                .collect(Collectors.toSet())));
   }
 }

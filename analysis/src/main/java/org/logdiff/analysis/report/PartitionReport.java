@@ -214,8 +214,18 @@ public record PartitionReport(
             evidence,
             transactions,
             outline,
-            background.withKnown(
-                findings.stream().filter(f -> knownFingerprints.contains(f.fingerprint()))));
+            withKnown(knownFingerprints, others));
+  }
+
+  /** When no error or warning is left, the keys that differ are dealt with too. */
+  private PartitionBackground withKnown(Set<String> known, List<Finding> left) {
+    PartitionBackground next =
+        background.withKnown(findings.stream().filter(f -> known.contains(f.fingerprint())));
+    boolean isAnyLeft =
+        findingsNotListed > 0
+            || left.stream()
+                .anyMatch(f -> f.severity() == Severity.ERROR || f.severity() == Severity.WARNING);
+    return isAnyLeft ? next : next.withDifferingKeys(DifferingKeys.NONE);
   }
 
   /** The same, but undetermined unless it is certain that all replicas were compared. */

@@ -31,6 +31,18 @@ public final class AbortIndex {
 
   /** The first entry of an ABORT at an offset. By any thread. */
   public Optional<AbortedTxn> entryOf(long producerId, long abortOffset) {
+    return firstEndingFrom(producerId, abortOffset)
+        .filter(entry -> entry.lastOffset() == abortOffset);
+  }
+
+  /** Whether an offset lies within an aborted transaction of a producer. By any thread. */
+  boolean covers(long producerId, long offset) {
+    return firstEndingFrom(producerId, offset)
+        .filter(entry -> entry.firstOffset() <= offset)
+        .isPresent();
+  }
+
+  private Optional<AbortedTxn> firstEndingFrom(long producerId, long abortOffset) {
     List<AbortedTxn> sorted = byAbort == null ? sort() : byAbort;
     int low = 0;
     int high = sorted.size();
@@ -46,9 +58,7 @@ public final class AbortIndex {
         high = middle;
       }
     }
-    return low < sorted.size()
-            && sorted.get(low).producerId() == producerId
-            && sorted.get(low).lastOffset() == abortOffset
+    return low < sorted.size() && sorted.get(low).producerId() == producerId
         ? Optional.of(sorted.get(low))
         : Optional.empty();
   }

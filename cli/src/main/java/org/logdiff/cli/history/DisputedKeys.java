@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,16 +15,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.Plans;
-import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.key.WellFormedText;
 import org.logdiff.format.Bytes;
@@ -71,13 +67,7 @@ public final class DisputedKeys {
       gaps.add(partition.partition() + " is left out: slim copies hold no values; give full ones");
       return 0;
     }
-    if (partition.findingsNotListed() > 0) {
-      gaps.add(partition.partition() + " has more findings than are listed; raise --max-keys");
-    }
-    if (partition.transactions().notListed() > 0) {
-      gaps.add(partition.partition() + " has more affected transactions than are listed");
-    }
-    Set<Bytes> keys = candidates(partition, gaps);
+    Set<Bytes> keys = AffectedKeys.of(partition, gaps);
     List<Map<Bytes, KeyHistory.Version>> latest = new ArrayList<>();
     replicas.forEach(replica -> latest.add(latest(replica, keys, gaps)));
     long count = 0;
@@ -92,52 +82,6 @@ public final class DisputedKeys {
       }
     }
     return count;
-  }
-
-  /** Those of the findings, of the transactions in question, and of logs that have diverged. */
-  private static Set<Bytes> candidates(PartitionReport partition, Collection<String> gaps) {
-    Set<Bytes> keys = new LinkedHashSet<>();
-    Set<Long> producers = new LinkedHashSet<>();
-    long divergedFrom = Long.MAX_VALUE;
-    for (Finding finding : partition.findings()) {
-      if (finding.key() != null) {
-        keys.add(finding.key().bytes());
-      }
-      if (finding.producerId() != null) {
-        producers.add(finding.producerId());
-      }
-      if (KindMeaning.of(finding) == KindMeaning.CONTRADICTION && finding.offset() != null) {
-        divergedFrom = Math.min(divergedFrom, finding.offset());
-      }
-    }
-    List<TouchedTransaction> transactions =
-        partition.transactions().listed().stream()
-            .filter(each -> producers.contains(each.producerId()) || !each.endLostOn().isEmpty())
-            .toList();
-    long diverged = divergedFrom;
-    long first =
-        transactions.stream().mapToLong(each -> each.data().first()).reduce(diverged, Math::min);
-    if (first == Long.MAX_VALUE) {
-      return keys;
-    }
-    Map<Long, List<TouchedTransaction>> byProducer =
-        transactions.stream().collect(Collectors.groupingBy(TouchedTransaction::producerId));
-    for (ReplicaSummary replica : partition.replicas()) {
-      ReplicaRecords.read(
-          replica.directory(),
-          ReplicaRecords.of(first, Long.MAX_VALUE, Optional.empty(), OptionalLong.empty()),
-          false,
-          found -> {
-            long offset = found.record().offset();
-            if (offset >= diverged
-                || byProducer.getOrDefault(found.batch().producerId(), List.of()).stream()
-                    .anyMatch(each -> each.data().contains(offset))) {
-              keys.add(found.record().key().orElseThrow());
-            }
-          },
-          gaps);
-    }
-    return keys;
   }
 
   /** Of each key, the last record that this replica takes neither for aborted nor for open. */

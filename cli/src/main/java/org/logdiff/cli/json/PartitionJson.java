@@ -41,6 +41,7 @@ import org.logdiff.cli.key.KeyDisclosure;
   "now",
   "groups",
   "impacts",
+  "differingKeys",
   "quorum"
 })
 record PartitionJson(
@@ -69,6 +70,7 @@ record PartitionJson(
     String now,
     List<GroupJson> groups,
     List<ImpactJson> impacts,
+    DifferingKeysJson differingKeys,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum) {
   /**
    * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
@@ -124,6 +126,7 @@ record PartitionJson(
         brief.map(Brief::now).orElse(null),
         FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
         report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
+        DifferingKeysJson.of(report.background().differingKeys(), keys),
         report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList());
   }
 

@@ -41,7 +41,7 @@ public final class PageOptions {
       names = "--keys",
       paramLabel = "FILE",
       description =
-          "Write the affected keys, one per line: the partition, a tab, and the key as text or as 0x and hex; - is standard output.")
+          "Write every key on which consumers of the replicas disagree, one per line: the partition, a tab, and the key as text or as 0x and hex; - is standard output.")
   private String keys;
 
   /**

@@ -220,7 +220,8 @@ public final class Redaction {
             texts(background.premises().contradictions()),
             background.premises().question()),
         background.placement(),
-        background.quorum().stream().map(copy -> copy.named(of(copy.name()))).toList());
+        background.quorum().stream().map(copy -> copy.named(of(copy.name()))).toList(),
+        background.differingKeys()); // renderers hash keys, with the salt
   }
 
   /** Its names are hidden as keys are: by the renderers, with the salt. */

@@ -3,24 +3,17 @@ package org.logdiff.cli.remedy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
-import org.logdiff.cli.text.Phrases;
-import org.logdiff.format.Bytes;
 
 /** A script that writes lost tombstones again, with the whole plan in its comments. */
 public final class RemedyScript {
@@ -41,10 +34,13 @@ public final class RemedyScript {
             .toList();
     Tombstones tombstones = new Tombstones();
     List<String> omissions = new ArrayList<>();
+    List<String> keysLeftOut = new ArrayList<>();
     for (Assessment partition : partitions) {
       List<Finding> deleted = partition.isInternal() ? List.of() : partition.deletedKeys();
       tombstones.add(partition, deleted);
-      omissions.addAll(omissions(partition, deleted));
+      LeftOutKeys leftOut = new LeftOutKeys(partition, deleted);
+      omissions.addAll(leftOut.omissions());
+      keysLeftOut.addAll(leftOut.lines());
     }
     omissions.addAll(tombstones.omissions());
 
@@ -64,6 +60,10 @@ public final class RemedyScript {
     script.line("#");
     for (String omission : omissions) {
       script.comment("Left out: " + omission);
+    }
+    if (!keysLeftOut.isEmpty()) {
+      script.comment("These are the keys that are left out, as logdiff key takes them:");
+      script.comment(keysLeftOut);
     }
     if (tombstones.rows().isEmpty()) {
       tombstones.comment(script);
@@ -113,42 +113,5 @@ public final class RemedyScript {
     script.line("#");
     script.comment(lead + advice.title());
     script.comment(script.lines(advice));
-  }
-
-  /** The lost tombstones that are not to be written, and why. */
-  private static List<String> omissions(Assessment partition, List<Finding> deleted) {
-    Set<Bytes> written =
-        deleted.stream().map(finding -> finding.key().bytes()).collect(Collectors.toSet());
-    List<String> omissions = new ArrayList<>();
-    partition.findings().stream()
-        .filter(finding -> finding.kind() == FindingKind.LOST_TOMBSTONE && finding.key() != null)
-        .filter(finding -> !written.contains(finding.key().bytes()))
-        .collect(
-            Collectors.groupingBy(
-                finding -> whyNot(partition, finding),
-                TreeMap::new,
-                Collectors.mapping(finding -> finding.key().bytes(), Collectors.toSet())))
-        .forEach(
-            (why, keys) ->
-                omissions.add(
-                    Phrases.count(keys.size(), "key", "keys")
-                        + " of "
-                        + partition.partition()
-                        + ", since "
-                        + why
-                        + ". See the plan in the comments of this script."));
-    if (partition.hasUnlistedFindings()) {
-      omissions.add(PlanScript.unlisted(partition));
-    }
-    return omissions;
-  }
-
-  private static String whyNot(Assessment partition, Finding finding) {
-    if (partition.isInternal()) {
-      return "only Kafka itself may write to that topic";
-    }
-    return finding.detail().has(Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
-        ? "an open transaction has written a later record, which a tombstone would delete"
-        : "the evidence does not rule out a good value, which a tombstone would delete";
   }
 }

@@ -1,0 +1,91 @@
+package org.logdiff.analysis.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.index.AbortedTxn;
+
+/**
+ * Which transactional batches one replica hides from {@code read_committed} consumers, by its own
+ * log and transaction indexes. A replica that is behind is taken as it will be when it has fetched
+ * the markers that other replicas still have beyond its log end.
+ */
+public final class ServedTransactions {
+  private final AbortIndex aborted;
+  private final long firstOpenOffset;
+
+  /**
+   * @param number the replica's number among the events
+   */
+  public ServedTransactions(
+      int number, Replica replica, ReplicaRange range, EventsByProducer events) {
+    boolean hasIndexes = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
+    List<AbortedTxn> entries = new ArrayList<>(hasIndexes ? replica.abortedEntries() : List.of());
+    long indexedBelow = hasIndexes ? endOfTrustedIndexes(replica) : Long.MIN_VALUE;
+    long end = range.partsAtEnd() ? replica.logEndOffset() : range.end();
+
+    OpenTransactions open = new OpenTransactions(replica);
+    for (int p = 0; p < events.producerCount(); p++) {
+      for (ProducerEvent event : events.of(events.producerId(p))) {
+        if (event.isOn(number) && event.firstOffset() < end) {
+          if (event.kind() == ProducerEvent.Kind.ABORT && event.firstOffset() >= indexedBelow) {
+            open.firstOffsetOf(event.producerId())
+                .ifPresent(first -> entries.add(abortedBy(event, first)));
+          }
+          open.add(event);
+        }
+      }
+    }
+
+    long first = Long.MAX_VALUE;
+    for (Map.Entry<Long, Long> transaction : open.firstOffsets().entrySet()) {
+      Optional<ProducerEvent> marker =
+          range.partsAtEnd()
+              ? Optional.empty()
+              : firstMarkerFrom(end, events.of(transaction.getKey()));
+      if (marker.isEmpty()) {
+        first = Math.min(first, transaction.getValue());
+      } else if (marker.get().kind() == ProducerEvent.Kind.ABORT) {
+        entries.add(abortedBy(marker.get(), transaction.getValue()));
+      }
+    }
+    firstOpenOffset = first;
+    aborted = new AbortIndex(entries);
+  }
+
+  /**
+   * In a copy of a running broker, the index of the active segment can be older than the log. After
+   * a crash, the broker builds that index again from the markers.
+   */
+  private static long endOfTrustedIndexes(Replica replica) {
+    return replica.lastStop().wasClean().orElse(false)
+        ? Long.MAX_VALUE
+        : replica.segments().get(replica.segments().size() - 1).baseOffset();
+  }
+
+  private static Optional<ProducerEvent> firstMarkerFrom(
+      long offset, EventsByProducer.OfProducer events) {
+    return events.subList(events.firstAbove(offset - 1), events.size()).stream()
+        .filter(event -> event.kind().isEnd())
+        .findFirst();
+  }
+
+  private static AbortedTxn abortedBy(ProducerEvent marker, long firstOffset) {
+    return new AbortedTxn(
+        (short) 0, marker.producerId(), firstOffset, marker.firstOffset(), firstOffset);
+  }
+
+  /** Whether the replica takes a producer's batch for aborted. May be called by any thread. */
+  public boolean isAborted(long producerId, long lastOffset) {
+    return aborted.covers(producerId, lastOffset);
+  }
+
+  /** The first offset of the oldest transaction that stays open; {@code MAX_VALUE} without one. */
+  public long firstOpenOffset() {
+    return firstOpenOffset;
+  }
+}
