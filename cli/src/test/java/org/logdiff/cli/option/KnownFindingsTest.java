@@ -2,6 +2,7 @@ package org.logdiff.cli.option;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -42,6 +43,43 @@ class KnownFindingsTest {
       })
   void formsOfTheText(String form) throws IOException {
     assertEquals(Set.of(ONE, TWO), read(form.formatted(ONE, TWO)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Fingerprint (to mute it with --known): %s until 2020-01-31\n%s",
+        "  Fingerprint (to mute it with --known): %s\n  until 2020-01-31\n%s",
+        "%s until 2020-01-31 (inconsistent since the outage)\n%s",
+        "%s, until 2020-01-31.\n%s until 2999-01-31",
+        "%s (until 2020-01-31)\n%s # inconsistent",
+        "%s # until 2020-01-31\n%s # waits until the rebuild",
+        "lost-tombstone: foo-0 is inconsistent (fingerprint %2$s)\n# %1$s\n",
+        "foo-0: INCONSISTENT\nFingerprint: %2$s # but not %1$s\n",
+        "foo-0: INCONSISTENT, and nobody may mute %1$s\nFingerprint: %2$s\n",
+        "foo-0: INCONSISTENT\nFingerprint: %1$s\nFingerprint: %2$s\n%1$s until 2020-01-31",
+        "%1$s until 2020-01-31\n%2$s until 2020-01-31\n%2$s until 2999-01-31",
+        "{\n# \"fingerprint\": \"%s\"\n\"fingerprint\": \"%s\"}",
+        "{\"fingerprint\": \"%1$s\"}\n%1$s until 2020-01-31\n%2$s",
+        "<?xml version=\"1.0\"?>\n<a>#1 (fingerprint %2$s); waits until noon</a>\n# %1$s",
+        "<?xml version=\"1.0\"?>\n<a>(fingerprint %2$s)</a>\n<!--\n(fingerprint %1$s)\n-->",
+      })
+  void aCommentNeverMutesAndADateAlwaysCounts(String form) throws IOException {
+    assertEquals(Set.of(TWO), read(form.formatted(ONE, TWO)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "foo-0: INCONSISTENT\n%s until 31.01.2020",
+        "foo-0: INCONSISTENT\n%s expires 2020-01-31",
+        "foo-0: INCONSISTENT\n%s until",
+        "foo-0: INCONSISTENT\n%s;31.01.2020",
+        "foo-0: INCONSISTENT\n%s,1/31/2020",
+      })
+  void aDateThatCannotBeReadIsRefused(String form) {
+    String message = assertThrows(IOException.class, () -> read(form.formatted(ONE))).getMessage();
+    assertTrue(message.startsWith("line 2: "), message);
   }
 
   @Test
