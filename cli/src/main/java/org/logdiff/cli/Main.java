@@ -24,7 +24,9 @@ public final class Main {
     int status = NOT_DONE;
     StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
     try {
-      status = Program.run(Console.ofProcess(), arguments);
+      Console console = Console.ofProcess();
+      FailedRun.reportOnSignals(console, arguments);
+      status = Program.run(console, arguments);
     } catch (LinkageError e) { // left to the JVM, this would be status 1: an error was found
       try (var err = new FileOutputStream(FileDescriptor.err)) {
         err.write(

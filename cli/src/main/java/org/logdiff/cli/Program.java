@@ -25,7 +25,20 @@ public final class Program {
   }
 
   static int run(Console console, Supplier<CommandLine> commands, String... arguments) {
-    return finish(console, execute(console, commands, arguments));
+    int status = finish(console, execute(console, commands, arguments));
+    if (status == ExitStatus.NOT_DONE.code()) {
+      reportFailure(console, arguments);
+    }
+    return status;
+  }
+
+  private static void reportFailure(Console console, String... arguments) {
+    try {
+      FailedRun.report(console, arguments);
+      console.out().flush();
+    } catch (Throwable problem) { // left to the JVM, this would be status 1: an error was found
+      Mishap.of(problem, console);
+    }
   }
 
   private static ExitStatus execute(

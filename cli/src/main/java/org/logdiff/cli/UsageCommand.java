@@ -157,6 +157,7 @@ final class UsageCommand extends ConsoleCommand {
                     status.code(),
                     Instant.now(),
                     out));
+    console.log().monitored(status.code());
     isWritten &=
         output.write(
             console,

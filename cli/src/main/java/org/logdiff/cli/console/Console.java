@@ -36,6 +36,7 @@ public final class Console {
   private final InputStream in;
   private final boolean inIsTerminal;
   private final Interruption interruption;
+  private final RunLog log = new RunLog();
 
   /**
    * @param unicode whether what reads the streams understands UTF-8; else only ASCII is written
@@ -186,6 +187,11 @@ public final class Console {
     return results.isOpen() && !interruption.isEnough();
   }
 
+  /** The complaints of this run so far, and the status that its monitoring files have. */
+  public RunLog log() {
+    return log;
+  }
+
   /** Asks for the running command to end. */
   public Interruption interruption() {
     return interruption;
@@ -226,6 +232,7 @@ public final class Console {
 
   /** Says on one line what went wrong. */
   public void complain(String message) {
+    log.complained(message);
     write("logdiff: " + printable.text(message) + "\n");
   }
 

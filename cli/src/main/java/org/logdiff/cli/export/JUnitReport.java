@@ -70,7 +70,8 @@ public final class JUnitReport {
     cases.add(
         new Case(
             "logdiff", ALL_EXAMINED, summary.undone().isEmpty() ? "" : "error", summary.undone()));
-    write("logdiff " + summary.command(), cases, Map.of(), out);
+    boolean isComparison = summary.command().equals(RunSummary.COMPARISON);
+    write(isComparison ? "logdiff" : "logdiff " + summary.command(), cases, Map.of(), out);
   }
 
   private static void write(

@@ -44,12 +44,7 @@ public final class Metrics {
           .findings()
           .forEach((id, count) -> findings.merge(group + label("id", id), count, Long::sum));
     }
-    metrics.gauge(
-        "last_run_timestamp_seconds", "When the run ended.", Map.of("", finished.getEpochSecond()));
-    metrics.gauge(
-        "exit_status",
-        "0 OK, 1 an error was found, 2 not done, 3 undetermined.",
-        Map.of("", (long) exitStatus));
+    metrics.ending(exitStatus, finished);
     metrics.gauge("results", "Partitions, log dirs, brokers or clusters, by result.", results);
     metrics.gauge("findings", "Findings, without known ones.", findings);
   }
@@ -93,18 +88,8 @@ public final class Metrics {
             Long::sum);
       }
     }
-    metrics.gauge(
-        "last_run_timestamp_seconds",
-        "When the comparison ended.",
-        Map.of("", finished.getEpochSecond()));
-    metrics.gauge(
-        "exit_status",
-        "0 consistent, 1 an error was found, 2 not done, 3 undetermined.",
-        Map.of("", (long) exitStatus));
-    metrics.gauge(
-        "failures",
-        "Things that were asked for and could not be done.",
-        Map.of("", (long) report.failures().size()));
+    metrics.ending(exitStatus, finished);
+    metrics.failures(report.failures().size());
     metrics.gauge("partitions", "Partitions compared.", partitions);
     metrics.gauge(
         "replicas_not_compared",
@@ -115,6 +100,44 @@ public final class Metrics {
         "known_findings",
         "Findings left out by --known.",
         Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
+  }
+
+  /** A run without a result has only the metrics of its ending: a count of 0 would be a claim. */
+  public static void writeFailure(
+      RunSummary failure, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    if (failure.command().equals(RunSummary.COMPARISON)) {
+      Metrics metrics =
+          new Metrics(out, "logdiff_", label("cluster_id", "") + "," + label("run", run));
+      metrics.ending(exitStatus, finished);
+      metrics.failures(1);
+    } else {
+      new Metrics(out, "logdiff_" + failure.command() + "_", label("run", run))
+          .ending(exitStatus, finished);
+    }
+  }
+
+  /**
+   * Writes when and how the run ended. A failed run uses the same help texts as a good one, since
+   * the node exporter rejects a metric whose help text differs between two files.
+   */
+  void ending(int exitStatus, Instant finished) throws IOException {
+    gauge(
+        "last_run_timestamp_seconds",
+        prefix.equals("logdiff_") ? "When the comparison ended." : "When the run ended.",
+        Map.of("", finished.getEpochSecond()));
+    gauge(
+        "exit_status",
+        switch (prefix) {
+          case "logdiff_" -> "0 consistent, 1 an error was found, 2 not done, 3 undetermined.";
+          case "logdiff_usage_" -> "0 answered, 2 not done, 3 answered in part.";
+          default -> "0 OK, 1 an error was found, 2 not done, 3 undetermined.";
+        },
+        Map.of("", (long) exitStatus));
+  }
+
+  private void failures(long count) throws IOException {
+    gauge("failures", "Things that were asked for and could not be done.", Map.of("", count));
   }
 
   void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {

@@ -32,6 +32,9 @@ import org.logdiff.cli.text.Times;
  */
 public record RunSummary(
     String command, String verdict, List<Subject> subjects, List<String> undone) {
+  /** The command of a comparison, which has a summary of this kind only if it has failed. */
+  public static final String COMPARISON = "compare";
+
   /** How one subject came out. */
   public enum Result {
     OK,
@@ -48,6 +51,15 @@ public record RunSummary(
    */
   public record Subject(
       String group, String name, Result result, Map<String, Long> findings, List<String> lines) {}
+
+  /** A run that has ended without a result. */
+  public static RunSummary ofFailure(String command, List<String> reasons) {
+    return new RunSummary(
+        command,
+        "the run has failed, and has no verdict",
+        List.of(),
+        reasons.isEmpty() ? List.of("The run gave no reason.") : reasons);
+  }
 
   public static RunSummary of(CheckReport report) {
     List<Subject> subjects = new ArrayList<>();

@@ -42,12 +42,7 @@ public final class UsageMetrics {
                               "ordinary", Boolean.toString(reason.obstacle().kind().isOrdinary())),
                       reason.bytes()));
     }
-    metrics.gauge(
-        "last_run_timestamp_seconds", "When the run ended.", Map.of("", finished.getEpochSecond()));
-    metrics.gauge(
-        "exit_status",
-        "0 answered, 2 not done, 3 answered in part.",
-        Map.of("", (long) exitStatus));
+    metrics.ending(exitStatus, finished);
     metrics.gauge("bytes", "Of all files, without what is only preallocated.", bytes);
     metrics.gauge("excess_bytes", "Expired, superseded or unused, as far as is known.", excess);
     metrics.gauge(

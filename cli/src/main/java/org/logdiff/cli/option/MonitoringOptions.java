@@ -45,6 +45,7 @@ public final class MonitoringOptions {
   public boolean write(Console console, ComparisonReport shown, int exitStatus) {
     return write(
         console,
+        exitStatus,
         out -> Metrics.write(shown, runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(shown, out),
         out -> JUnitReport.write(shown, out));
@@ -54,6 +55,7 @@ public final class MonitoringOptions {
   public boolean write(Console console, Supplier<RunSummary> summary, int exitStatus) {
     return write(
         console,
+        exitStatus,
         out -> Metrics.write(summary.get(), runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(summary.get(), out),
         out -> JUnitReport.write(summary.get(), out));
@@ -61,14 +63,18 @@ public final class MonitoringOptions {
 
   private boolean write(
       Console console,
+      int exitStatus,
       FormOptions.Rendering asMetrics,
       FormOptions.Rendering asMarkdown,
       FormOptions.Rendering asJUnit) {
-    return !List.of(
-            FormOptions.writeTo(metrics, console, asMetrics),
-            FormOptions.writeTo(markdown, console, asMarkdown),
-            FormOptions.writeTo(junit, console, asJUnit))
-        .contains(false);
+    boolean isWritten =
+        !List.of(
+                FormOptions.writeTo(metrics, console, asMetrics),
+                FormOptions.writeTo(markdown, console, asMarkdown),
+                FormOptions.writeTo(junit, console, asJUnit))
+            .contains(false);
+    console.log().monitored(exitStatus);
+    return isWritten;
   }
 
   /** The textfile collector reads one directory, in which no two files have the same name. */

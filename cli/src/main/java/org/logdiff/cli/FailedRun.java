@@ -1,0 +1,164 @@
+package org.logdiff.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jline.utils.Signals;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.export.JUnitReport;
+import org.logdiff.cli.export.MarkdownSummary;
+import org.logdiff.cli.export.Metrics;
+import org.logdiff.cli.export.RunSummary;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.MonitoringOptions;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Writes the files of {@code --metrics}, {@code --junit} and {@code --markdown} for a run that ends
+ * with status 2 and has not written that status itself. Otherwise the files would keep the result
+ * of the last good run, and no alert would fire.
+ */
+final class FailedRun {
+  private static final List<String> OPTIONS = List.of("--metrics", "--junit", "--markdown");
+  private static final String STANDARD_OUTPUT = "-";
+  private static final int STATUS = ExitStatus.NOT_DONE.code();
+
+  /** The signals at which the JVM exits, by their numbers, which POSIX fixes. */
+  private static final Map<String, Integer> SIGNALS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
+
+  private static final int STATUS_OF_SIGNAL_0 = 128;
+
+  private final Console console;
+  private final ParseResult command;
+  private final String name;
+
+  private FailedRun(Console console, String... arguments) {
+    this.console = console;
+    // The arguments may be the reason for the failure, so the parser must read on after an error.
+    CommandLine tree = CommandTree.of(console, arguments);
+    Stream.concat(Stream.of(tree), tree.getSubcommands().values().stream())
+        .forEach(each -> each.getCommandSpec().parser().collectErrors(true));
+    ParseResult parsed = tree.parseArgs(arguments);
+    command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+    name =
+        command.commandSpec().userObject() instanceof CompareCommand
+            ? RunSummary.COMPARISON
+            : command.commandSpec().name();
+  }
+
+  /** Called at the end of a run whose exit status is 2. */
+  static void report(Console console, String... arguments) {
+    if (isMonitored(arguments) && !console.log().isMonitored(STATUS)) {
+      new FailedRun(console, arguments).write();
+    }
+  }
+
+  /** Has the failure reported if a signal ends the process, as a scheduler's timeout does. */
+  static void reportOnSignals(Console console, String... arguments) {
+    if (isMonitored(arguments)) {
+      SIGNALS.forEach(
+          (signal, number) ->
+              Signals.register(
+                  signal,
+                  () -> {
+                    try {
+                      console.log().complained("interrupted by SIG" + signal);
+                      report(console, arguments);
+                    } finally {
+                      System.exit(STATUS_OF_SIGNAL_0 + number);
+                    }
+                  }));
+    }
+  }
+
+  private static boolean isMonitored(String... arguments) {
+    for (String argument : arguments) {
+      if (OPTIONS.contains(argument.split("=", 2)[0])) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void write() {
+    RunSummary summary =
+        RunSummary.ofFailure(
+            name,
+            value("--redact") == null
+                ? console.log().complaints()
+                : List.of("The reason is on standard error, because --redact is given."));
+    String metrics = value("--metrics");
+    write(
+        metrics,
+        out ->
+            Metrics.writeFailure(
+                summary,
+                Objects.requireNonNullElse(
+                    value("--run-name"), MonitoringOptions.runNameOf(metrics)),
+                STATUS,
+                Instant.now(),
+                out));
+    write(value("--markdown"), out -> MarkdownSummary.write(summary, out));
+    write(value("--junit"), out -> JUnitReport.write(summary, out));
+    console.log().monitored(STATUS);
+  }
+
+  private void write(String file, FormOptions.Rendering rendering) {
+    if (file == null) {
+      return;
+    }
+    if (file.equals(STANDARD_OUTPUT)) {
+      if (!console.log().isMonitored()) { // a second document would spoil the first
+        FormOptions.writeTo(file, console, rendering);
+      }
+      return;
+    }
+    OutputFile output = OutputFile.at(file);
+    String objection = output.objection(EvidenceGuard.of(evidence()));
+    try {
+      if (objection == null) {
+        output.write(rendering::to);
+      }
+    } catch (IOException e) {
+      objection = "cannot write " + file + ": " + OutputFile.reason(e);
+    }
+    if (objection != null && !console.log().complaints().contains(objection)) {
+      console.complain(objection);
+    }
+  }
+
+  /** The last value of an option as it was typed; null if it was not given. */
+  private String value(String option) {
+    OptionSpec given = command.matchedOption(option);
+    List<String> values = given == null ? List.of() : given.originalStringValues();
+    return values.isEmpty() ? null : values.get(values.size() - 1);
+  }
+
+  private List<List<Path>> evidence() {
+    List<List<Path>> directories = new ArrayList<>();
+    List<ArgSpec> naming = new ArrayList<>(command.matchedPositionalsSet());
+    Stream.ofNullable(command.matchedOption("--beside")).forEach(naming::add);
+    for (ArgSpec parameter : naming) {
+      for (String argument : parameter.originalStringValues()) {
+        try {
+          directories.add(BrokerArgument.paths(argument));
+        } catch (TypeConversionException e) {
+          continue; // names no directory, and the run has said so
+        }
+      }
+    }
+    return directories;
+  }
+}

@@ -1,0 +1,133 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Prometheus' own {@code promtool} evaluates the alert rules of docs/monitoring.md on the metrics
+ * of real runs.
+ */
+class AlertRulesTest {
+  private static final String SAMPLES = "samples/captured/";
+  private static final String HEALTHY = SAMPLES + "healthy";
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void needsPromtool() {
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "promtool"))),
+        "promtool is not installed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    HEALTHY + ", ''",
+    "risk " + HEALTHY + ", ''",
+    SAMPLES + "lost-tombstone, KafkaReplicaIsWrong",
+    HEALTHY + "/kafka1 " + HEALTHY + "/kafka2, KafkaReplicasNotAllCompared",
+    "--bootstrap-server 127.0.0.1:1 --command-config absent, KafkaReplicasNotAllCompared",
+    "risk " + SAMPLES + "last-surviving-tombstone, LogdiffFoundAnError",
+    "check " + SAMPLES + "stuck-lso-gravestone-tv2-killed, LogdiffFoundAnError",
+    "start " + SAMPLES + "unclean-election, LogdiffFoundAnError",
+    "risk --no-such-option, LogdiffRunHasNoVerdict",
+    "check --no-such-option, LogdiffRunHasNoVerdict",
+    "start --no-such-option, LogdiffRunHasNoVerdict",
+    "usage --no-such-option, LogdiffRunHasNoVerdict",
+    "fleet --no-such-option, LogdiffRunHasNoVerdict",
+  })
+  void aRunBesideAHealthyComparison(String words, String alert) throws Exception {
+    assertFiring(alert, 1, metrics(HEALTHY, "healthy") + metrics(words, "nightly"));
+  }
+
+  /** Without the metric's name, the series of two commands with one run name would collide. */
+  @Test
+  void twoCommandsFailUnderOneRunName() throws Exception {
+    assertFiring(
+        "LogdiffRunHasNoVerdict",
+        1,
+        metrics(HEALTHY, "orders") + metrics("risk", "orders") + metrics("check", "orders"));
+  }
+
+  @Test
+  void aComparisonThatIsTwoDaysOld() throws Exception {
+    assertFiring("LogdiffHasNotRun", 48, metrics(HEALTHY, "nightly"));
+  }
+
+  @Test
+  void aComparisonThatHasNeverRun() throws Exception {
+    assertFiring("LogdiffHasNotRun", 1, metrics("risk " + HEALTHY, "nightly"));
+  }
+
+  private String metrics(String words, String run) throws Exception {
+    Path file = Files.createTempDirectory(folder, "run").resolve(run + ".prom");
+    Program.run(TestConsole.pipe().console, (words + " --metrics " + file).split(" "));
+    promtool(new ProcessBuilder("promtool", "check", "metrics").redirectInput(file.toFile()));
+    return Files.readString(file);
+  }
+
+  /** Asserts that just this alert fires, or none if it is empty, some hours after the runs. */
+  private void assertFiring(String alert, int hoursLater, String metrics) throws Exception {
+    List<Map<String, String>> series = new ArrayList<>();
+    for (String line : metrics.lines().filter(line -> !line.startsWith("#")).toList()) {
+      String name = line.substring(0, line.lastIndexOf(' '));
+      // promtool's clock starts at 0, which is taken for the time of the runs.
+      String value = name.contains("last_run_timestamp") ? "0" : line.substring(name.length() + 1);
+      series.add(Map.of("series", name, "values", value + "+0x" + hoursLater * 60));
+    }
+    String page = Files.readString(Path.of("docs/monitoring.md"));
+    Files.writeString(folder.resolve("rules.yml"), page.split("```(yaml)?\n")[1]);
+    Map<String, Object> expectation =
+        Map.of(
+            "expr",
+            "group by (alertname) (ALERTS{alertstate=\"firing\"})",
+            "eval_time",
+            hoursLater + "h",
+            "exp_samples",
+            alert.isEmpty()
+                ? List.of()
+                : List.of(Map.of("labels", "{alertname=\"" + alert + "\"}", "value", 1)));
+    Path test = folder.resolve("test.yml");
+    new ObjectMapper() // JSON is YAML too
+        .writeValue(
+            test.toFile(),
+            Map.of(
+                "rule_files",
+                List.of("rules.yml"),
+                "evaluation_interval",
+                "5m",
+                "tests",
+                List.of(
+                    Map.of(
+                        "interval",
+                        "1m",
+                        "input_series",
+                        series,
+                        "promql_expr_test",
+                        List.of(expectation)))));
+    promtool(new ProcessBuilder("promtool", "test", "rules", test.toString()));
+  }
+
+  private static void promtool(ProcessBuilder command) throws IOException, InterruptedException {
+    Process process = command.redirectErrorStream(true).start();
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), printed);
+  }
+}
