@@ -112,8 +112,11 @@ class OneScreenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"two-late-replicas", "lost-in-streams-changelog"})
-  void aStoredScreenMakesAllItsFindingsKnown(String sample) throws IOException {
-    Path known = Files.writeString(folder.resolve("known"), run(TestConsole.pipe(), "", sample));
+  void severalFindingsAreMutedByTheFileThatTheScreenNames(String sample) throws IOException {
+    Path known = folder.resolve("known");
+    String screen = run(TestConsole.pipe(), "", sample, "--json", known.toString());
+    assertTrue(screen.contains("save them with --json FILE"), screen);
+    assertFalse(screen.matches("(?s).*\\b[0-9a-f]{24}\\b.*"), screen);
     String text = run(TestConsole.pipe(), "", sample, "--known", known.toString());
     assertTrue(text.startsWith("Verdict: no new findings."), text);
   }

@@ -40,7 +40,7 @@ final class FindingSection {
       page.item(2, "Offset: ", "probably" + where(finding) + ", if the assumptions below hold");
     }
     if (finding.key() != null) {
-      page.item(2, "Key: ", keys.of(finding.key()));
+      page.item(2, "Key: ", keys.of(finding.key()) + keys.howToShow(finding.key().bytes()));
     }
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());

@@ -52,6 +52,14 @@ public final class KeyLine {
     return disclosure.salt().isEmpty() && !text.names().stream().allMatch(disclosure::shows);
   }
 
+  /**
+   * Says how to show a key that is only hashed, in parentheses to append; empty if the key is
+   * shown, or must stay hidden because of {@code --redact}.
+   */
+  String howToShow(Bytes key) {
+    return disclosure.salt().isEmpty() && !disclosure.shows(key) ? " (--show-keys shows it)" : "";
+  }
+
   /** The key in quotes, or the beginning of its hash. */
   String brief(Bytes key) {
     return disclosure.shows(key) ? of(key) : shortened(disclosure.digest(key));

@@ -309,17 +309,24 @@ final class MissedRecords implements Cause {
         everywhere.retainAll(each.correct().stream().map(AssessedReplica::name).toList());
       }
     }
-    return (isEachAlike
-            ? Words.and(correct)
-                + are(correct)
-                + " correct"
-                + (partitions.size() > 1 ? " in these partitions" : "")
-            : everywhere.isEmpty()
-                ? "Each partition has a correct replica"
-                : Words.and(everywhere) + are(everywhere) + " correct in all of them")
-        + (without.isEmpty()
-            ? "."
-            : ", but in " + Phrases.partitions(without) + " they may be wrong too.");
+    if (without.isEmpty()) {
+      return isEachAlike
+          ? Words.and(correct)
+              + are(correct)
+              + " correct"
+              + (partitions.size() > 1 ? " in these partitions." : ".")
+          : everywhere.isEmpty()
+              ? "Each partition has a correct replica."
+              : Words.and(everywhere) + are(everywhere) + " correct in all of them.";
+    }
+    boolean isOneLeft = assessments.size() - without.size() == 1;
+    String others = isOneLeft ? "the other partition" : "the other partitions";
+    return "No replica is known to be correct in "
+        + Phrases.partitions(without)
+        + ". "
+        + (everywhere.isEmpty()
+            ? "Each of " + others + " has a correct replica."
+            : "In " + others + ", " + Words.and(everywhere) + are(everywhere) + " correct.");
   }
 
   private static String are(List<String> names) {

@@ -165,7 +165,10 @@ final class RiskSection {
     page.blank();
     page.heading(0, record.isKept() ? Style.STRONG : Style.BAD, heading(record));
     if (record.key() != null) {
-      page.item(2, "Key: ", keys.of(risk.partition(), record.key()));
+      page.item(
+          2,
+          "Key: ",
+          keys.of(risk.partition(), record.key()) + keys.howToShow(record.key().bytes()));
     }
     if (record.producerId() != null) {
       page.paragraph(2, "Producer id: " + record.producerId());
@@ -269,7 +272,10 @@ final class RiskSection {
                 : ", " + Phrases.offsets(finding.candidateOffsets())));
     page.paragraph(2, finding.summary());
     if (finding.key() != null) {
-      page.item(2, "Key: ", keys.of(risk.partition(), finding.key()));
+      page.item(
+          2,
+          "Key: ",
+          keys.of(risk.partition(), finding.key()) + keys.howToShow(finding.key().bytes()));
     }
   }
 

@@ -20,9 +20,6 @@ final class SummaryText {
 
   private static final int MOST_FAILURES = 3;
 
-  /** On a terminal. A file gets all, since it may be given to {@code --known}. */
-  private static final int MOST_FINGERPRINTS = 3;
-
   private final Page page;
   private final Detail detail;
 
@@ -130,13 +127,13 @@ final class SummaryText {
   }
 
   private void fingerprints(List<String> all) throws IOException {
-    if (!all.isEmpty() && (!page.wraps() || all.size() <= MOST_FINGERPRINTS)) {
+    if (!all.isEmpty()) {
       page.heading(
           2,
           Style.FAINT,
-          (all.size() == 1 ? "Fingerprint (to mute it" : "Fingerprints (to mute them")
-              + " with --known): "
-              + String.join(" ", all));
+          all.size() == 1
+              ? "Fingerprint (to mute it with --known): " + all.get(0)
+              : "To mute these findings, save them with --json FILE, and later pass --known FILE.");
     }
   }
 }

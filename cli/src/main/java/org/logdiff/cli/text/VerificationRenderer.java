@@ -28,29 +28,49 @@ public final class VerificationRenderer {
         verification.judgedDifferently());
     page.blank();
     boolean holds = verification.problems().isEmpty();
+    boolean isAgainstFiles =
+        verification.exhibitsInFiles() > 0
+            || verification.filesInManifest() > 0
+            || verification.findingsReproduced() != null;
     page.heading(
         0,
         holds ? Style.GOOD : Style.BAD,
-        holds ? "The report is verified." : "The report failed verification.");
-    page.paragraph(
-        2,
-        Phrases.count(verification.exhibits(), "location", "locations")
-            + ": "
-            + verification.exhibitsInDocument()
-            + " verified against the report's bytes, "
-            + verification.exhibitsInFiles()
-            + " against the files.");
-    if (verification.files() > 0) {
+        !holds
+            ? "The report failed verification."
+            : isAgainstFiles
+                ? "The report is verified."
+                : "The report is valid in itself, but was not checked against the brokers' files.");
+    String ranges = "cited byte range";
+    if (verification.exhibitsInDocument() > 0) {
       page.paragraph(
-          2, of(verification.filesInManifest(), verification.files(), "file") + " by SHA-256.");
+          2,
+          "Checked against the bytes that the report quotes: "
+              + of(verification.exhibitsInDocument(), verification.exhibits(), ranges)
+              + ".");
+    }
+    if (isAgainstFiles && verification.exhibits() > 0) {
+      page.paragraph(
+          2,
+          "Checked against the brokers' files: "
+              + of(verification.exhibitsInFiles(), verification.exhibits(), ranges)
+              + ".");
+    }
+    if (isAgainstFiles && verification.files() > 0) {
+      page.paragraph(
+          2,
+          "Checked by SHA-256: "
+              + of(verification.filesInManifest(), verification.files(), "file")
+              + ".");
     }
     page.paragraph(
         2,
-        verification.findingsReproduced() == null
-            ? "The replicas were not compared again: that needs the directories of at least two"
-                + " brokers."
-            : of(verification.findingsReproduced(), verification.findings(), "finding")
-                + " found again by comparing the replicas.");
+        verification.findingsReproduced() != null
+            ? of(verification.findingsReproduced(), verification.findings(), "finding")
+                + " found again by comparing the replicas."
+            : isAgainstFiles
+                ? "The replicas were not compared again: that needs the directories of at least two"
+                    + " brokers."
+                : "To check the findings too, name the brokers' log dirs after the report.");
   }
 
   private static String of(int verified, int all, String what) {

@@ -36,10 +36,9 @@ class VerifyEvidenceTest {
     assertEquals(0, verify(test, write(evidence("--show-values"))));
     assertEquals(
         """
-        The report is verified.
-          6 locations: 6 verified against the report's bytes, 0 against the files.
-          The replicas were not compared again: that needs the directories of at least
-          two brokers.
+        The report is valid in itself, but was not checked against the brokers' files.
+          Checked against the bytes that the report quotes: 6 of 6 cited byte ranges.
+          To check the findings too, name the brokers' log dirs after the report.
         """,
         test.out());
   }
@@ -53,11 +52,9 @@ class VerifyEvidenceTest {
     TestConsole test = new TestConsole();
     assertEquals(0, verify(test, document, directories.toArray(String[]::new)), test.out());
     assertTrue(
-        test.out()
-            .contains("6 locations: 6 verified against the report's bytes, 6 against the files."),
-        test.out());
+        test.out().contains("against the brokers' files: 6 of 6 cited byte ranges."), test.out());
     assertTrue(test.out().contains("1 of 1 finding found again"), test.out());
-    assertTrue(test.out().matches("(?s).* (\\d+) of \\1 files by SHA-256.*"), test.out());
+    assertTrue(test.out().matches("(?s).*SHA-256: (\\d+) of \\1 files.*"), test.out());
   }
 
   @Test
