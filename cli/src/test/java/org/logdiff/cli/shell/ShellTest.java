@@ -115,7 +115,7 @@ class ShellTest {
             "export " + file,
             "verify-evidence " + file);
     assertEquals(0, result.status(), result.err());
-    assertTrue(result.out().contains("The report is valid in itself"), result.out());
+    assertTrue(result.out().contains("The report is verified."), result.out());
     JsonNode session = new ObjectMapper().readTree(file.toFile()).path("session");
     assertEquals(
         List.of(4L, 6L, 2L, 3L),
