@@ -57,7 +57,12 @@ public enum ConfigKey {
   LOCAL_RETENTION_BYTES(
       "local.retention.bytes", "-2", ConfigDomain.wholeNumber(-2, Long.MAX_VALUE)),
   REMOTE_LOG_COPY_DISABLE("remote.log.copy.disable", "false", ConfigDomain.trueOrFalse()),
-  MIN_INSYNC_REPLICAS("min.insync.replicas", "1", ConfigDomain.wholeNumber(1, Integer.MAX_VALUE));
+  MIN_INSYNC_REPLICAS("min.insync.replicas", "1", ConfigDomain.wholeNumber(1, Integer.MAX_VALUE)),
+  /**
+   * Confluent Server's own tiered storage. By its documentation, the brokers' setting of this name
+   * is the default of the topics that are not compacted.
+   */
+  CONFLUENT_TIER_ENABLE("confluent.tier.enable", "false", ConfigDomain.trueOrFalse());
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);

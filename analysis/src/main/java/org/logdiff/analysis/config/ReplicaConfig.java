@@ -3,6 +3,8 @@ package org.logdiff.analysis.config;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
 @Deprecated(since = "0.1.0")
@@ -18,9 +20,14 @@ public final class ReplicaConfig {
     return values.get(key);
   }
 
-  /** All values, in the order of the keys. */
+  /** All values, in the order of the keys; that of Confluent Server only if it is set. */
   public List<ConfigValue> values() {
-    return List.copyOf(values.values());
+    return values.values().stream()
+        .filter(
+            value ->
+                value.key() != ConfigKey.CONFLUENT_TIER_ENABLE
+                    || value.origin() != ConfigOrigin.DEFAULT)
+        .toList();
   }
 
   /** Of whole numbers. */
@@ -41,6 +48,16 @@ public final class ReplicaConfig {
   /** Whether retention removes segments of the topic. */
   public boolean isDeleted() {
     return value(ConfigKey.CLEANUP_POLICY).asPolicies().contains("delete");
+  }
+
+  /**
+   * The setting that turns on tiered storage, Kafka's or Confluent Server's; empty if none does.
+   */
+  public Optional<ConfigValue> tiering() {
+    return Stream.of(ConfigKey.REMOTE_STORAGE_ENABLE, ConfigKey.CONFLUENT_TIER_ENABLE)
+        .map(this::value)
+        .filter(ConfigValue::asBoolean)
+        .findFirst();
   }
 
   /** Whether it is compacted, or the topic's own policy is unknown. */

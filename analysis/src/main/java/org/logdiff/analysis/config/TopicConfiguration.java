@@ -97,7 +97,8 @@ public final class TopicConfiguration {
 
   /** Whether the topic uses tiered storage; empty if that is not known. */
   public Optional<Boolean> isTiered() {
-    return Optional.of(valueAt(ConfigKey.REMOTE_STORAGE_ENABLE, Optional.empty(), AT_THE_END))
+    ReplicaConfig config = last(Optional.empty());
+    return Optional.of(config.tiering().orElse(config.value(ConfigKey.REMOTE_STORAGE_ENABLE)))
         .filter(ConfigValue::isKnown)
         .map(ConfigValue::asBoolean);
   }
@@ -202,7 +203,10 @@ public final class TopicConfiguration {
     if (own.isPresent()) {
       return own.get();
     }
-    Optional<ConfigValue> ofBroker = ofBroker(key, nodeId, timeMs);
+    boolean isInherited =
+        key != ConfigKey.CONFLUENT_TIER_ENABLE
+            || !valueAt(ConfigKey.CLEANUP_POLICY, nodeId, timeMs).asPolicies().contains("compact");
+    Optional<ConfigValue> ofBroker = isInherited ? ofBroker(key, nodeId, timeMs) : Optional.empty();
     Certainty certainty =
         key.isOfTopic() && !areOwnSettingsKnown
             ? Certainty.UNLESS_TOPIC_SETS_IT

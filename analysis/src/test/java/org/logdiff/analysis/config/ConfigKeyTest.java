@@ -62,6 +62,9 @@ class ConfigKeyTest {
   /** Kafka 4 does not have it. */
   private static final String GONE_WITH_ZOOKEEPER = "ZOOKEEPER_METADATA_MIGRATION_ENABLE";
 
+  /** Apache Kafka does not have it. */
+  private static final String OF_CONFLUENT = "CONFLUENT_TIER_ENABLE";
+
   /** What earlier releases took. */
   private static final Map<ConfigKey, List<String>> TAKEN =
       Map.of(ConfigKey.SEGMENT_BYTES, List.of("14"));
@@ -75,7 +78,9 @@ class ConfigKeyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = GONE_WITH_ZOOKEEPER)
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {GONE_WITH_ZOOKEEPER, OF_CONFLUENT})
   void defaults(ConfigKey key) throws Exception {
     Object ours = ConfigDef.parseType(key.kafkaName(), key.defaultText(), kafkaKey(key).type);
     assertEquals(kafkaKey(key).defaultValue, ours);
@@ -83,7 +88,9 @@ class ConfigKeyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = GONE_WITH_ZOOKEEPER)
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {GONE_WITH_ZOOKEEPER, OF_CONFLUENT})
   void bounds(ConfigKey key) {
     for (String text : TEXTS) {
       boolean isTaken = isTaken(key, text) && !REFUSED.getOrDefault(key, List.of()).contains(text);
@@ -118,7 +125,7 @@ class ConfigKeyTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = OF_CONFLUENT)
   void namesAndUnits(ConfigKey key) throws Exception {
     assertEquals(LogConfig.configNames().contains(key.kafkaName()), key.isOfTopic());
     if (!key.isOfTopic()) {

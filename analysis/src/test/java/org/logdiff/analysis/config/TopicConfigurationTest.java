@@ -238,7 +238,7 @@ class TopicConfigurationTest {
     TopicConfiguration configuration = TopicConfiguration.of(GivenConfig.NONE);
     assertFalse(configuration.isMetadataRead());
     ReplicaConfig config = configuration.last(Optional.empty());
-    assertEquals(ConfigKey.values().length, config.values().size());
+    assertEquals(ConfigKey.values().length - 1, config.values().size());
     assertTrue(config.values().stream().allMatch(v -> v.origin() == ConfigOrigin.DEFAULT));
     assertFalse(config.isCompacted());
     assertTrue(config.isDeleted());
