@@ -78,6 +78,9 @@ final class MetadataCut implements Function<RecordCursor, SubstitutedBatch.Subst
     if (body instanceof MetadataBody.PartitionChange change) {
       return !isOfOtherTopic(change.topicId());
     }
+    if (body instanceof MetadataBody.ClearElr clear) {
+      return clear.topicName().isEmpty() || selection.takesAnyOf(clear.topicName());
+    }
     if (body instanceof MetadataBody.Config config) {
       return (TopicConfigSynonyms.isKnown(config.name()) || HARMLESS_CONFIG.contains(config.name()))
           && (config.resourceType() == MetadataBody.Config.BROKER

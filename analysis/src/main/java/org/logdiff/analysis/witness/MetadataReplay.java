@@ -32,6 +32,7 @@ final class MetadataReplay implements RecordVisitor {
           MetadataRecordType.PARTITION_RECORD,
           MetadataRecordType.PARTITION_CHANGE_RECORD,
           MetadataRecordType.CONFIG_RECORD,
+          MetadataRecordType.CLEAR_ELR_RECORD,
           MetadataRecordType.REGISTER_BROKER_RECORD,
           MetadataRecordType.UNREGISTER_BROKER_RECORD,
           MetadataRecordType.BROKER_REGISTRATION_CHANGE_RECORD,

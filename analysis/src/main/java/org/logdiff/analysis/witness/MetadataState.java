@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.internal.MetadataBody;
 
@@ -25,6 +27,14 @@ final class MetadataState {
   private final Predicate<String> isAskedFor;
   private final Map<KafkaUuid, TopicHistory.Builder> topics = new LinkedHashMap<>();
   private final Map<String, TopicHistory.Builder> current = new HashMap<>();
+
+  /**
+   * By name, the settings of topics that do not exist yet. Kafka keeps settings by the topic's name
+   * until a topic of that name is deleted ({@code ConfigurationsDelta}). Kafka 3.3 writes them
+   * before the TopicRecord, even if it then refuses to create the topic.
+   */
+  private final Map<String, List<ConfigSetting>> settingsBeforeTopic = new HashMap<>();
+
   private final List<ConfigSetting> brokerConfigChanges = new ArrayList<>();
   private final List<BrokerEvent> brokerEvents = new ArrayList<>();
 
@@ -61,7 +71,7 @@ final class MetadataState {
     return !(body instanceof MetadataBody.Undecoded);
   }
 
-  /** Applies a record. */
+  /** Applies a record for which {@link #concerns} holds. */
   void apply(MetadataBody body, RecordPoint at) {
     if (body instanceof MetadataBody.Topic topic) {
       add(topic, at);
@@ -71,6 +81,8 @@ final class MetadataState {
       add(partition, at);
     } else if (body instanceof MetadataBody.PartitionChange change) {
       change(change, at);
+    } else if (body instanceof MetadataBody.ClearElr clear) {
+      clearElr(clear, at);
     } else if (body instanceof MetadataBody.Config config) {
       configure(config, at);
     } else {
@@ -83,6 +95,8 @@ final class MetadataState {
       TopicHistory.Builder builder = new TopicHistory.Builder(topic.name(), topic.topicId(), at);
       topics.put(topic.topicId(), builder);
       current.put(topic.name(), builder);
+      settingsBeforeTopic.getOrDefault(topic.name(), List.of()).forEach(builder::add);
+      settingsBeforeTopic.remove(topic.name());
       changes++;
     }
   }
@@ -91,7 +105,7 @@ final class MetadataState {
     TopicHistory.Builder topic = topics.get(removed.topicId());
     if (topic != null) {
       topic.remove(at);
-      current.values().remove(topic);
+      current.remove(topic.name(), topic);
     }
   }
 
@@ -142,12 +156,34 @@ final class MetadataState {
             change.directories().orElse(before.directories())));
   }
 
+  private void clearElr(MetadataBody.ClearElr clear, RecordPoint at) {
+    Collection<TopicHistory.Builder> cleared =
+        clear.topicName().isEmpty()
+            ? current.values()
+            : Stream.ofNullable(current.get(clear.topicName())).toList();
+    for (TopicHistory.Builder topic : cleared) {
+      for (List<PartitionEvent> events : topic.allEvents()) {
+        PartitionEvent before = events.isEmpty() ? null : events.get(events.size() - 1);
+        if (before != null && !before.eligibleLeaderReplicas().isEmpty()) {
+          changes++;
+          events.add(
+              new PartitionEvent(
+                  PartitionEvent.Kind.CHANGED,
+                  at,
+                  before.leader(),
+                  before.leaderEpoch(),
+                  before.replicas(),
+                  before.isr(),
+                  before.isUnclean(),
+                  List.of(),
+                  before.directories()));
+        }
+      }
+    }
+  }
+
   private void configure(MetadataBody.Config config, RecordPoint at) {
     boolean isTopic = config.resourceType() == MetadataBody.Config.TOPIC;
-    TopicHistory.Builder topic = isTopic ? current.get(config.resourceName()) : null;
-    if (isTopic ? topic == null : config.resourceType() != MetadataBody.Config.BROKER) {
-      return;
-    }
     ConfigSetting.Source source =
         isTopic
             ? ConfigSetting.Source.TOPIC
@@ -157,10 +193,14 @@ final class MetadataState {
     ConfigSetting setting =
         new ConfigSetting(source, config.resourceName(), config.name(), config.value(), at);
     changes++;
-    if (isTopic) {
-      topic.add(setting);
-    } else {
+    if (!isTopic) {
       brokerConfigChanges.add(setting);
+    } else if (current.containsKey(config.resourceName())) {
+      current.get(config.resourceName()).add(setting);
+    } else {
+      settingsBeforeTopic
+          .computeIfAbsent(config.resourceName(), none -> new ArrayList<>())
+          .add(setting);
     }
   }
 

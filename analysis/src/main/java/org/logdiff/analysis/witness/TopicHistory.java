@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,14 @@ public record TopicHistory(
       this.name = name;
       this.topicId = topicId;
       this.created = created;
+    }
+
+    String name() {
+      return name;
+    }
+
+    Collection<List<PartitionEvent>> allEvents() {
+      return events.values();
     }
 
     void remove(RecordPoint at) {

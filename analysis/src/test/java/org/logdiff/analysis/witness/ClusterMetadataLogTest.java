@@ -16,6 +16,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.AbortTransactionRecord;
 import org.apache.kafka.common.metadata.BeginTransactionRecord;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
+import org.apache.kafka.common.metadata.ClearElrRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.EndTransactionRecord;
 import org.apache.kafka.common.metadata.FenceBrokerRecord;
@@ -27,6 +28,10 @@ import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.metadata.UnregisterBrokerRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.image.TopicsDelta;
+import org.apache.kafka.image.TopicsImage;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +106,44 @@ class ClusterMetadataLogTest {
   private ClusterMetadataLog read() {
     return ClusterMetadataLog.read(
         List.of(dir.resolve("kafka1"), dir.resolve("kafka2")), Set.of("foo"));
+  }
+
+  @Test
+  void settingsThatPrecedeTheirTopicCountUntilThatTopicIsDeleted() {
+    Writer writer =
+        new Writer(0)
+            .write(config(2, "foo", "retention.ms", "-1"), topic("foo", ID), partition(ID))
+            .write(new RemoveTopicRecord().setTopicId(ID))
+            .write(config(2, "foo", "cleanup.policy", "compact"), config(2, "bar", "flush.ms", "1"))
+            .write(topic("foo", OTHER_ID), partition(OTHER_ID));
+    assertEquals(
+        List.of(Set.of("retention.ms"), Set.of("cleanup.policy")),
+        read(writer).topics().stream().map(topic -> topic.config().keySet()).toList());
+  }
+
+  @Test
+  void eligibleLeaderReplicasAreClearedAsInKafkasImage() {
+    for (String cleared : List.of("", "foo", "bar")) {
+      TopicsDelta created = new TopicsDelta(TopicsImage.EMPTY);
+      PartitionRecord partition =
+          partition(ID).setIsr(List.of(1)).setEligibleLeaderReplicas(List.of(2));
+      ClearElrRecord clear = new ClearElrRecord().setTopicName(cleared);
+      created.replay(topic("foo", ID));
+      created.replay(topic("bar", OTHER_ID));
+      created.replay(partition);
+      TopicsDelta changed = new TopicsDelta(created.apply());
+      changed.replay(clear);
+      PartitionRegistration kafka = changed.apply().getPartition(ID, 0);
+
+      PartitionEvent ours =
+          read(new Writer(0).write(topic("foo", ID), topic("bar", OTHER_ID), partition, clear))
+              .partition(FOO)
+              .orElseThrow()
+              .last();
+      assertEquals(cleared.equals("bar") ? 1 : 0, kafka.elr.length);
+      assertEquals(Replicas.toList(kafka.elr), ours.eligibleLeaderReplicas(), cleared);
+      assertEquals(kafka.leaderEpoch, ours.leaderEpoch());
+    }
   }
 
   @Test

@@ -70,6 +70,13 @@ public sealed interface MetadataBody {
   }
 
   /**
+   * The eligible leader replicas no longer count, since {@code min.insync.replicas} has changed.
+   *
+   * @param topicName empty for all topics
+   */
+  record ClearElr(String topicName) implements MetadataBody {}
+
+  /**
    * One configuration of a resource.
    *
    * @param resourceType 2 for a topic, 4 for a broker

@@ -50,6 +50,7 @@ final class MetadataBodyReader {
           case BEGIN_TRANSACTION_RECORD -> new MetadataBody.BeginTransaction(taggedText());
           case END_TRANSACTION_RECORD -> endTransaction();
           case ABORT_TRANSACTION_RECORD -> new MetadataBody.AbortTransaction(taggedText());
+          case CLEAR_ELR_RECORD -> clearElr();
           default -> undecoded();
         };
     if (!(body instanceof MetadataBody.Undecoded)) {
@@ -75,6 +76,12 @@ final class MetadataBodyReader {
     KafkaUuid topicId = in.uuid("topicId");
     noTags();
     return new MetadataBody.Topic(name, topicId);
+  }
+
+  private MetadataBody clearElr() {
+    String topicName = in.compactString("topicName");
+    noTags();
+    return new MetadataBody.ClearElr(topicName);
   }
 
   private MetadataBody removeTopic() {

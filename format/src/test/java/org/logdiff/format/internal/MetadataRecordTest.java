@@ -42,6 +42,7 @@ class MetadataRecordTest {
           MetadataRecordType.TOPIC_RECORD,
           MetadataRecordType.PARTITION_RECORD,
           MetadataRecordType.CONFIG_RECORD,
+          MetadataRecordType.CLEAR_ELR_RECORD,
           MetadataRecordType.PARTITION_CHANGE_RECORD,
           MetadataRecordType.FENCE_BROKER_RECORD,
           MetadataRecordType.UNFENCE_BROKER_RECORD,

@@ -7,6 +7,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.AbortTransactionRecord;
 import org.apache.kafka.common.metadata.BeginTransactionRecord;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
+import org.apache.kafka.common.metadata.ClearElrRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.metadata.FenceBrokerRecord;
@@ -54,6 +55,7 @@ final class RandomMetadata {
               new BeginTransactionRecord().setName(maybe() ? text() : null);
           case ABORT_TRANSACTION_RECORD ->
               new AbortTransactionRecord().setReason(maybe() ? text() : null);
+          case CLEAR_ELR_RECORD -> new ClearElrRecord().setTopicName(text());
           default -> type.newMetadataRecord();
         };
     if (random.nextInt(4) == 0) {
