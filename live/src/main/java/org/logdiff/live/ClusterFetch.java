@@ -92,6 +92,9 @@ public final class ClusterFetch implements AutoCloseable {
       cluster = brokers.describeAll();
       features = brokers.features();
     } catch (Refusal e) {
+      if (e.kind() == Refusal.Kind.LOGIN_REFUSED) {
+        throw new IOException("the broker " + e.getMessage());
+      }
       throw new IOException(
           "no broker has described the cluster: the one "
               + e.getMessage()

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
@@ -93,6 +94,7 @@ final class KafkaWire implements Brokers {
   private static final int FETCH_BY_TOPIC_ID = 13;
   private static final int FETCH_LATEST = 17;
   private static final int LIST_OFFSETS_WITH_LOCAL_START = 8;
+  private static final String UNUSABLE = "the client's settings are unusable: ";
   private static final long LONGEST_THROTTLE_MS = 600_000;
   private static final long LEAST_RECONNECT_PAUSE_MS = 2_000;
   private static final TopicPartition METADATA_LOG = new TopicPartition("__cluster_metadata", 0);
@@ -161,21 +163,43 @@ final class KafkaWire implements Brokers {
     Map<String, Object> properties = new HashMap<>(settings.properties());
     properties.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, "logdiff");
     properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, settings.toString());
-    Secrets known = new Secrets(properties);
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(plugins);
     try {
-      config = new AdminClientConfig(properties);
-      known = new Secrets(config.originals());
-      login = ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext());
-    } catch (RuntimeException | LinkageError e) {
+      config = parse(properties);
+      secrets = new Secrets(config.originals());
+      login = logIn(config, secrets);
+    } catch (IOException e) {
       plugins.close();
-      throw new IOException("the client's settings are unusable: " + explain(e, known));
+      throw e;
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
-    secrets = known;
     timeoutMs = config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG);
+  }
+
+  private static AdminClientConfig parse(Map<String, Object> properties) throws IOException {
+    try {
+      return new AdminClientConfig(properties);
+    } catch (RuntimeException | LinkageError e) {
+      throw new IOException(UNUSABLE + explain(e, new Secrets(properties)));
+    }
+  }
+
+  private static ChannelBuilder logIn(AdminClientConfig config, Secrets secrets)
+      throws IOException {
+    Optional<String> mistake = LoginProblems.ofSettings(config);
+    if (mistake.isPresent()) {
+      throw new IOException(mistake.get());
+    }
+    try {
+      return ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext());
+    } catch (RuntimeException | LinkageError e) {
+      throw new IOException(
+          LoginProblems.ofTokenEndpoint(config, e)
+              .map(secrets::removedFrom)
+              .orElseGet(() -> UNUSABLE + explain(e, secrets)));
+    }
   }
 
   private Peer peer(String host, int port) {
@@ -193,7 +217,7 @@ final class KafkaWire implements Brokers {
       String message =
           each.getMessage() == null || each instanceof LinkageError
               ? each.toString()
-              : each.getMessage();
+              : withoutStackFrames(each.getMessage());
       if (messages.stream().noneMatch(earlier -> earlier.contains(message))) {
         messages.add(message);
       }
@@ -203,6 +227,16 @@ final class KafkaWire implements Brokers {
       return text + "; give the jars of a login plug-in with --class-path";
     }
     return text.contains("system property") ? text + "; set it with -D in LOGDIFF_OPTS" : text;
+  }
+
+  /** The JDK's LoginContext puts the whole stack trace of a plug-in's failure into its message. */
+  private static String withoutStackFrames(String message) {
+    return message
+        .lines()
+        .filter(line -> !line.matches("\\s+(at |\\.\\.\\. \\d+ more).*"))
+        .map(line -> line.replaceAll("^Caused by: |([a-z]\\w*\\.)+\\w+Exception: ", ""))
+        .distinct()
+        .collect(Collectors.joining(": "));
   }
 
   private Connection connect() {
@@ -277,25 +311,35 @@ final class KafkaWire implements Brokers {
               + api.name
               + " request, so it is not Apache Kafka 2.4 or later");
     } catch (AuthenticationException e) {
-      throw down(peer, startMs, "could not be authenticated with: " + explain(e, secrets));
+      throw down(
+          peer,
+          startMs,
+          Refusal.Kind.LOGIN_REFUSED,
+          LoginProblems.ofBroker(config, e)
+              .orElseGet(() -> "could not be authenticated with: " + explain(e, secrets)));
     } catch (IOException e) {
       throw down(
           peer,
           startMs,
+          Refusal.Kind.UNREACHABLE,
           System.currentTimeMillis() - startMs >= timeoutMs
               ? "did not answer within " + timeoutMs + " ms (request.timeout.ms)"
               : "cannot be reached, or closed the connection");
     } catch (RuntimeException | LinkageError e) {
-      throw down(peer, startMs, "could not be talked to: " + explain(e, secrets));
+      throw down(
+          peer,
+          startMs,
+          Refusal.Kind.UNREACHABLE,
+          "could not be talked to: " + explain(e, secrets));
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
   }
 
   /** Each further partition would wait as long, so a broker is left alone for a while. */
-  private static Refusal down(Peer peer, long startMs, String clause) {
+  private static Refusal down(Peer peer, long startMs, Refusal.Kind kind, String clause) {
     long nowMs = System.currentTimeMillis();
-    Refusal refusal = new Refusal(Refusal.Kind.UNREACHABLE, "at " + peer.address() + " " + clause);
+    Refusal refusal = new Refusal(kind, "at " + peer.address() + " " + clause);
     peer.whyDown = refusal;
     peer.downUntilMs = nowMs + Math.max(LEAST_RECONNECT_PAUSE_MS, 10 * (nowMs - startMs));
     return refusal;
@@ -355,6 +399,7 @@ final class KafkaWire implements Brokers {
   private <T> T askAny(Question<T> question) throws Refusal {
     List<String> reasons = new ArrayList<>();
     Refusal.Kind kind = Refusal.Kind.UNREACHABLE;
+    Refusal refusedLogin = null;
     for (Peer peer :
         Stream.of(Stream.ofNullable(answeredLast), bootstrap.stream(), brokers.values().stream())
             .flatMap(Function.identity())
@@ -368,11 +413,17 @@ final class KafkaWire implements Brokers {
         if (e.kind() == Refusal.Kind.NOT_AUTHORIZED || e.kind() == Refusal.Kind.UNSUPPORTED) {
           throw new Refusal(e.kind(), "at " + peer.address() + " " + e.getMessage());
         }
+        if (e.kind() == Refusal.Kind.LOGIN_REFUSED) {
+          refusedLogin = e;
+        }
         kind = e.kind();
         reasons.add(
             (kind == Refusal.Kind.UNREACHABLE ? "" : "at " + peer.address() + " ")
                 + e.getMessage());
       }
+    }
+    if (refusedLogin != null) {
+      throw refusedLogin;
     }
     throw new Refusal(kind, String.join("; the one ", reasons));
   }

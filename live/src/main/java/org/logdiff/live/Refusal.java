@@ -8,6 +8,8 @@ final class Refusal extends IOException {
 
   enum Kind {
     UNREACHABLE,
+    /** The broker refused the mechanism or the credentials. */
+    LOGIN_REFUSED,
     NOT_AUTHORIZED,
     /** The broker has no such replica, or serves it only as the leader. */
     NOT_SERVED,

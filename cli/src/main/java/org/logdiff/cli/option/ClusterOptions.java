@@ -1,8 +1,8 @@
 package org.logdiff.cli.option;
 
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.logdiff.cli.file.InputText;
+import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.live.ClientSettings;
 import picocli.CommandLine;
@@ -21,6 +21,9 @@ import picocli.CommandLine.ParameterException;
 /** Which running cluster to fetch from. The names are those of Kafka's tools. */
 public final class ClusterOptions {
   private static final int LONGEST_FILE_BYTES = 16 << 20;
+
+  /** A setting's name that follows the byte order mark of UTF-8, or that is in UTF-16. */
+  private static final String GARBLED_NAME = "(?s)\\xef\\xbb\\xbf[^#!].*|.*\\x00.*";
 
   @Option(
       names = "--bootstrap-server",
@@ -109,7 +112,8 @@ public final class ClusterOptions {
     Properties read = new Properties();
     try {
       if (file != null) {
-        read.load(new StringReader(InputText.read(Path.of(file), LONGEST_FILE_BYTES)));
+        // As Utils.loadProps of Kafka 4.4.0 does: in ISO 8859-1, with no character changed.
+        read.load(new ByteArrayInputStream(InputFile.readAll(Path.of(file), LONGEST_FILE_BYTES)));
       }
     } catch (IOException e) {
       throw new ParameterException(command, option + " " + file + ": " + OutputFile.reason(e));
@@ -121,6 +125,14 @@ public final class ClusterOptions {
     }
     Map<String, String> properties = new TreeMap<>();
     read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
+    if (properties.keySet().stream().anyMatch(name -> name.matches(GARBLED_NAME))) {
+      command
+          .getErr()
+          .println(
+              "logdiff: the file of "
+                  + option
+                  + " has a byte order mark or is in UTF-16, so a setting in it is ignored, as by Kafka's tools; save it as UTF-8 without that mark");
+    }
     return properties;
   }
 }

@@ -186,7 +186,7 @@ public final class FetchTrials {
     expect(
         "wrong-password",
         2,
-        "Authentication failed",
+        "rejected the user name or password",
         secured.options("PLAIN", SecuredListener.PLAIN, PASSWORD + "x"));
     List<String> plugin = secured.options("PLAIN", PluginLogin.class.getName(), PASSWORD);
     expect("missing-plug-in", 2, "--class-path", plugin);
