@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -144,6 +145,7 @@ final class CommandTree {
                 .formatted(name, String.join(" ", words.subList(0, words.indexOf(name))), name));
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+      FormOptions.recogniseStandardOutput(command);
       return ReadingOptions.atPace(command, console, new Last(parsed));
     }
   }

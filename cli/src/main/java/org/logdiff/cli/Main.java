@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.unpack.Unpacker;
 import org.logdiff.format.disk.StandIns;
 
@@ -22,7 +23,9 @@ public final class Main {
     System.setProperty("picocli.disable.closures", "true");
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     int status = NOT_DONE;
-    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+    TemporaryFiles.removeAbandoned(temporary);
+    StandIns.unpackWith(new Unpacker(temporary));
     try {
       Console console = Console.ofProcess();
       FailedRun.reportOnSignals(console, arguments);

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.util.Optional;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import picocli.CommandLine;
@@ -43,7 +44,10 @@ final class Mishap {
     if (console.wantsStackTraces()) {
       console.complain(problem);
     }
-    if (outOfMemory == null) {
+    Optional<String> nativeLibrary = NativeLibraryFailure.behind(problem);
+    if (nativeLibrary.isPresent()) {
+      console.complain(nativeLibrary.get());
+    } else if (outOfMemory == null) {
       console.complain("internal error: " + problem + hint(console));
     } else if (String.valueOf(outOfMemory.getMessage()).contains("direct buffer")) {
       console.complain(

@@ -168,7 +168,7 @@ class SalvageCommandTest {
     List<Path> left = written(out.getParent());
     assertFalse(left.isEmpty(), Files.readString(temporary.resolve("said")));
     assertTrue(
-        left.stream().allMatch(file -> file.toString().contains(".logdiff-incomplete")),
+        left.stream().allMatch(file -> file.toString().contains("/.logdiff-")),
         left::toString);
     assertEquals(
         0,

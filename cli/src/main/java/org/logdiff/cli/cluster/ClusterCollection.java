@@ -87,7 +87,7 @@ public final class ClusterCollection {
   }
 
   private void slim(List<Path> nodes, Path place) throws IOException {
-    Path slim = TemporaryFiles.made(() -> Files.createTempDirectory(place.getParent(), "logdiff-"));
+    Path slim = TemporaryFiles.directory(place.getParent());
     ArchiveSink sink =
         (path, sizeBytes, lastModifiedMs, content) -> {
           Path file = slim.resolve(path);

@@ -1,7 +1,6 @@
 package org.logdiff.cli.cluster;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +105,7 @@ public final class FetchedEvidence implements AutoCloseable {
       throws IOException {
     Path root;
     try {
-      root = TemporaryFiles.made(() -> Files.createTempDirectory(folder, "logdiff-"));
+      root = TemporaryFiles.directory(folder);
     } catch (IOException e) {
       throw new IOException("cannot fetch into " + folder + ": " + OutputFile.reason(e), e);
     }

@@ -19,8 +19,6 @@ import org.logdiff.analysis.cleaner.UnwritableOutputException;
  * of passes before it into temporary ones, which are deleted in the end.
  */
 public final class CleanedDirectories implements CleaningReplay.Outputs, AutoCloseable {
-  private static final String PREFIX = "logdiff-clean";
-
   private final Optional<String> wanted;
   private final List<Path> temporary = new ArrayList<>();
 
@@ -59,7 +57,7 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
   @Override
   public CleanedOutput of(int pass, boolean isLast) throws IOException {
     if (!isLast) {
-      temporary.add(TemporaryFiles.made(() -> Files.createTempDirectory(PREFIX)));
+      temporary.add(TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir"))));
       return new CleanedFiles(directory(pass));
     }
     if (wanted.isEmpty()) {

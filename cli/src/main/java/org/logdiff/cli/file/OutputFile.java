@@ -11,8 +11,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
 import org.logdiff.cli.console.Utf8Writer;
 
 /**
@@ -36,11 +41,33 @@ public final class OutputFile {
     return new OutputFile(given);
   }
 
+  /** Whether it is another name of standard output, such as {@code /dev/stdout}. */
+  public boolean isStandardOutput() {
+    try {
+      return Descriptors.of(Path.of(given)).equals(OptionalInt.of(Descriptors.STANDARD_OUTPUT));
+    } catch (InvalidPathException | IOException e) {
+      return false; // the objection says why
+    }
+  }
+
+  /** Whether both name one file, however they are spelled. Any number may name /dev/null. */
+  public boolean isSameAs(OutputFile other) {
+    try {
+      return target().equals(other.target()) && !target().equals(Path.of("/dev/null"));
+    } catch (InvalidPathException | IOException e) {
+      return given.equals(other.given);
+    }
+  }
+
   /** Why it must not or cannot be written; null if nothing speaks against it. */
   public String objection(EvidenceGuard guard) {
     Path target;
     try {
       target = target();
+      OptionalInt descriptor = Descriptors.of(Path.of(given));
+      if (descriptor.isPresent() && !Descriptors.isOpenForWriting(descriptor.getAsInt())) {
+        return "cannot write " + given + ": that descriptor is not open for writing";
+      }
     } catch (InvalidPathException e) {
       return "cannot write '" + given + "': not a valid path";
     } catch (IOException e) {
@@ -61,7 +88,8 @@ public final class OutputFile {
 
   /**
    * Writes to a temporary name beside it first, so that no half-written file is ever seen under the
-   * name. What is no regular file, as a pipe, is written directly.
+   * name. A file that is replaced keeps its permissions. A pipe, a device and a file that the shell
+   * has opened are written directly.
    */
   public void write(Content content) throws IOException {
     write(content, false);
@@ -74,31 +102,53 @@ public final class OutputFile {
    */
   public void write(Content content, boolean isPrivate) throws IOException {
     Path target = target();
-    if (Files.exists(target) && !Files.isRegularFile(target)) {
+    OptionalInt descriptor = Descriptors.of(Path.of(given));
+    if (descriptor.isPresent()) {
+      fill(Descriptors.append(descriptor.getAsInt()), content);
+      return;
+    }
+    boolean exists = Files.exists(target);
+    if (exists && !Files.isRegularFile(target)) {
       fill(Files.newOutputStream(target, StandardOpenOption.WRITE), content);
       return;
     }
-    FileAttribute<?>[] permissions =
-        isPrivate && target.getFileSystem().supportedFileAttributeViews().contains("posix")
-            ? new FileAttribute<?>[] {
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-            }
-            : new FileAttribute<?>[0];
-    Path temporary =
-        TemporaryFiles.made(() -> Files.createFile(temporaryBeside(target), permissions));
+    Path temporary = TemporaryFiles.file(target.getParent(), isPrivate || exists);
     try {
       fill(
           Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
           content);
+      if (exists && Files.exists(target)) {
+        copyPermissions(target, temporary, isPrivate);
+      }
       Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       TemporaryFiles.remove(temporary);
     }
   }
 
-  private static Path temporaryBeside(Path target) {
-    return target.resolveSibling(
-        ".logdiff-%d-%x.tmp".formatted(ProcessHandle.current().pid(), System.nanoTime()));
+  /** The new file can be read by nobody who could not read the old one, except by this user. */
+  private static void copyPermissions(Path old, Path fresh, boolean isPrivate) throws IOException {
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    if (view == null) {
+      return;
+    }
+    PosixFileAttributes before = Files.readAttributes(old, PosixFileAttributes.class);
+    Set<PosixFilePermission> permissions = new HashSet<>(before.permissions());
+    try {
+      view.setGroup(before.group());
+    } catch (FileSystemException e) { // this user is not in that group
+      permissions.removeAll(PosixFilePermissions.fromString("---rwx---"));
+    }
+    if (isPrivate) {
+      permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
+    }
+    try {
+      view.setPermissions(permissions);
+      view.setOwner(before.owner());
+    } catch (FileSystemException e) {
+      return; // only root may give a file away, and some file systems have no permissions
+    }
   }
 
   private static void fill(OutputStream stream, Content content) throws IOException {

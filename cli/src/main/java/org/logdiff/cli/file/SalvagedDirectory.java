@@ -55,7 +55,7 @@ public final class SalvagedDirectory implements SalvageOutput, AutoCloseable {
   @Override
   public CleanedOutput segments() throws IOException {
     Path parent = Files.createDirectories(target.getParent());
-    folder = TemporaryFiles.made(() -> Files.createTempDirectory(parent, ".logdiff-incomplete"));
+    folder = TemporaryFiles.hiddenDirectory(parent);
     files = Files.createDirectory(folder.resolve("incomplete"));
     return new CleanedFiles(files);
   }

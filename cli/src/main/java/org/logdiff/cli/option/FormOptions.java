@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.logdiff.cli.file.OutputFile;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Where results go and in which form: the same for every command. */
@@ -35,6 +35,9 @@ public class FormOptions {
           "--keys",
           "--plan-script",
           "--disputed-keys");
+
+  /** The options that name a command's own product: records, an archive or a directory. */
+  private static final List<String> MAIN_OUTPUTS = List.of("--out", "--to", "--write");
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -70,21 +73,46 @@ public class FormOptions {
 
   /** The same for a command that has no {@code --json}. */
   public static String objection(CommandSpec command, List<List<Path>> examined) {
-    Map<String, String> optionsByFile = new HashMap<>();
+    Map<String, String> earlier = new LinkedHashMap<>();
+    for (String name : MAIN_OUTPUTS) {
+      OptionSpec option = command.findOption(name);
+      if (option != null && option.<Object>getValue() != null) {
+        earlier.put(name, option.<Object>getValue().toString());
+      }
+    }
     for (Map.Entry<String, String> output : outputs(command).entrySet()) {
       String file = output.getValue();
-      String other = optionsByFile.put(file, output.getKey());
       boolean isFile = !file.equals(STANDARD_OUTPUT);
-      if (other != null) {
-        return "will not write both %s and %s to %s"
-            .formatted(other, output.getKey(), isFile ? file : "standard output");
+      for (Map.Entry<String, String> other : earlier.entrySet()) {
+        if (isSame(file, other.getValue())) {
+          return "will not write both %s and %s to %s"
+              .formatted(other.getKey(), output.getKey(), isFile ? file : "standard output");
+        }
       }
+      earlier.put(output.getKey(), file);
       String objection = isFile ? OutputFile.at(file).objection(EvidenceGuard.of(examined)) : null;
       if (objection != null) {
         return objection;
       }
     }
     return null;
+  }
+
+  private static boolean isSame(String one, String other) {
+    return one.equals(STANDARD_OUTPUT) || other.equals(STANDARD_OUTPUT)
+        ? one.equals(other)
+        : OutputFile.at(one).isSameAs(OutputFile.at(other));
+  }
+
+  /** Turns each other name of standard output, such as {@code /dev/stdout}, into {@code -}. */
+  public static void recogniseStandardOutput(ParseResult command) {
+    for (OptionSpec option : command.matchedOptions()) {
+      if ((OUTPUTS.contains(option.longestName()) || MAIN_OUTPUTS.contains(option.longestName()))
+          && option.<Object>getValue() instanceof String file
+          && OutputFile.at(file).isStandardOutput()) {
+        option.setValue(STANDARD_OUTPUT);
+      }
+    }
   }
 
   /** The files that were named, by option. */

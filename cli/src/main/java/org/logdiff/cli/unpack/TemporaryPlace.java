@@ -56,7 +56,7 @@ final class TemporaryPlace {
                 + folder
                 + " cannot be written to; set TMPDIR to another folder");
       }
-      root = written(() -> Files.createTempDirectory(folder, "logdiff-").toRealPath());
+      root = written(() -> TemporaryFiles.directory(folder.toRealPath()));
       leftBytes = Files.getFileStore(root).getUsableSpace() / PART_OF_FREE;
       Runtime.getRuntime().addShutdownHook(new Thread(this::remove, "remove what was unpacked"));
     }

@@ -1,6 +1,7 @@
 package org.logdiff.cli.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -121,6 +123,30 @@ class OutputFileTest {
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(file), files.toList());
     }
+  }
+
+  @Test
+  void aFileThatIsReplacedKeepsItsPermissions() throws IOException {
+    Path file = Files.createFile(folder.resolve("records.jsonl"));
+    for (String mode : List.of("rw-------", "rw-r-----", "rwxrwxr-x")) {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+      OutputFile.at(file.toString()).write(out -> out.write(mode));
+      assertEquals(mode, Files.readString(file));
+      assertEquals(mode, PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+    OutputFile.at(file.toString()).write(out -> out.write("keys"), true);
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void oneFileIsRecognisedUnderAllItsNames() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+    OutputFile file = OutputFile.at(folder + "/same");
+    for (String name : List.of(folder + "/./same", link + "/same", folder + "//same")) {
+      assertTrue(file.isSameAs(OutputFile.at(name)), name);
+    }
+    assertFalse(file.isSameAs(OutputFile.at(folder + "/other")));
+    assertFalse(OutputFile.at("/dev/null").isSameAs(OutputFile.at("/dev/null")));
   }
 
   @Test
