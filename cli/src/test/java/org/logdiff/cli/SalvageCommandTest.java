@@ -168,8 +168,7 @@ class SalvageCommandTest {
     List<Path> left = written(out.getParent());
     assertFalse(left.isEmpty(), Files.readString(temporary.resolve("said")));
     assertTrue(
-        left.stream().allMatch(file -> file.toString().contains("/.logdiff-")),
-        left::toString);
+        left.stream().allMatch(file -> file.toString().contains("/.logdiff-")), left::toString);
     assertEquals(
         0,
         Program.run(
