@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.json.JsonTree;
 
 /**
- * The command on a real broker's files, which {@code bin/try-usage-remedies} has captured and then
- * freed.
+ * The command on a real broker's files, which {@code bin/drill DIR usage-remedies} has captured and
+ * then freed.
  */
 class UsageCommandTest {
   private static final Path SAMPLE = Path.of("samples", "usage");

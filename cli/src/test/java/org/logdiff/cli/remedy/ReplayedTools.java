@@ -26,9 +26,9 @@ import org.logdiff.cli.json.RunJson;
 import org.logdiff.cli.json.ToolJson;
 
 /**
- * Stand-ins for Kafka's tools, which answer as the real ones did in a run of {@code
- * bin/capture-samples --repair}. After n calls that change the cluster, a tool gives the last
- * answer that it gave after n such calls. Nothing is connected to.
+ * Stand-ins for Kafka's tools, which answer as the real ones did in a run of {@code bin/drill DIR
+ * repair}. After n calls that change the cluster, a tool gives the last answer that it gave after n
+ * such calls. Nothing is connected to.
  */
 final class ReplayedTools {
   static final String SERVER = "127.0.0.1:9092";

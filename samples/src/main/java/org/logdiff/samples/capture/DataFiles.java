@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.logdiff.samples.DirectoryFingerprint;
 
 /** The log segments of a scenario's own topics. */
-final class DataFiles {
+public final class DataFiles {
   private DataFiles() {}
 
   /** SHA-256 by broker and file name of every {@code .log} file. */
@@ -43,7 +43,8 @@ final class DataFiles {
         .toList();
   }
 
-  static List<Path> list(Path directory) throws IOException {
+  /** The entries of a directory, sorted. */
+  public static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries.sorted().toList();
     } catch (UncheckedIOException e) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A copy of a stopped broker's data directory, modification times kept. Kafka preallocates the
  * indexes of {@code __cluster_metadata-0} with 10 MiB of zeros each; these are cut to what is used.
  */
-final class EvidenceCopy {
+public final class EvidenceCopy {
   private final Map<String, Long> sizesBeforeCut = new TreeMap<>();
   private final Path root;
 
@@ -44,7 +44,8 @@ final class EvidenceCopy {
     }
   }
 
-  static void copyTree(Path source, Path target) throws IOException {
+  /** Copies a directory with all that is in it, and keeps the times of the files. */
+  public static void copyTree(Path source, Path target) throws IOException {
     try (Stream<Path> walk = Files.walk(source)) {
       for (Path path : walk.sorted().toList()) {
         Path to = target.resolve(source.relativize(path).toString());

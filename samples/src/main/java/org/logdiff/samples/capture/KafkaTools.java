@@ -2,32 +2,42 @@ package org.logdiff.samples.capture;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Kafka's own command line tools under the names that they have in its distribution. */
-final class KafkaTools {
-  private static final String TOOLS = "org.apache.kafka.tools.";
+public final class KafkaTools {
   private static final Map<String, String> MAIN_CLASSES =
-      Map.of(
-          "kafka-cluster.sh", TOOLS + "ClusterTool",
-          "kafka-configs.sh", TOOLS + "ConfigCommand",
-          "kafka-console-consumer.sh", TOOLS + "consumer.ConsoleConsumer",
-          "kafka-console-producer.sh", TOOLS + "ConsoleProducer",
-          "kafka-get-offsets.sh", TOOLS + "GetOffsetShell",
-          "kafka-leader-election.sh", TOOLS + "LeaderElectionCommand",
-          "kafka-log-dirs.sh", TOOLS + "LogDirsCommand",
-          "kafka-reassign-partitions.sh", TOOLS + "reassign.ReassignPartitionsCommand",
-          "kafka-topics.sh", TOOLS + "TopicCommand",
-          "kafka-transactions.sh", TOOLS + "TransactionsCommand");
-  private static final Map<String, String> MAIN_CLASSES_BEFORE_4 =
-      Map.of(
-          "kafka-configs.sh", "kafka.admin.ConfigCommand",
-          "kafka-console-producer.sh", "kafka.tools.ConsoleProducer");
+      Map.ofEntries(
+          Map.entry("kafka-cluster.sh", "ClusterTool"),
+          Map.entry("kafka-configs.sh", "ConfigCommand"),
+          Map.entry("kafka-console-consumer.sh", "ConsoleConsumer"),
+          Map.entry("kafka-console-producer.sh", "ConsoleProducer"),
+          Map.entry("kafka-delete-records.sh", "DeleteRecordsCommand"),
+          Map.entry("kafka-get-offsets.sh", "GetOffsetShell"),
+          Map.entry("kafka-leader-election.sh", "LeaderElectionCommand"),
+          Map.entry("kafka-log-dirs.sh", "LogDirsCommand"),
+          Map.entry("kafka-metadata-quorum.sh", "MetadataQuorumCommand"),
+          Map.entry("kafka-reassign-partitions.sh", "ReassignPartitionsCommand"),
+          Map.entry("kafka-storage.sh", "StorageTool"),
+          Map.entry("kafka-topics.sh", "TopicCommand"),
+          Map.entry("kafka-transactions.sh", "TransactionsCommand"));
+
+  /** From release to release, the tools have moved from the last two of these to the others. */
+  private static final List<String> PACKAGES =
+      List.of(
+          "org.apache.kafka.tools.",
+          "org.apache.kafka.tools.consumer.",
+          "org.apache.kafka.tools.reassign.",
+          "kafka.admin.",
+          "kafka.tools.");
 
   private final Path directory;
   private final KafkaRelease release;
@@ -36,7 +46,8 @@ final class KafkaTools {
   /**
    * @param directory where the tools' scripts are put
    */
-  KafkaTools(Path directory, KafkaRelease release, String bootstrapServers) throws IOException {
+  public KafkaTools(Path directory, KafkaRelease release, String bootstrapServers)
+      throws IOException {
     this.directory = Files.createDirectories(directory);
     this.release = release;
     this.bootstrapServers = bootstrapServers;
@@ -71,7 +82,7 @@ final class KafkaTools {
       writeScript(
           directory.resolve(tool.getKey()),
           """
-          exec '%s' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s \\
+          exec '%s' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s ${KAFKA_OPTS:-} \\
             '-Dlog4j2.configurationFile=%s' -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
             -cp '%s' %s "$@"
           """
@@ -80,9 +91,22 @@ final class KafkaTools {
                   options,
                   directory.resolve(Cluster.LOG4J_FILE),
                   jars,
-                  release.needsZooKeeper()
-                      ? MAIN_CLASSES_BEFORE_4.getOrDefault(tool.getKey(), tool.getValue())
-                      : tool.getValue()));
+                  mainClass(tool.getValue())));
+    }
+  }
+
+  /** If the release has no such tool, the script fails when it is called. */
+  private String mainClass(String simpleName) throws IOException {
+    List<URL> jars = new ArrayList<>();
+    for (String entry : release.classPath().split(File.pathSeparator, -1)) {
+      jars.add(Path.of(entry).toUri().toURL());
+    }
+    try (URLClassLoader classes = new URLClassLoader(jars.toArray(URL[]::new), null)) {
+      return PACKAGES.stream()
+          .map(prefix -> prefix + simpleName)
+          .filter(name -> classes.findResource(name.replace('.', '/') + ".class") != null)
+          .findFirst()
+          .orElse(simpleName);
     }
   }
 
@@ -142,7 +166,8 @@ final class KafkaTools {
     return before;
   }
 
-  Path directory() {
+  /** The directory to put on the PATH. */
+  public Path directory() {
     return directory;
   }
 

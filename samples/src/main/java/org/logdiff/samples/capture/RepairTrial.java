@@ -48,7 +48,7 @@ public final class RepairTrial {
   /** Exits with 1 at the first thing that is not as it should be. */
   public static void main(String[] arguments) throws Exception {
     if (arguments.length == 0) {
-      System.err.println("usage: bin/capture-samples --repair EMPTY_DIRECTORY [RELEASE...]");
+      System.err.println("usage: bin/drill EMPTY_DIRECTORY repair [RELEASE...]");
       System.exit(2);
     }
     String current = KafkaRelease.current().version();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes one sample: evidence, dumps, views, truth, manifest. */
-final class SampleStore {
+public final class SampleStore {
   private static final String STAGES = "stages";
 
   private final Path captured;
@@ -86,7 +86,8 @@ final class SampleStore {
         .replace("\r", "\\r");
   }
 
-  static void delete(Path directory) throws IOException {
+  /** Deletes a directory with all that is in it, if it exists. */
+  public static void delete(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       return;
     }

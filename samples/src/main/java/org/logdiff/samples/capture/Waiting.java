@@ -3,7 +3,7 @@ package org.logdiff.samples.capture;
 import java.util.concurrent.Callable;
 
 /** Waits for something to become true, with a limit. */
-final class Waiting {
+public final class Waiting {
   private static final long POLL_MS = 50;
 
   private Waiting() {}
@@ -11,7 +11,8 @@ final class Waiting {
   /**
    * @throws IllegalStateException if it does not come true in time
    */
-  static void until(String what, long timeoutMs, Callable<Boolean> reached) throws Exception {
+  public static void until(String what, long timeoutMs, Callable<Boolean> reached)
+      throws Exception {
     long deadlineMs = System.currentTimeMillis() + timeoutMs;
     while (!reached.call()) {
       if (System.currentTimeMillis() > deadlineMs) {

@@ -1,6 +1,5 @@
 package org.logdiff.samples.capture;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -108,14 +106,8 @@ public final class WholeQuorums {
     return selected.stream().distinct().toList();
   }
 
-  /** The jars that the release's oracle has resolved, and this program's for logging. */
-  private static String classPath(String release) throws IOException {
-    Path jars = Path.of("verification", "oracles", "kafka-" + release, "target", "classpath");
-    return Stream.concat(
-            Stream.of(Files.readString(jars).trim()),
-            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(jar -> jar.contains("log4j")))
-        .collect(Collectors.joining(File.pathSeparator));
+  private static String classPath(String release) {
+    return (release.equals("3.9") ? KafkaRelease.old("3.9.1") : KafkaRelease.current()).jars();
   }
 
   private void staticQuorum() throws Exception {

@@ -1,0 +1,178 @@
+package org.logdiff.samples.drill;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Somebody who knows {@code docs/runbook.md} and nothing else. Each entry of the runbook is a
+ * method here, which asks logdiff and hands the answer to a {@link PlanFollower}.
+ */
+final class Operator {
+  private final Scene scene;
+  private final Cluster cluster;
+
+  /** The findings whose plan has been followed, or is being followed. */
+  private final Set<String> known = new HashSet<>();
+
+  private final Map<Server, Answer> startAnswers = new HashMap<>();
+
+  Operator(Scene scene) {
+    this.scene = scene;
+    cluster = scene.cluster;
+  }
+
+  /** "Deleted keys are back", for all partitions. */
+  void deletedKeysAreBack() throws Exception {
+    follow(ask(allLogDirs() + topicsFile() + " --plan"));
+  }
+
+  /** "A topic was deleted". */
+  void topicWasDeleted(String topic) throws Exception {
+    mayIStart(cluster.broker);
+  }
+
+  /** "Retention was lowered by mistake". */
+  void retentionWasLowered(String topic) throws Exception {
+    mayIStart(cluster.broker);
+  }
+
+  /** "A disk fills", while the broker runs. */
+  Answer diskFills(String topic) throws Exception {
+    mayIStart(cluster.broker);
+    return follow(ask("usage " + ownFiles(cluster.broker) + " --topic " + topic + " --plan"));
+  }
+
+  /** "A disk fills", if the broker cannot start. */
+  Answer diskIsFull() throws Exception {
+    return follow(ask("usage " + ownFiles(cluster.broker) + " --make-room --plan"));
+  }
+
+  /** As {@code docs/salvage.md} begins. */
+  void salvage(TopicPartition partition) throws Exception {
+    Server broker = cluster.broker;
+    follow(
+        ask(
+            "salvage %s -p %s --out salvaged/%2$s%s"
+                .formatted(logDirs(broker), partition, beside(broker))));
+  }
+
+  /**
+   * "May I start this broker?" Follows the plans until the broker runs. If the plans lead nowhere,
+   * that is a failure, and the broker is started to see what happens.
+   */
+  void mayIStart(Server broker) throws Exception {
+    while (!broker.isRunning()) {
+      Answer answer = askStart(broker);
+      if (answer.status() == 0) {
+        start(List.of(broker));
+      } else if (isNews(answer)) {
+        follow(answer);
+      } else {
+        scene.failures.add(
+            "the plan is carried out, and start still does not let the broker start");
+        start(List.of(broker));
+      }
+    }
+  }
+
+  Answer askStart(Server broker) throws Exception {
+    if (!startAnswers.containsKey(broker)) {
+      startAnswers.put(broker, ask(startCommand(broker)));
+    }
+    return startAnswers.get(broker);
+  }
+
+  /** To be called when files or servers change, after which start has to be asked again. */
+  void forgetAnswers() {
+    startAnswers.clear();
+  }
+
+  /** The arguments that the runbook gives for {@code start}. */
+  private String startCommand(Server broker) throws IOException {
+    String release = broker.release().version().substring(0, 3);
+    return "start "
+        + ownFiles(broker)
+        + beside(broker)
+        + (release.equals(cluster.setup.release()) ? "" : " --release " + release)
+        + " --plan";
+  }
+
+  /** Whether an answer has a finding or a step that the operator has not seen. */
+  boolean isNews(Answer answer) {
+    return !known.containsAll(gist(answer));
+  }
+
+  private static Set<String> gist(Answer answer) {
+    Set<String> gist = new HashSet<>(answer.findings());
+    if (gist.isEmpty()) {
+      answer.steps().forEach(step -> gist.add(step.title()));
+    }
+    return gist;
+  }
+
+  Answer follow(Answer answer) throws Exception {
+    known.addAll(gist(answer));
+    new PlanFollower(scene, this).follow(answer.steps());
+    return answer;
+  }
+
+  void start(List<Server> brokers) throws Exception {
+    List<Server> stopped = brokers.stream().filter(broker -> !broker.isRunning()).toList();
+    if (!stopped.isEmpty()) {
+      scene.terminal.note("starts " + stopped.stream().map(Server::name).toList());
+      if (stopped.contains(cluster.broker)) {
+        scene.warnings.close();
+      }
+      forgetAnswers();
+      cluster.start(stopped);
+    }
+  }
+
+  Answer ask(String arguments) throws Exception {
+    Terminal.Result result = scene.terminal.run("logdiff " + arguments, Map.of());
+    if (result.answers().isEmpty()) {
+      throw new IllegalStateException("logdiff gives no answer: " + result.printed().strip());
+    }
+    scene.warnings.read(result.answers().get(0));
+    return result.answers().get(0);
+  }
+
+  private String ownFiles(Server broker) throws IOException {
+    return logDirs(broker) + " --config " + broker.settingsFile().getFileName() + topicsFile();
+  }
+
+  /** The runbook's entry for ZooKeeper. */
+  private String topicsFile() {
+    return cluster.setup.zooKeeper() ? " --config topics.txt" : "";
+  }
+
+  String beside(Server broker) {
+    List<String> others = new ArrayList<>();
+    for (Server other : cluster.brokers) {
+      if (other != broker) {
+        others.add(logDirs(other));
+      }
+    }
+    return others.isEmpty() ? "" : " --beside " + String.join(" ", others);
+  }
+
+  String allLogDirs() {
+    return cluster.brokers.stream().map(this::logDirs).collect(Collectors.joining(" "));
+  }
+
+  /** With commas, or with spaces as a wildcard gives them. */
+  private String logDirs(Server broker) {
+    return broker.logDirs().stream()
+        .map(cluster.directory::relativize)
+        .map(Path::toString)
+        .collect(Collectors.joining(scene.random.nextBoolean() ? "," : " "));
+  }
+}

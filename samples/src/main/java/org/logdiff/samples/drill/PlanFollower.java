@@ -1,0 +1,242 @@
+package org.logdiff.samples.drill;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartitionInfo;
+
+/**
+ * Carries out the steps of one answer to the letter. It runs every command, and starts, stops or
+ * waits where a sentence says so. It knows nothing of the mishap.
+ */
+final class PlanFollower {
+  private static final Pattern STOP =
+      Pattern.compile(
+          "^(Stop (kafka\\d|broker|every broker|the broker|all )|Check that .* is stopped)");
+  private static final Pattern START =
+      Pattern.compile(
+          "(^Start|[Tt]hen start|, and start) (kafka\\d|broker \\d|it\\b|the broker|the stopped|the voters)");
+  private static final Pattern RESTART =
+      Pattern.compile("^Restart (kafka\\d|broker \\d|the broker)");
+  private static final Pattern WAIT_FOR_ISR =
+      Pattern.compile("[Ww]ait until .*(in the ISR|caught up)");
+
+  /** A sentence for a case that a drill never is in. */
+  private static final Pattern NOT_FOR_NOW =
+      Pattern.compile("^(If the deletion was meant|Then start it as it is|Otherwise)");
+
+  private static final Pattern ALL_BROKERS =
+      Pattern.compile(
+          "\\b(each|every broker|the brokers|all nodes|these brokers|stopped brokers)\\b");
+
+  private final Scene scene;
+  private final Cluster cluster;
+  private final Operator operator;
+  private final List<Server> keptStopped = new ArrayList<>();
+
+  PlanFollower(Scene scene, Operator operator) {
+    this.scene = scene;
+    this.operator = operator;
+    cluster = scene.cluster;
+  }
+
+  void follow(List<Step> steps) throws Exception {
+    for (Step step : steps) {
+      scene.terminal.note("step: " + step.title());
+      follow(step);
+    }
+  }
+
+  private void follow(Step step) throws Exception {
+    Scene.Act byHand = scene.byHand.remove(step.type());
+    if (byHand != null) {
+      scene.terminal.note("does that by hand");
+      byHand.run();
+      operator.forgetAnswers();
+    }
+    if (step.type().equals("keep-stopped")) {
+      keptStopped.addAll(brokersOf(step, step.title()));
+      return;
+    }
+    boolean startsLast = START.matcher(step.title()).find() && !step.title().startsWith("Start");
+    if (!startsLast && !step.type().equals("start-broker")) {
+      obey(step, step.title());
+    }
+    for (Step.Instruction instruction : step.instructions()) {
+      // "See that the start is safe, then start the broker" comes before its command.
+      boolean checksFirst =
+          instruction.commands().stream().anyMatch(command -> command.startsWith("logdiff start"));
+      if (!checksFirst) {
+        obey(step, instruction);
+      }
+      for (String command : instruction.commands()) {
+        run(step, instruction, command);
+      }
+      if (checksFirst) {
+        obey(step, instruction);
+      }
+    }
+    if (startsLast) {
+      obey(step, step.title().substring(step.title().indexOf(',') + 1));
+    }
+  }
+
+  private void obey(Step step, Step.Instruction instruction) throws Exception {
+    for (String sentence : instruction.sentences()) {
+      obey(step, sentence);
+    }
+  }
+
+  private void obey(Step step, String sentence) throws Exception {
+    if (NOT_FOR_NOW.matcher(sentence).find()) {
+      return;
+    }
+    List<Server> brokers = new ArrayList<>(brokersOf(step, sentence));
+    boolean restarts = RESTART.matcher(sentence).find();
+    if ((restarts || STOP.matcher(sentence).find())
+        && brokers.stream().anyMatch(Server::isRunning)) {
+      cluster.awaitInSync();
+      scene.terminal.note("stops " + brokers.stream().map(Server::name).toList());
+      cluster.stop(brokers);
+      operator.forgetAnswers();
+    }
+    if (sentence.contains("has left both the ISR and the ELR")) {
+      awaitOutOfIsr(step, brokers.get(0));
+    }
+    if (restarts || START.matcher(sentence).find()) {
+      if (sentence.contains("none that this plan keeps stopped")) {
+        brokers.removeAll(keptStopped);
+      }
+      operator.start(brokers);
+    }
+    if (WAIT_FOR_ISR.matcher(sentence).find()) {
+      cluster.awaitInSync();
+    }
+  }
+
+  private void awaitOutOfIsr(Step step, Server broker) throws Exception {
+    cluster.await(
+        broker.name() + " has left the ISR and the ELR",
+        () ->
+            cluster.partitions().entrySet().stream()
+                .filter(each -> step.partitions().contains(each.getKey().toString()))
+                .noneMatch(each -> canBeElected(broker, each.getValue())));
+  }
+
+  private static boolean canBeElected(Server broker, TopicPartitionInfo partition) {
+    return Cluster.ids(partition.isr()).contains(broker.id)
+        || (partition.elr() != null && Cluster.ids(partition.elr()).contains(broker.id));
+  }
+
+  /** Those that the words name, else the one that the step is about, else broker 1. */
+  private List<Server> brokersOf(Step step, String words) {
+    List<Server> named =
+        cluster.brokers.stream()
+            .filter(each -> Pattern.compile("(kafka|[Bb]roker )" + each.id).matcher(words).find())
+            .toList();
+    if (!named.isEmpty()) {
+      return named;
+    }
+    if (ALL_BROKERS.matcher(words).find()) {
+      return cluster.brokers;
+    }
+    return List.of(step.nodeId() > 0 ? cluster.brokers.get(step.nodeId() - 1) : cluster.broker);
+  }
+
+  private void run(Step step, Step.Instruction instruction, String command) throws Exception {
+    if (command.startsWith("logdiff start")) {
+      for (Server broker : brokersOf(step, step.title())) {
+        checkStart(broker);
+      }
+    } else if (command.contains("BROKER_LOG_DIR")) {
+      for (Server broker : brokersOf(step, instruction.text())) {
+        for (Path logDir : logDirsFor(broker, step, command)) {
+          runOnHost(broker, logDir, instruction, command);
+        }
+      }
+    } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
+      scene.terminal.note("no broker runs for: " + command);
+      scene.expect(
+          command.contains("--describe"),
+          "the plan needs a running broker, and has not said to start one: " + step.title());
+    } else {
+      runOnce(command.replace("DIR DIR...", operator.allLogDirs()), Map.of());
+    }
+  }
+
+  /** The runbook's form of the command, which has all log dirs and the other brokers. */
+  private void checkStart(Server broker) throws Exception {
+    if (!broker.isRunning()) {
+      Answer answer = operator.askStart(broker);
+      if (answer.status() != 0 && operator.isNews(answer)) {
+        operator.follow(answer);
+      }
+    }
+  }
+
+  /** The log dirs that hold what the command names, or else a partition of the step. */
+  private static List<Path> logDirsFor(Server broker, Step step, String command)
+      throws IOException {
+    for (String words : List.of(command, String.join(" ", step.partitions()), step.title())) {
+      List<Path> holders =
+          LogFiles.entries(broker).stream()
+              .filter(entry -> isNamed(entry, words))
+              .map(Path::getParent)
+              .distinct()
+              .toList();
+      if (!holders.isEmpty()) {
+        return holders;
+      }
+    }
+    return List.of();
+  }
+
+  private static boolean isNamed(Path entry, String words) {
+    String name =
+        LogFiles.partitionOf(entry).map(Object::toString).orElse(entry.getFileName().toString());
+    return !name.endsWith("-checkpoint")
+        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?!\\w)").matcher(words).find();
+  }
+
+  private void runOnHost(Server broker, Path logDir, Step.Instruction instruction, String command)
+      throws Exception {
+    Map<String, String> variables = new HashMap<>();
+    variables.put("BROKER_LOG_DIR", logDir.toString());
+    variables.put(
+        "BROKER_LOG_DIRS",
+        broker.logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
+    if (scene.isNextCopyCut && command.matches(".*\\bcp .*salvaged.*")) {
+      scene.isNextCopyCut = false;
+      // No file can grow beyond 1 KiB. The operator then makes room, and runs the command again.
+      scene.expect(
+          scene.terminal.run("ulimit -f 1; " + command, variables).status() != 0,
+          "the command that copies the directory ends with 0 on a full disk");
+    }
+    boolean wantsOthers = command.startsWith("logdiff") && instruction.text().contains("--beside");
+    runOnce(command + (wantsOthers ? operator.beside(broker) : ""), variables);
+  }
+
+  private void runOnce(String command, Map<String, String> variables) throws Exception {
+    operator.forgetAnswers();
+    Terminal.Result result = scene.terminal.run(command, variables);
+    // The exit statuses 1 and 3 of logdiff are verdicts.
+    if (result.status() != 0 && (result.answers().isEmpty() || result.status() == 2)) {
+      throw new IllegalStateException(
+          "a command of the plan fails: " + command + "\n" + result.printed().strip());
+    }
+    if (command.matches("kafka-(reassign-partitions|topics).sh .*--(execute|create) .*")) {
+      cluster.awaitInSync();
+    }
+    for (Answer answer : result.answers()) {
+      scene.warnings.read(answer);
+      if (answer.isOf("salvage") || answer.isOf("export")) {
+        operator.follow(answer);
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package org.logdiff.samples.drill;
+
+import static org.logdiff.samples.drill.PreparedClusters.ARCHIVE;
+import static org.logdiff.samples.drill.PreparedClusters.EVENTS;
+import static org.logdiff.samples.drill.PreparedClusters.ORDERS;
+import static org.logdiff.samples.drill.PreparedClusters.PAYMENTS;
+
+import org.apache.kafka.common.TopicPartition;
+
+/** A topic gets a retention of a second. The broker is stopped before it removes the files. */
+final class RetentionLowered implements Mishap {
+  private final boolean isPutBack;
+  private TopicPartition partition;
+
+  /**
+   * @param isPutBack whether the setting is corrected before the broker is stopped
+   */
+  RetentionLowered(boolean isPutBack) {
+    this.isPutBack = isPutBack;
+  }
+
+  @Override
+  public void whileRunning(Scene scene) throws Exception {
+    Cluster cluster = scene.cluster;
+    partition = scene.take(EVENTS, ARCHIVE, ORDERS, PAYMENTS);
+    cluster.startAll();
+    cluster.configure(partition.topic(), "retention.ms=1000");
+    for (TopicPartition each : cluster.partitions().keySet()) {
+      if (each.topic().equals(partition.topic())) {
+        cluster.await(
+            "retention has emptied " + each,
+            () ->
+                LogFiles.segments(cluster.broker, each).stream()
+                    .allMatch(segment -> segment.toFile().length() == 0));
+      }
+    }
+    if (isPutBack) {
+      cluster.configure(partition.topic(), "retention.ms=-1");
+    }
+  }
+
+  @Override
+  public void respond(Scene scene, Operator operator) throws Exception {
+    operator.retentionWasLowered(partition.topic());
+  }
+}

@@ -1,0 +1,53 @@
+package org.logdiff.samples.drill;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.samples.capture.FullDisk;
+import org.logdiff.samples.capture.OversizedBatch;
+import org.logdiff.samples.capture.RepairTrial;
+import org.logdiff.samples.capture.WholeQuorums;
+import org.logdiff.samples.capture.WholeStarts;
+
+/** Longer runs on clusters of their own, which check more than the records. */
+final class Trials {
+  /** Gets the directory, and then the words after the trial's name. Throws if the trial fails. */
+  interface Program {
+    void main(String[] arguments) throws Exception;
+  }
+
+  record Trial(String name, String arguments, String purpose, Program program) {}
+
+  static final List<Trial> ALL =
+      List.of(
+          new Trial(
+              "repair",
+              "[4.4.0] [3.9.1]",
+              "runs the plan and both scripts on three brokers under load",
+              RepairTrial::main),
+          new Trial(
+              "starts",
+              "",
+              "holds the predictions of start against three brokers",
+              WholeStarts::main),
+          new Trial(
+              "quorums",
+              "[RELEASE[/SCENARIO]...]",
+              "damages metadata logs and quorums, and tries the ways back",
+              WholeQuorums::main),
+          new Trial(
+              "usage-remedies",
+              "[SMALL_VOLUME]",
+              "sees each remedy of usage free its space",
+              FullDisk::main),
+          new Trial(
+              "oversized-batch",
+              "",
+              "tries the remedy for a batch that the cleaner of Kafka 0.10 cannot take",
+              OversizedBatch::main));
+
+  private Trials() {}
+
+  static Optional<Trial> named(String name) {
+    return ALL.stream().filter(trial -> trial.name.equals(name)).findAny();
+  }
+}
