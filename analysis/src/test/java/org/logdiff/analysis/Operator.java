@@ -241,6 +241,8 @@ final class Operator {
           EXPORT_RECORDS,
           WIDEN_ISR,
           CHOOSE_REPLICA,
+          PAUSE_RECONCILIATION,
+          RESUME_RECONCILIATION,
           RESTORE_PREFERRED_LEADERS -> {}
     }
     if (!isPaused

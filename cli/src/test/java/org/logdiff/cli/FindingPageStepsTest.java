@@ -188,7 +188,7 @@ class FindingPageStepsTest {
             .mapToObj(
                 node ->
                     new ReplicaSummary(
-                        "kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 1, 0, null))
+                        "kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 0, 0, null))
             .toList();
     return Assessment.of(
         new PartitionReport(

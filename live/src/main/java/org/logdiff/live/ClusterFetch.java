@@ -463,7 +463,8 @@ public final class ClusterFetch implements AutoCloseable {
               isBroker ? settings.getOrDefault(node, Map.of()) : Map.of(),
               partitions,
               omissions.notes(),
-              omissions.topics()));
+              omissions.topics(),
+              FetchManifest.operatorOf(cluster.addresses().getOrDefault(node, ""))));
     }
   }
 

@@ -34,8 +34,8 @@ public final class Plans {
   public static Plan of(ComparisonReport report) {
     return Planner.of(
         report.partitions().stream()
-            .filter(partition -> !partition.findings().isEmpty())
             .map(Assessment::of)
+            .filter(partition -> !partition.findings().isEmpty() || partition.isPausedByPlan())
             .toList());
   }
 

@@ -3,6 +3,7 @@ package org.logdiff.analysis.assess;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Set;
+import org.logdiff.analysis.slim.SlimCopies;
 
 /**
  * One replica, with what is to be thought of it.
@@ -24,6 +25,16 @@ public record AssessedReplica(
 
   public boolean is(ReplicaState state) {
     return states.contains(state);
+  }
+
+  /** Strimzi's brokers have their log dirs at /var/lib/kafka/data[-N]/kafka-logNODE_ID. */
+  boolean isInStrimziVolume() {
+    return directory != null
+        && SlimCopies.originalOf(directory)
+            .toAbsolutePath()
+            .normalize()
+            .toString()
+            .matches(".*/data(-\\d+)?/kafka-log" + broker.nodeId() + "/[^/]+");
   }
 
   /** Whether it lacks something, at least by the most likely cause. */

@@ -286,14 +286,30 @@ public final class Assessment {
         .anyMatch(setting -> KafkaCommands.isPause(setting.name(), setting.value()));
   }
 
+  /** Whether the pause of one of logdiff's plans is in force. */
+  public boolean isPausedByPlan() {
+    return settings(ConfigKey.MIN_COMPACTION_LAG_MS)
+        .anyMatch(setting -> CompactionPause.isOwn(setting.name(), setting.value()));
+  }
+
   /** By name, the compaction lags that the topic itself had before any pause. */
   public Map<String, String> lagsBeforePause() {
     Map<String, String> before = new TreeMap<>();
     Stream.of(ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MAX_COMPACTION_LAG_MS)
         .flatMap(this::settings)
-        .filter(setting -> setting.valueToRestore() != null)
-        .forEach(setting -> before.put(setting.name(), setting.valueToRestore()));
+        .forEach(
+            setting ->
+                Optional.ofNullable(setting.valueToRestore())
+                    .or(() -> CompactionPause.earlier(setting.name(), setting.value()))
+                    .ifPresent(value -> before.put(setting.name(), value)));
     return before;
+  }
+
+  /** Whether the evidence shows that Strimzi runs the cluster, or manages the topic. */
+  public boolean isUnderStrimzi() {
+    return !isMetadataLog()
+        && (placement().isUnderStrimzi()
+            || replicas.stream().anyMatch(AssessedReplica::isInStrimziVolume));
   }
 
   private Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {

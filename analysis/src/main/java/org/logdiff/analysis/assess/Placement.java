@@ -26,6 +26,7 @@ import org.logdiff.format.TopicPartition;
  * @param asOfMs when it was last known to be so; null if unknown
  * @param everInIsr those that have held the partition at some time
  * @param leftIsrMs by node id, when it last left the ISR
+ * @param isUnderStrimzi whether a KafkaTopic was given for the topic, or the brokers are Strimzi's
  */
 public record Placement(
     List<Integer> replicas,
@@ -35,14 +36,39 @@ public record Placement(
     Long leaderSinceMs,
     Long asOfMs,
     Set<Integer> everInIsr,
-    Map<Integer, Long> leftIsrMs) {
+    Map<Integer, Long> leftIsrMs,
+    boolean isUnderStrimzi) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
+
+  /** Without a sign of Strimzi. */
+  public Placement(
+      List<Integer> replicas,
+      List<Integer> isr,
+      List<Integer> elr,
+      int leader,
+      Long leaderSinceMs,
+      Long asOfMs,
+      Set<Integer> everInIsr,
+      Map<Integer, Long> leftIsrMs) {
+    this(replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, false);
+  }
 
   /**
    * @param events of the partition, in order
    */
   public static Placement of(
+      TopicPartition partition, List<PartitionEvent> events, GivenConfig given) {
+    Placement placement = latest(partition, events, given);
+    return given.showsStrimzi(partition.topic()) ? placement.underStrimzi() : placement;
+  }
+
+  public Placement underStrimzi() {
+    return new Placement(
+        replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, true);
+  }
+
+  private static Placement latest(
       TopicPartition partition, List<PartitionEvent> events, GivenConfig given) {
     if (events.isEmpty()) {
       return given
@@ -108,7 +134,15 @@ public record Placement(
     return asOfMs == null || metadataEndMs <= asOfMs
         ? this
         : new Placement(
-            replicas, isr, elr, leader, leaderSinceMs, metadataEndMs, everInIsr, leftIsrMs);
+            replicas,
+            isr,
+            elr,
+            leader,
+            leaderSinceMs,
+            metadataEndMs,
+            everInIsr,
+            leftIsrMs,
+            isUnderStrimzi);
   }
 
   /** By node id, when it left if that is known. */

@@ -72,6 +72,8 @@ final class ConfigText {
   /** Takes the settings below the latest heading of kafka-configs.sh. */
   private Map<String, String> entity = loose;
 
+  private boolean isOfKafkaTopics;
+
   private ConfigText() {}
 
   /**
@@ -83,6 +85,7 @@ final class ConfigText {
     ConfigText read = new ConfigText();
     if (KAFKA_TOPIC.matcher(text).find()) {
       read.settings.putAll(KafkaResources.read(text));
+      read.isOfKafkaTopics = true;
     } else {
       for (String line : joined(text)) {
         read.line(line);
@@ -108,6 +111,11 @@ final class ConfigText {
   /** By name. A scope without settings is a topic or a broker that is known to set nothing. */
   Map<ConfigScope, Map<String, String>> settings() {
     return settings;
+  }
+
+  /** Whether the text consists of Strimzi's resources. */
+  boolean isOfKafkaTopics() {
+    return isOfKafkaTopics;
   }
 
   Map<TopicPartition, DescribedPartition> partitions() {

@@ -45,6 +45,11 @@ public final class GivenConfig implements Serializable {
   /** Those that running brokers have reported. */
   private final HashSet<ConfigScope> reported = new HashSet<>();
 
+  /** Those that Strimzi's resources describe. */
+  private final HashSet<ConfigScope> ofStrimzi = new HashSet<>();
+
+  private boolean areBrokersOfStrimzi;
+
   private final ArrayList<String> notes = new ArrayList<>();
 
   /** Null if no broker's file was given. */
@@ -105,6 +110,10 @@ public final class GivenConfig implements Serializable {
     all.partitions.putAll(partitions);
     all.notes.addAll(notes);
     all.firstFile = firstFile;
+    all.ofStrimzi.addAll(ofStrimzi);
+    all.areBrokersOfStrimzi =
+        cluster.manifests().stream()
+            .anyMatch(each -> FetchManifest.STRIMZI.equals(each.operator()));
     cluster.manifests().forEach(all::add);
     cluster
         .partitions()
@@ -182,6 +191,9 @@ public final class GivenConfig implements Serializable {
     text.partitions()
         .forEach((name, partition) -> partitions.putIfAbsent(name.toString(), partition));
     notes.addAll(text.notes());
+    if (text.isOfKafkaTopics()) {
+      ofStrimzi.addAll(text.settings().keySet());
+    }
   }
 
   private static void add(String pair, Map<ConfigKey, ConfigValue> values)
@@ -254,6 +266,11 @@ public final class GivenConfig implements Serializable {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether a KafkaTopic was given for the topic, or the fetched brokers are Strimzi's. */
+  public boolean showsStrimzi(String topic) {
+    return areBrokersOfStrimzi || ofStrimzi.contains(ConfigScope.topic(topic));
   }
 
   /** Whether the topic's own settings were given, even if it has none. */

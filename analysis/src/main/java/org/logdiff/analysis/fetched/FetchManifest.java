@@ -23,6 +23,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
  *     replica could be read; other directories are internal topics that are there as evidence only
  * @param notes what was refused or left out
  * @param topicsInNotes the names that a redacted report must hide in them
+ * @param operator {@link #STRIMZI} if the broker's address shows that; else null
  */
 public record FetchManifest(
     int version,
@@ -33,7 +34,9 @@ public record FetchManifest(
     Map<String, Settings> topics,
     Map<String, Partition> partitions,
     List<Note> notes,
-    List<String> topicsInNotes) {
+    List<String> topicsInNotes,
+    String operator) {
+  public static final String STRIMZI = "strimzi";
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
 
@@ -43,6 +46,38 @@ public record FetchManifest(
     partitions = sorted(partitions);
     notes = List.copyOf(notes);
     topicsInNotes = List.copyOf(topicsInNotes);
+  }
+
+  /** Of a broker that shows no operator. */
+  public FetchManifest(
+      int version,
+      String clusterId,
+      int nodeId,
+      long collectedAtMs,
+      Map<String, Integer> features,
+      Map<String, Settings> topics,
+      Map<String, Partition> partitions,
+      List<Note> notes,
+      List<String> topicsInNotes) {
+    this(
+        version,
+        clusterId,
+        nodeId,
+        collectedAtMs,
+        features,
+        topics,
+        partitions,
+        notes,
+        topicsInNotes,
+        null);
+  }
+
+  /**
+   * The operator that a broker's advertised HOST:PORT shows, or null. Inside Kubernetes, Strimzi's
+   * brokers are POD.CLUSTER-kafka-brokers.NAMESPACE.svc, with or without the cluster's domain.
+   */
+  public static String operatorOf(String address) {
+    return address.matches("[^.]+\\.[^.]+-kafka-brokers\\.[^.]+\\.svc[.:].*") ? STRIMZI : null;
   }
 
   /**

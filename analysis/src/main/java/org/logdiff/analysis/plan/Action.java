@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
+import java.util.OptionalLong;
 import org.logdiff.analysis.assess.Broker;
 
 /** One thing to do, for all partitions that need it. Only the planner makes one. */
@@ -33,6 +34,15 @@ public final class Action {
   /** At least one, and at most one for a partition. */
   public List<Target> targets() {
     return targets;
+  }
+
+  /** What a rebuild copies, by the largest source of each partition; empty if that is unknown. */
+  public OptionalLong bytesToCopy() {
+    boolean isRebuild =
+        type == ClusterAction.REBUILD_BY_REASSIGNMENT || type == ClusterAction.REBUILD_ON_DISK;
+    return isRebuild && targets.stream().noneMatch(target -> target.sources().isEmpty())
+        ? OptionalLong.of(targets.stream().mapToLong(Target::largestSourceBytes).sum())
+        : OptionalLong.empty();
   }
 
   /** Those of any of its targets. */

@@ -23,6 +23,8 @@ import java.util.List;
 public enum ClusterAction implements ActionType {
   KEEP_STOPPED(Phase.KEEP_STOPPED, Effect.NONE),
   COPY_AGAIN(Phase.COPY_AGAIN, Effect.NONE),
+  /** Strimzi's Topic Operator would revert the pause, and notice the missing replica. */
+  PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),
   /** Answer the question that tells which replica is correct. */
   DECIDE(Phase.DECIDE, Effect.NONE),
@@ -71,7 +73,8 @@ public enum ClusterAction implements ActionType {
       Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING),
   COMPARE(Phase.FINISH, Effect.NONE),
   RESUME_COMPACTION(Phase.FINISH, Effect.DESTROYS, COMPARISON_CLEAN),
-  RESTORE_PREFERRED_LEADERS(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN);
+  RESTORE_PREFERRED_LEADERS(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN),
+  RESUME_RECONCILIATION(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN);
 
   private final Phase phase;
   private final Effect effect;

@@ -12,9 +12,11 @@ import static org.logdiff.analysis.plan.ClusterAction.EXPORT_RECORDS;
 import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
 import static org.logdiff.analysis.plan.ClusterAction.MOVE_LEADERSHIP;
 import static org.logdiff.analysis.plan.ClusterAction.PAUSE_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.PAUSE_RECONCILIATION;
 import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
 import static org.logdiff.analysis.plan.ClusterAction.RESTORE_PREFERRED_LEADERS;
 import static org.logdiff.analysis.plan.ClusterAction.RESUME_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.RESUME_RECONCILIATION;
 import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
 import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import static org.logdiff.analysis.plan.ClusterAction.WIDEN_ISR;
@@ -31,6 +33,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.RecordAtRisk;
+import org.logdiff.analysis.report.Verdict;
 
 /** What one partition needs, by the lettered rows of docs/plan.md. */
 final class PartitionPlanner {
@@ -53,16 +56,56 @@ final class PartitionPlanner {
   }
 
   List<Action> actions() {
-    if (assessment.findings().isEmpty() && assessment.needed().isEmpty()) {
-      return List.of();
+    if (!assessment.findings().isEmpty() || !assessment.needed().isEmpty()) {
+      assessment.replicas().forEach(this::ofReplica);
+      if (!grave.isEmpty()) {
+        ofPartition();
+      }
+      ofNeededRecords();
+      new FindingActions(assessment, actions).addAll();
     }
-    assessment.replicas().forEach(this::ofReplica);
-    if (!grave.isEmpty()) {
-      ofPartition();
-    }
-    ofNeededRecords();
-    new FindingActions(assessment, actions).addAll();
+    endEarlierPause();
+    holdTopicOperator();
     return actions.toList();
+  }
+
+  /**
+   * Row q. The pause may be for a replica that is still away, so it ends only once all are back.
+   */
+  private void endEarlierPause() {
+    if (!assessment.isPausedByPlan() || actions.has(RESUME_COMPACTION, null)) {
+      return;
+    }
+    boolean isSettled =
+        assessment.report().verdict() == Verdict.CONSISTENT
+            && assessment.allFindings().stream().noneMatch(this::isGrave)
+            && assessment.report().background().coverage().hasAllReplicas()
+            && assessment.placement().outOfIsr().isEmpty();
+    if (!isSettled) {
+      actions.add(COMPARE, null, List.of());
+    }
+    actions
+        .add(RESUME_COMPACTION, null, List.of())
+        .requiring(Precondition.ALL_REPLICAS_IN_ISR, true);
+  }
+
+  /** Row r. */
+  private void holdTopicOperator() {
+    if (!assessment.isUnderStrimzi()) {
+      return;
+    }
+    boolean reliesOnChange =
+        (actions.has(RESUME_COMPACTION, null)
+                && (!grave.isEmpty() || !assessment.needed().isEmpty()))
+            || (assessment.isCompared()
+                && assessment.replicas().stream()
+                    .anyMatch(replica -> actions.has(REBUILD_BY_REASSIGNMENT, replica)));
+    if (reliesOnChange) {
+      actions.add(PAUSE_RECONCILIATION, null, List.of());
+    }
+    if (reliesOnChange || actions.has(RESUME_COMPACTION, null)) {
+      actions.add(RESUME_RECONCILIATION, null, List.of());
+    }
   }
 
   private boolean isGrave(Finding finding) {
@@ -171,7 +214,10 @@ final class PartitionPlanner {
       actions.add(PAUSE_COMPACTION, null, findings);
     }
     actions.add(COMPARE, null, findings);
-    actions.add(RESUME_COMPACTION, null, findings);
+    // A pause that is not logdiff's is the topic's own setting, and stays.
+    if (!assessment.isCompactionPaused() || assessment.isPausedByPlan()) {
+      actions.add(RESUME_COMPACTION, null, findings);
+    }
   }
 
   /**

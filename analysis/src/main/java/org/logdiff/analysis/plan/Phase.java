@@ -4,6 +4,7 @@ package org.logdiff.analysis.plan;
 public enum Phase {
   KEEP_STOPPED,
   COPY_AGAIN,
+  PAUSE_OPERATOR,
   MOVE_LEADERSHIP,
   DECIDE,
   PRESERVE,

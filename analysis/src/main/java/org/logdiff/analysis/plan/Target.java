@@ -7,6 +7,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.ReplicaSummary;
 
 /**
  * The part of an action that concerns one partition, or the files of a log dir itself.
@@ -41,6 +42,15 @@ public record Target(
   /** Those that a rebuild copies from. Empty if the replicas were not compared. */
   public List<AssessedReplica> sources() {
     return assessment.correct();
+  }
+
+  long largestSourceBytes() {
+    List<String> sources = sources().stream().map(AssessedReplica::name).toList();
+    return assessment.report().replicas().stream()
+        .filter(replica -> sources.contains(replica.name()))
+        .mapToLong(ReplicaSummary::bytes)
+        .max()
+        .orElse(0);
   }
 
   /** Who is to lead, and the lists for reassignments. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.plan.words.KafkaTools;
 import org.logdiff.analysis.plan.words.Shell;
 
@@ -15,8 +16,6 @@ public final class KafkaCommands {
    */
   public static final long NO_CLEANING_MS = 99_999_999_999_999L;
 
-  private static final String MIN_LAG = "min.compaction.lag.ms";
-  private static final String MAX_LAG = "max.compaction.lag.ms";
   private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
 
   private KafkaCommands() {}
@@ -31,7 +30,7 @@ public final class KafkaCommands {
    * set, since the least may not exceed the greatest, wherever that is set.
    */
   public static String stopTheClock(String topic) {
-    return TOOLS.pauseCompaction(List.of(topic)).text();
+    return TOOLS.pauseCompaction(List.of(topic), Map.of()).text();
   }
 
   /** Lets the cleaners at it again, by the broker's own setting. */
@@ -61,9 +60,9 @@ public final class KafkaCommands {
 
   /** Whether a setting only pauses compaction, and so is nothing to go back to. */
   public static boolean isPause(String name, String value) {
-    return name.equals(MIN_LAG)
+    return name.equals(CompactionPause.MIN_LAG)
         ? value.matches("\\d+") && Double.parseDouble(value) >= NO_CLEANING_MS
-        : name.equals(MAX_LAG) && value.equals(Long.toString(NO_CLEANING_MS));
+        : CompactionPause.isOwn(name, value);
   }
 
   /** A path as one word for a shell, which no command takes for an option. */

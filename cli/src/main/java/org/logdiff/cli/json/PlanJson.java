@@ -91,7 +91,8 @@ public record PlanJson(
       List<PreconditionJson> preconditions,
       String title,
       List<InstructionJson> instructions,
-      String risk) {
+      String risk,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy) {
     static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
       return actions.stream().map(action -> of(action, keys)).toList();
     }
@@ -114,7 +115,8 @@ public record PlanJson(
                       new InstructionJson(
                           each.text(), each.commands().stream().map(Command::text).toList()))
               .toList(),
-          advice.risk());
+          advice.risk(),
+          action.bytesToCopy().stream().boxed().findFirst().orElse(null));
     }
   }
 

@@ -3,6 +3,7 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
@@ -17,6 +18,7 @@ import org.logdiff.cli.console.Paint.Style;
 /** What to do: a line for each step, or all its checks and commands. */
 final class PlanSection {
   private static final int INDENT = 2;
+  private static final int MOST_COMMANDS = 2;
 
   private final Page page;
 
@@ -62,7 +64,26 @@ final class PlanSection {
           Style.FAINT,
           "--plan also has " + Phrases.count(more, "minor step.", "minor steps."));
     }
+    if (!isFull) {
+      pauseInForce(plan);
+    }
     page.blank();
+  }
+
+  private void pauseInForce(Plan plan) throws IOException {
+    Optional<Advice.Instruction> pause = PlanWords.pauseInForce(plan);
+    if (pause.isEmpty()) {
+      return;
+    }
+    List<Command> commands = pause.get().commands();
+    page.blank();
+    page.paragraph(INDENT, pause.get().text());
+    for (Command command : commands.subList(0, Math.min(MOST_COMMANDS, commands.size()))) {
+      page.command(2 * INDENT, command);
+    }
+    if (commands.size() > MOST_COMMANDS) {
+      page.heading(INDENT, Style.FAINT, "--plan has the commands for the other topics.");
+    }
   }
 
   /** Steps that belong to no plan, in full. */

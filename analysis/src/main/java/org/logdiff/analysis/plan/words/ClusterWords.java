@@ -1,7 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
-import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
 import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
 import static org.logdiff.analysis.plan.Precondition.LISTED_AS_HANGING;
@@ -10,11 +9,8 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.obstacle.Figures;
@@ -52,14 +48,9 @@ record ClusterWords(Subject subject) {
               .say(
                   "A replica that was not examined whole is not called correct. The report lists what was missing; supply it, and compare again.")
               .build();
-      case PAUSE_COMPACTION ->
-          new AdviceBuilder(
-                  "Pause compaction of " + subject.topics() + " (by min.compaction.lag.ms)")
-              .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
-              .say(
-                  "Set both compaction lags. A longer delete.retention.ms would not keep what has its delete horizon already.",
-                  TOOLS.pauseCompaction(subject.topicNames()))
-              .risk("The logs grow while compaction is paused.");
+      case PAUSE_RECONCILIATION -> new PauseWords(subject).pauseReconciliation();
+      case RESUME_RECONCILIATION -> new PauseWords(subject).resumeReconciliation();
+      case PAUSE_COMPACTION -> new PauseWords(subject).pause();
       case SAVE_COPIES ->
           isFetched()
               ? fetchCopies()
@@ -113,7 +104,7 @@ record ClusterWords(Subject subject) {
           new AdviceBuilder("Compare again")
               .say("Take new copies when all replicas are in the ISR.", compare())
               .build();
-      case RESUME_COMPACTION -> resume();
+      case RESUME_COMPACTION -> new PauseWords(subject).resume();
       case RESTORE_PREFERRED_LEADERS -> new RebuildWords(subject).restorePreferredLeaders();
     };
   }
@@ -373,26 +364,5 @@ record ClusterWords(Subject subject) {
         .say("Only then abort it.", abort)
         .risk(
             "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first.");
-  }
-
-  private Advice resume() {
-    Map<Map<String, String>, List<String>> topicsByLags =
-        subject.targets().stream()
-            .collect(
-                Collectors.groupingBy(
-                    target -> target.assessment().lagsBeforePause(),
-                    LinkedHashMap::new,
-                    Collectors.mapping(each -> each.assessment().topic(), Collectors.toList())));
-    return new AdviceBuilder("Resume compaction")
-        .say(
-            subject.checks(COMPARISON_CLEAN)
-                + " Then undo the pause. Where you have noted down other values, set those.",
-            topicsByLags.entrySet().stream()
-                .map(
-                    same ->
-                        TOOLS.resumeCompaction(
-                            same.getValue().stream().distinct().toList(), same.getKey()))
-                .toList())
-        .risk("What a replica still lacks then can be lost for good.");
   }
 }

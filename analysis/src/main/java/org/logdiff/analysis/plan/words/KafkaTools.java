@@ -2,11 +2,10 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.format.TopicPartition;
 
 /** Command lines for the tools of Kafka 3.x and 4.x. */
@@ -18,9 +17,8 @@ public final class KafkaTools {
   /** For the commands that the library hands out. */
   public static final KafkaTools WITH_PLACEHOLDER = new KafkaTools("HOST:PORT", null);
 
-  /** Both are set, since the least may not exceed the greatest, wherever that is set. */
   private static final List<String> LAGS =
-      List.of("min.compaction.lag.ms", "max.compaction.lag.ms");
+      List.of(CompactionPause.MIN_LAG, CompactionPause.MAX_LAG);
 
   private final String server;
   private final String properties;
@@ -63,10 +61,11 @@ public final class KafkaTools {
     return forEach(topics, "--describe", List.of());
   }
 
-  public Command pauseCompaction(Collection<String> topics) {
-    Map<String, String> lags = new LinkedHashMap<>();
-    LAGS.forEach(name -> lags.put(name, Long.toString(KafkaCommands.NO_CLEANING_MS)));
-    return alterConfig(topics, lags, List.of());
+  /**
+   * @param before by name, those of the two lags that the topics have
+   */
+  public Command pauseCompaction(Collection<String> topics, Map<String, String> before) {
+    return alterConfig(topics, CompactionPause.settings(before), List.of());
   }
 
   /**

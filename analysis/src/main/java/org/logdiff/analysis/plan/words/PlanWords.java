@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -21,6 +22,7 @@ public final class PlanWords {
               "BOOTSTRAP_SERVER", "HOST:PORT of a broker",
               "COMMAND_CONFIG", "the client's properties file, if the cluster needs one",
               "BROKER_LOG_DIR", "the broker's own log dir that holds the partition, not a copy",
+              "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
 
   private PlanWords() {}
@@ -57,6 +59,14 @@ public final class PlanWords {
     return clauses.get(0)
         + (step.phase().isUrgent() ? ", and " : ", then ")
         + Words.and(clauses.subList(1, clauses.size()));
+  }
+
+  /** That the pause of an earlier plan is still in force, with the commands that end it. */
+  public static Optional<Advice.Instruction> pauseInForce(Plan plan) {
+    return plan.actions().stream()
+        .filter(action -> action.type() == ClusterAction.RESUME_COMPACTION)
+        .findFirst()
+        .flatMap(action -> new PauseWords(new Subject(action)).pauseInForce());
   }
 
   /** A title as the middle of a sentence. Every title begins with an ordinary word. */

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
@@ -167,9 +168,11 @@ record RebuildWords(Subject subject) {
                 + (node == null ? "" : " Wait until this prints nothing."),
             node == null ? List.of() : List.of(TOOLS.listDirectories(node, partitions)))
         .say(
-            "Add it again." + byHand("its id last"),
+            "Add it again." + bytes() + byHand("its id last"),
             reassign("with-" + id + ".json", target -> target.leaders().order()))
         .say("Wait until it is back in the ISR.", describe())
+        .say(
+            "To limit the rate of copying, run the script of --plan-script with --throttle BYTES_PER_SECOND. It removes the throttle afterwards.")
         .risk(
             "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too.");
   }
@@ -198,9 +201,16 @@ record RebuildWords(Subject subject) {
                 + subject.one("directory", "directories")
                 + " back: it could be elected with an empty log, and the others would truncate theirs. Then start it as it is, and rebuild it by reassignment.",
             describe())
-        .say("Start " + broker + ", and wait until it is back in the ISR.")
+        .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
         .risk(
             "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away.");
+  }
+
+  private String bytes() {
+    OptionalLong bytes = subject.action().bytesToCopy();
+    return bytes.orElse(0) == 0
+        ? ""
+        : " The broker copies about " + Figures.bytes(bytes.getAsLong()) + ".";
   }
 
   /** Where only this replica was examined, it may be the best one. */

@@ -1,0 +1,120 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Target;
+
+/** The words for pausing and resuming compaction, and Strimzi's reconciliation around it. */
+record PauseWords(Subject subject) {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+  private static final String ANNOTATION = "strimzi.io/pause-reconciliation";
+  private static final String KUBECTL = "kubectl -n \"${TOPIC_NAMESPACE:?}\"";
+
+  Advice pause() {
+    boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
+    return new AdviceBuilder(
+            "Pause compaction of " + subject.topics() + " (by min.compaction.lag.ms)")
+        .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
+        .say(
+            "Set both compaction lags."
+                + (hasLags
+                    ? " The new values end with the topic's present ones, so that a later comparison can restore them."
+                    : "")
+                + " Raising delete.retention.ms is too late for tombstones that the cleaner has already marked for deletion.",
+            byLags(partitions(), TOOLS::pauseCompaction))
+        .risk("The logs grow while compaction is paused.");
+  }
+
+  Advice resume() {
+    return new AdviceBuilder("Resume compaction")
+        .say(
+            paused().isEmpty()
+                ? ""
+                : stillPaused()
+                    + " If that plan has moved preferred leaders, restore them with its last step, or with the script of --plan-script.")
+        .say(
+            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN)
+                + " Then undo the pause. Where you have noted down other values, set those.",
+            byLags(partitions(), TOOLS::resumeCompaction))
+        .risk("What a replica still lacks then can be lost for good.");
+  }
+
+  /** Empty unless the pause of an earlier plan is in force. */
+  Optional<Advice.Instruction> pauseInForce() {
+    return paused().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Advice.Instruction(
+                stillPaused()
+                    + " Once all its replicas are in the ISR and consistent, end the pause with:",
+                byLags(paused(), TOOLS::resumeCompaction)));
+  }
+
+  private String stillPaused() {
+    return "Compaction of "
+        + Subject.few(paused().stream().map(Assessment::topic).distinct().toList(), "topics")
+        + " is still paused by an earlier plan of logdiff, so the logs grow.";
+  }
+
+  /** By "Pausing reconciliation of custom resources" and "Topic management" of Strimzi's manual. */
+  Advice pauseReconciliation() {
+    return new AdviceBuilder("Pause Strimzi's reconciliation of " + subject.topics())
+        .say(
+            "The evidence shows Strimzi. Its Topic Operator reverts settings that are changed outside a KafkaTopic, and expects the number of replicas that the KafkaTopic has. Find the KafkaTopic of each topic; a topic without one needs nothing.",
+            Command.of(
+                KUBECTL,
+                "get kafkatopics",
+                "-o custom-columns=NAME:.metadata.name,TOPIC:.status.topicName"))
+        .say(
+            "Annotate them, and wait until the operator has seen that. Correct the names if they differ from those of the topics.",
+            Command.of(KUBECTL, "annotate --overwrite kafkatopic")
+                .and(resources())
+                .and(ANNOTATION + "=true"),
+            Command.of(KUBECTL, "wait --for=condition=ReconciliationPaused kafkatopic")
+                .and(resources()))
+        .risk("Changes to these KafkaTopic resources have no effect meanwhile.");
+  }
+
+  Advice resumeReconciliation() {
+    return new AdviceBuilder("Resume Strimzi's reconciliation")
+        .say(
+            "Remove the annotation from each KafkaTopic that was paused for the repair.",
+            Command.of(KUBECTL, "annotate kafkatopic").and(resources()).and(ANNOTATION + "-"))
+        .build();
+  }
+
+  private List<String> resources() {
+    return subject.topicNames().stream().map(Shell::word).toList();
+  }
+
+  private List<Assessment> partitions() {
+    return subject.targets().stream().map(Target::assessment).toList();
+  }
+
+  private List<Assessment> paused() {
+    return partitions().stream().filter(Assessment::isPausedByPlan).toList();
+  }
+
+  /** One command for all topics that had the same lags. */
+  private static List<Command> byLags(
+      List<Assessment> partitions, BiFunction<List<String>, Map<String, String>, Command> command) {
+    return partitions.stream()
+        .collect(
+            Collectors.groupingBy(
+                Assessment::lagsBeforePause,
+                LinkedHashMap::new,
+                Collectors.mapping(Assessment::topic, Collectors.toList())))
+        .entrySet()
+        .stream()
+        .map(same -> command.apply(same.getValue().stream().distinct().toList(), same.getKey()))
+        .toList();
+  }
+}
