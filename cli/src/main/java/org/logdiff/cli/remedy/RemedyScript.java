@@ -50,7 +50,7 @@ public final class RemedyScript {
             .formatted(tool.name(), tool.version(), run.finishedAt()));
     script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
     script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and reports any write that came between. It can be run again. Its status is 0 only if it has left out nothing.");
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. It writes a key only if it has recognised that key in the console consumer's output. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script also backs up the replicas before, and compares them afterwards. It can be run again. Its status is 0 only if it has left out nothing.");
     for (NotExamined note : report.notExamined()) {
       if (note.isRemark()) {
         script.comment(note.what() + ": " + note.why());
@@ -71,13 +71,14 @@ public final class RemedyScript {
       return;
     }
     script.beginCode();
-    script.identity(tombstones.partitions());
+    script.identity(partitions, tombstones.partitions());
+    Rights rights = new Rights();
+    tombstones.partitions().forEach(rights::toWriteTombstones);
+    script.table("rights", rights.rows());
     tombstones.comment(script);
-    script.line("keys() {");
-    script.rows("cat", tombstones.rows());
-    script.line("}");
+    script.table("keys", tombstones.rows());
     script.omissions(omissions);
-    script.end("cluster.sh", "tombstones.sh", "remedy.sh");
+    script.end("cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "remedy.sh");
   }
 
   private static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {

@@ -12,6 +12,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.text.Wrapping;
 
@@ -57,6 +58,10 @@ final class ScriptText {
     }
   }
 
+  String printable(String text) {
+    return printable.text(text);
+  }
+
   /** Text for people as one word. */
   String word(String text) {
     return Shell.quoted(printable.text(text));
@@ -85,23 +90,39 @@ final class ScriptText {
     line("");
   }
 
-  /** Says which cluster and which topics the replicas were of. */
-  void identity(Collection<Assessment> partitions) throws IOException {
+  /**
+   * Says which cluster and which topics the replicas were of, and which findings are known.
+   *
+   * @param partitions those of the compared partitions that the script works on
+   */
+  void identity(Collection<Assessment> compared, Collection<Assessment> partitions)
+      throws IOException {
     String cluster =
-        partitions.stream()
+        compared.stream()
             .map(Assessment::clusterId)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(UNKNOWN);
     line("CLUSTER_ID=" + word(cluster));
-    line("topic_ids() {");
-    rows(
-        "cat",
+    table(
+        "topic_ids",
         partitions.stream()
             .map(each -> each.topic() + " " + Objects.requireNonNullElse(each.topicId(), UNKNOWN))
             .map(printable::text)
             .distinct()
             .toList());
+    table(
+        "known_findings",
+        partitions.stream()
+            .flatMap(each -> each.report().background().knownFindings().stream())
+            .map(Finding::fingerprint)
+            .toList());
+  }
+
+  /** A function that prints these rows. */
+  void table(String name, Collection<String> rows) throws IOException {
+    line(name + "() {");
+    rows("cat", List.copyOf(rows));
     line("}");
   }
 

@@ -3,9 +3,11 @@ package org.logdiff.cli.remedy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
@@ -60,7 +62,8 @@ final class Tombstones {
               name.substring(name.lastIndexOf('-') + 1),
               Long.toString(since),
               Integer.toString(KeyPartition.hash(key.toArray())),
-              line.get()));
+              line.get(),
+              asProperty(line.get())));
     }
     if (binary.size() - before < keys.size()) {
       partitions.add(partition);
@@ -90,6 +93,17 @@ final class Tombstones {
         .filter(text -> text.chars().noneMatch(c -> c == 0x2028 || c == 0x2029 || c == 0xfeff));
   }
 
+  /** As in a properties file, which is how the console consumer is given the key to print. */
+  private static String asProperty(String key) {
+    return key.chars()
+        .mapToObj(
+            c ->
+                c < 0x80 && (Character.isLetterOrDigit(c) || c == '-')
+                    ? Character.toString(c)
+                    : "\\u" + HexFormat.of().toHexDigits((char) c))
+        .collect(Collectors.joining());
+  }
+
   /** Those that have rows. */
   List<Assessment> partitions() {
     return partitions;
@@ -112,7 +126,7 @@ final class Tombstones {
     }
     if (!rows.isEmpty()) {
       script.comment(
-          "The keys to delete, each with its topic, its partition, the offset up to which the replicas were compared, and its murmur2 hash. Take out the line of a key that is to stay.");
+          "The keys to delete, each with its topic, its partition, the offset up to which the replicas were compared, and its murmur2 hash; the last column has the key again, as in a properties file. Take out the line of a key that is to stay.");
     }
   }
 }

@@ -6,7 +6,7 @@ set -euo pipefail
 umask 077
 
 acts=true
-has_new_options=false
+tools_version=0
 left_out=0
 
 say() { printf '%s\n' "$*"; }
@@ -46,7 +46,7 @@ tool() {
 }
 
 # option OLD NEW: Kafka 4.2 renamed options (KIP-1147), and 5.0 is to remove the old names.
-option() { if "$has_new_options"; then say "$2"; else say "$1"; fi; }
+option() { if ((tools_version >= 402)); then say "$2"; else say "$1"; fi; }
 
 # Sets the array "call" to a tool, the cluster's address and the client's properties.
 prepare_call() {
@@ -66,18 +66,29 @@ prepare_call() {
   [ -z "$COMMAND_CONFIG" ] || call+=("$config" "$COMMAND_CONFIG")
 }
 
-# What a tool has said, without stack traces.
+# The output of a failed tool, without stack traces.
 show_failure() { awk '!/^[ \t]+(at |\.\.\. )/ && NF && ++n <= 12 { print "  " $0 }' "$@" >&2; }
 
-# kafka TOOL ARGUMENT...: runs it, and leaves what it prints in $work/out.
-kafka() {
-  local name=$1
-  shift
-  prepare_call "$name"
-  if ! "${call[@]}" "$@" </dev/null >"$work/out" 2>"$work/err"; then
-    show_failure "$work/out" "$work/err"
-    stop "$name.sh failed."
-  fi
+# try_kafka TOOL ARGUMENT...: runs the tool, and leaves its output in $work/out and $work/err.
+try_kafka() {
+  prepare_call "$1"
+  "${call[@]}" "${@:2}" </dev/null >"$work/out" 2>"$work/err"
+}
+
+# Whether the output of the last tool matches a regular expression, in any case.
+tool_said() { grep -qiE "$1" "$work/out" "$work/err"; }
+
+is_denied() { tool_said 'AuthorizationException|authorization failed|not authorized'; }
+
+# kafka TOOL ARGUMENT...: like try_kafka, but stops the script if the tool fails.
+kafka() { try_kafka "$@" || stop_after "$@"; }
+
+stop_after() {
+  show_failure "$work/out" "$work/err"
+  ! tool_said 'AuthenticationException' ||
+    stop "the cluster refuses the login. Check the user, the password and the certificates in ${COMMAND_CONFIG:-CLIENT.PROPERTIES}."
+  ! is_denied || stop "$1.sh was denied access. It needs the ACL $(acl_of "$@")."
+  stop "$1.sh failed."
 }
 
 # Before 3.2 the console producer ignores null.marker (KIP-810), and writes the marker as a value.
@@ -92,9 +103,9 @@ check_version() {
   major=${BASH_REMATCH[2]} minor=${BASH_REMATCH[3]}
   # Confluent Platform 7.2 is Kafka 3.2, and 8.0 is 4.0.
   [ -z "${BASH_REMATCH[4]}" ] || major=$((major - 4))
-  ((major * 100 + minor >= 302)) ||
+  tools_version=$((major * 100 + minor))
+  ((tools_version >= 302)) ||
     stop "$path is older than Kafka 3.2. Put newer tools on the PATH; they work with older brokers."
-  ((major * 100 + minor < 402)) || has_new_options=true
 }
 
 check_cluster() {
@@ -105,17 +116,31 @@ check_cluster() {
     stop "$BOOTSTRAP_SERVER is of cluster $cluster, but the replicas were of cluster $CLUSTER_ID."
 }
 
-# The topics in the first column of a file, as the regular expression that Kafka's tools take.
+# The topics in the first column of some files, as the regular expression that Kafka's tools take.
 topic_pattern() {
-  awk '!seen[$1]++ { gsub(/\./, "[.]", $1); printf "%s%s", (n++ ? "|" : ""), $1 }' "$1"
+  awk '!seen[$1]++ { gsub(/\./, "[.]", $1); printf "%s%s", (n++ ? "|" : ""), $1 }' "$@"
 }
 
-# Checks the id of each topic in $work/expected, and writes down the present, with - for nothing:
+# The topics in the first column of a file, for a sentence.
+topic_names() { awk '!seen[$1]++ { printf "%s%s", (n++ ? ", " : ""), $1 }' "$1"; }
+
+# among TOPICS FILE: prints the rows of FILE whose topic is in the first column of TOPICS.
+among() { awk 'FILENAME == ARGV[1] { ours[$1]; next } $1 in ours' "$1" "$2"; }
+
+# A topic's settings as ,NAME=VALUE,...,
+configs_of() { awk -v topic="$1" '$1 "" == topic { print $4 }' "$work/topics"; }
+
+# Checks the id of each topic in $work/expected. Writes down the present state of these topics and
+# of those in $work/also, with - for an empty field:
 #   $work/topics      TOPIC ID PARTITIONS CONFIGS
 #   $work/partitions  TOPIC PARTITION LEADER REPLICAS ISR MIN_ISR IS_BEING_REASSIGNED ELR
 describe() {
   local problem
-  kafka kafka-topics --describe --topic "$(topic_pattern "$work/expected")"
+  if ! try_kafka kafka-topics --describe --if-exists \
+    --topic "$(topic_pattern "$work/expected" "$work/also")"; then
+    ! is_denied || stop_without_describe_configs
+    stop_after kafka-topics
+  fi
   : >"$work/topics"
   topics=$work/topics awk -F '\t' '
     function field(name) { return value[name] == "" ? "-" : value[name] }
@@ -141,11 +166,15 @@ describe() {
     }' "$work/out" >"$work/partitions"
   problem=$(awk '
     FILENAME == ARGV[1] { id[$1] = $2; next }
-    !($1 in id) { print "the cluster has no topic " $1 ", or this client may not see it."; exit }
+    !($1 in id) {
+      print "the cluster has no topic " $1 ", or this client lacks the ACL Describe on topic " $1 "."
+      exit
+    }
     $2 != "-" && $2 != id[$1] {
       print "the id of topic " $1 " is " id[$1] ", but the replicas were of topic id " $2 "."
       exit
     }' "$work/topics" "$work/expected")
+  [[ $problem != *ACL* ]] || show_needed_rights
   [ -z "$problem" ] || stop "$problem"
 }
 
@@ -174,11 +203,14 @@ check_all_in_sync() {
 
 # Checks that the tools will do, and that this is the cluster whose replicas were compared.
 connect() {
-  local unknown
   [ -z "$COMMAND_CONFIG" ] || [ -r "$COMMAND_CONFIG" ] || stop "$COMMAND_CONFIG cannot be read."
   check_version
   check_cluster
-  [ -s "$work/expected" ] || return 0
+}
+
+check_topics() {
+  local unknown
+  [ -s "$work/expected" ] || [ -s "$work/also" ] || return 0
   describe
   unknown=$(awk '$2 == "-" && !seen[$1]++ { printf "%s%s", (n++ ? ", " : ""), $1 }' "$work/expected")
   [ -z "$unknown" ] ||
@@ -192,4 +224,5 @@ begin() {
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   topic_ids >"$work/expected"
+  touch "$work/also" "$work/topics" "$work/partitions"
 }

@@ -14,7 +14,17 @@ main() {
   keys >"$work/rows"
   if [ -s "$work/rows" ]; then
     connect
+    check_topics
+    check_rights
+    awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2 }' "$work/rows" >"$work/repaired"
+    if has_logdiff && ! back_up "$work/repaired"; then
+      say 'The backup has failed. The tombstones do not need it, so the script goes on.' >&2
+    fi
+    if has_logdiff; then describe; fi
     write_tombstones
+    if has_logdiff && ((left_out == 0)) && ! compare_replicas "$work/repaired"; then
+      stop 'the tombstones are written, but the new comparison is not clean. Follow its plan.'
+    fi
   fi
   exit "$left_out"
 }

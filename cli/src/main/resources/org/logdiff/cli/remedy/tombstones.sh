@@ -7,6 +7,9 @@ READ_TIMEOUT_MS=${READ_TIMEOUT_MS:-15000}
 # Stands for the null value, to the console producer and from the console consumer.
 null=null-$$-$RANDOM$RANDOM
 
+# Separates the fields that the console consumer prints. No key can foresee it.
+separator=sep-$$-$RANDOM$RANDOM$RANDOM-
+
 # Parts $work/rows into the keys that the console producer sends to their own partition, and the
 # others. Kafka's partitioner takes the key's murmur2 hash modulo the number of partitions.
 select_keys() {
@@ -24,7 +27,93 @@ select_keys() {
   while read -r message; do
     leave_out "$message, which the console producer would send to another partition. Another partitioner has placed them, or partitions were added. Rebuild the replica, or delete them with the application's own producer."
   done <"$work/elsewhere"
-  LC_ALL=C awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2, $3 }' "$work/keys" >"$work/since"
+}
+
+# The partitions of $work/keys, as rows TOPIC PARTITION OFFSET_OF_THE_COMPARISON.
+partitions_of_keys() { LC_ALL=C awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2, $3 }' "$work/keys"; }
+
+# recognise KEYS TOPIC PARTITION FROM END FILE reads the console consumer's output from FILE.pipe,
+# for the keys that the file KEYS lists for this partition, or for any partition if TOPIC is empty:
+#   FILE.records  OFFSET value|tombstone KEY VALUE, separated by tabs
+#   FILE.next     the offset after the last record that was read, or -1
+# The consumer prints a key's own bytes, so another key may hold line breaks. It cannot imitate the
+# beginning of a record, which has two separators.
+recognise() {
+  local unbuffered=()
+  [[ $(awk -W version 2>&1 </dev/null) != mawk* ]] || unbuffered=(-W interactive)
+  # shellcheck disable=SC2016
+  next=$6.next LC_ALL=C awk ${unbuffered[@]+"${unbuffered[@]}"} -F "$separator" \
+    -v topic="$2" -v partition="$3" -v from="$4" -v end="$5" -v null="$null" '
+    BEGIN { last = -2 }
+    FILENAME == ARGV[1] {
+      split($0, row, "\t")
+      if (topic == "" || (row[1] "" == topic && row[2] == partition)) listed[row[5]]
+      next
+    }
+    NF >= 3 && $1 ~ /Partition:[0-9]+$/ && $2 ~ /^Offset:[0-9]+$/ {
+      last = substr($2, 8)
+      if (last + 0 >= from + 0 && NF == 4 && $3 in listed) {
+        print last "\t" ($4 == null ? "tombstone" : "value") "\t" $3 "\t" $4
+      }
+      if (last + 1 >= end + 0) exit
+    }
+    END { printf "%.0f\n", last + 1 >ENVIRON["next"] }' "$1" "$6.pipe" >"$6.records"
+}
+
+# consume FILE ARGUMENT...: starts the console consumer on FILE.pipe, and sets "consumer" to its pid.
+consume() {
+  prepare_call kafka-console-consumer
+  rm -f "$1.pipe"
+  mkfifo "$1.pipe"
+  "${call[@]}" "${@:2}" --isolation-level read_uncommitted --timeout-ms "$READ_TIMEOUT_MS" \
+    </dev/null >"$1.pipe" 2>"$1.err" &
+  consumer=$!
+}
+
+# Sets "sample" to options that make the console consumer print a record for each listed key, with
+# the key's row number as its offset. The consumer gets these records as its line separator, which
+# it prints in the same way as a key (DefaultMessageFormatter.writeTo, Kafka 3.9.1).
+prepare_sample() {
+  local column=6 break='\\n'
+  # Only from Kafka 3.4 on can the separator come from a file (KIP-840).
+  ((tools_version >= 304)) || column=5 break='\n'
+  LC_ALL=C awk -F '\t' -v gap="$separator" -v column="$column" -v next_line="$break" '
+    BEGIN { printf "line.separator=%s", next_line }
+    { printf "Partition:0%sOffset:%d%s%s%sv%s", gap, NR, gap, $column, gap, next_line }' \
+    "$work/keys" >"$work/sample.properties"
+  if ((tools_version >= 304)); then
+    sample=(--formatter-config "$work/sample.properties")
+  else
+    sample=(--property "$(head -c 100000 "$work/sample.properties")")
+  fi
+}
+
+# A key that the script would overlook in the consumer's output could have a new value, which its
+# tombstone would delete. So the real consumer prints each key once, and only the keys that
+# "recognise" finds there stay in $work/keys.
+keep_recognised_keys() {
+  local file=$work/sample topic partition sample consumer property message
+  property=$(option --property --formatter-property)
+  prepare_sample
+  partitions_of_keys >"$work/since"
+  # The consumer prints its line separator only after a record, and a partition may have none.
+  while read -r topic partition _; do
+    consume "$file" --topic "$topic" --partition "$partition" --offset earliest --max-messages 1 \
+      "$property" print.offset=true "$property" print.value=false "${sample[@]}"
+    recognise "$work/keys" '' 0 0 999999999999 "$file"
+    wait "$consumer" || true
+    [ "$(<"$file.next")" = -1 ] || break
+  done <"$work/since"
+  [ "$(<"$file.next")" != -1 ] || show_failure "$file.err"
+  : >"$work/recognised"
+  recognised=$work/recognised LC_ALL=C awk -F '\t' '
+    FILENAME == ARGV[1] { seen[$1 "\t" $3]; next }
+    (FNR "\t" $5) in seen { print >ENVIRON["recognised"]; next }
+    { print "the key \"" $5 "\" of " $1 "-" $2 }' "$file.records" "$work/keys" >"$work/overlooked"
+  while IFS= read -r message; do
+    leave_out "$message, since the script did not recognise it in the console consumer's output, and so could miss a new value. Rebuild the replica, or delete the key with the application's own producer."
+  done <"$work/overlooked"
+  mv "$work/recognised" "$work/keys"
 }
 
 # ranges FROM TO: gives each row TOPIC PARTITION OFFSET of a file the leader's high watermark.
@@ -39,50 +128,20 @@ ranges() {
   }
 }
 
-# read_range TOPIC PARTITION FROM END: writes down the records of listed keys, and how far it came:
-#   $work/TOPIC-PARTITION.records  OFFSET value|tombstone KEY VALUE, parted by tabs
-#   $work/TOPIC-PARTITION.next     the offset after the last record that was read, or -1
+# read_range TOPIC PARTITION FROM END writes the files of "recognise" as $work/TOPIC-PARTITION.*.
 # The console consumer cannot be told where to end, and ends with status 0 whatever goes wrong. It
 # starts some offsets early, so that it shows a record even if only transaction markers follow.
 read_range() {
-  local file=$work/$1-$2 property setting consumer unbuffered=()
-  local bytes=org.apache.kafka.common.serialization.BytesDeserializer
-  prepare_call kafka-console-consumer
+  local file=$work/$1-$2 property setting consumer settings=()
   property=$(option --property --formatter-property)
-  for setting in print.offset=true print.key=true "null.literal=$null" \
-    "key.deserializer=$bytes" "value.deserializer=$bytes"; do
-    call+=("$property" "$setting")
+  for setting in print.partition=true print.offset=true print.key=true "null.literal=$null" \
+    "key.separator=$separator" \
+    value.deserializer=org.apache.kafka.common.serialization.BytesDeserializer; do
+    settings+=("$property" "$setting")
   done
-  call+=("$(option --consumer-property --command-property)" auto.offset.reset=earliest)
-  [[ $(awk -W version 2>&1 </dev/null) != mawk* ]] || unbuffered=(-W interactive)
-  rm -f "$file.pipe"
-  mkfifo "$file.pipe"
-  "${call[@]}" --topic "$1" --partition "$2" --offset $(($3 > 100 ? $3 - 100 : 0)) \
-    --isolation-level read_uncommitted --timeout-ms "$READ_TIMEOUT_MS" \
-    </dev/null >"$file.pipe" 2>"$file.err" &
-  consumer=$!
-  # shellcheck disable=SC2016
-  next=$file.next LC_ALL=C awk ${unbuffered[@]+"${unbuffered[@]}"} -F '\t' \
-    -v topic="$1" -v partition="$2" -v from="$3" -v end="$4" -v null="$null" '
-    # As Bytes.toString of Kafka prints them.
-    function escaped(key,  text, i, c) {
-      for (i = 1; i <= length(key); i++) {
-        c = substr(key, i, 1)
-        text = text (c in hex ? hex[c] : c)
-      }
-      return text
-    }
-    BEGIN { for (i = 127; i < 256; i++) hex[sprintf("%c", i)] = sprintf("\\x%02X", i); last = -2 }
-    FILENAME == ARGV[1] { if ($1 "" == topic && $2 == partition) listed[escaped($5)] = $5; next }
-    /^Offset:[0-9]+\t/ && NF == 3 {
-      last = substr($1, 8)
-      if (last + 0 >= from + 0 && $2 in listed) {
-        print last "\t" ($3 == null ? "tombstone" : "value") "\t" listed[$2] "\t" $3
-      }
-      if (last + 1 >= end + 0) exit
-    }
-    END { printf "%.0f\n", last + 1 >ENVIRON["next"] }' \
-    "$work/keys" "$file.pipe" >"$file.records"
+  consume "$file" --topic "$1" --partition "$2" --offset $(($3 > 100 ? $3 - 100 : 0)) \
+    "${settings[@]}" "$(option --consumer-property --command-property)" auto.offset.reset=earliest
+  recognise "$work/keys" "$1" "$2" "$3" "$4" "$file"
   kill "$consumer" 2>/dev/null || true
   wait "$consumer" || true
 }
@@ -159,6 +218,7 @@ produce() {
     "$property" parse.key=true "$property" "null.marker=$null" \
     <"$work/lines" >"$work/out" 2>"$work/err"; then
     show_failure "$work/out" "$work/err"
+    ! is_denied || say "This client lacks the ACL Write on topic $1." >&2
     return 1
   fi
 }
@@ -200,12 +260,12 @@ read_back() {
       saved=$(mktemp)
       cat "$work/overwritten" >"$saved"
     }
-    stop "a producer wrote between the check and the tombstones. Write these values again: they are in $saved, with \\xNN for bytes that are not printable ASCII."
+    stop "a producer wrote between the check and the tombstones. Write these values again: they are in $saved, with \\xNN in a value for a backslash and for each byte that is not printable ASCII."
   fi
   stop 'the log does not end with a tombstone for each key. Compare again.'
 }
 
-# Rows: TOPIC PARTITION LOG_END_OFFSET HASH KEY, parted by tabs.
+# Rows: TOPIC PARTITION LOG_END_OFFSET HASH KEY KEY_AS_IN_A_PROPERTIES_FILE, separated by tabs.
 write_tombstones() {
   local topic failed=
   if [ -n "$COMMAND_CONFIG" ] &&
@@ -213,7 +273,9 @@ write_tombstones() {
     stop "$COMMAND_CONFIG sets a partitioner or a group.id. Give a copy without these."
   fi
   select_keys
+  [ ! -s "$work/keys" ] || keep_recognised_keys
   [ -s "$work/keys" ] || return 0
+  partitions_of_keys >"$work/since"
   check_all_in_sync "$work/since"
   check_not_written_since
   if ! "$acts"; then

@@ -1,0 +1,62 @@
+# shellcheck shell=bash disable=SC2154
+# ---- The steps that are logdiff's own. They only read the cluster.
+
+# The program. With LOGDIFF=none the script shows these steps, and asks whether they are done.
+LOGDIFF=${LOGDIFF:-logdiff}
+
+has_logdiff() { [ "$LOGDIFF" != none ] && command -v "$LOGDIFF" >/dev/null; }
+
+# run_logdiff ARGUMENT...: runs it against the cluster, and shows its output.
+run_logdiff() {
+  local options=(--bootstrap-server "$BOOTSTRAP_SERVER") further=()
+  [ -z "$COMMAND_CONFIG" ] || options+=(--command-config "$COMMAND_CONFIG")
+  [ -z "${throttle:-}" ] || options+=(--io-nice "$throttle")
+  read -ra further <<<"${FETCH_OPTIONS:-}"
+  "$LOGDIFF" "$@" "${options[@]}" ${further[@]+"${further[@]}"} </dev/null 2>&1 | sed 's/^/  | /'
+}
+
+# Sets the array "selection" to logdiff's options for the rows TOPIC PARTITION of a file.
+select_partitions() {
+  local topic partition
+  selection=()
+  while read -r topic partition _; do selection+=("--partition=$topic-$partition"); done <"$1"
+}
+
+# back_up FILE: fetches whole copies of all replicas of the partitions. Fails unless it got all.
+back_up() {
+  local selection backup
+  select_partitions "$1"
+  backup=$(mktemp -d "${BACKUP_DIR:-$(dirname "$0")}/backup.XXXXXX") || return
+  say "Fetching all replicas into $backup."
+  run_logdiff collect --whole "${selection[@]}" --to "$backup"
+}
+
+# compare_replicas FILE [OPTION...]: compares the partitions, and has logdiff's exit status.
+compare_replicas() {
+  local selection
+  select_partitions "$1"
+  known_findings >"$work/known"
+  [ ! -s "$work/known" ] || selection+=(--known "$work/known")
+  say 'Comparing the replicas on the running brokers.'
+  run_logdiff compare --require-all-replicas "${selection[@]}" "${@:2}"
+}
+
+# Prints the log dirs of a broker if this host has them: BROKER_LOG_DIR_2 for broker 2, or else
+# BROKER_LOG_DIR. Several are joined by commas. Fails unless meta.properties names that broker.
+log_dirs_of() {
+  local name=BROKER_LOG_DIR_$1 directories
+  directories=${!name:-${BROKER_LOG_DIR:-}}
+  grep -qsE "^(node|broker)\.id=$1\$" "${directories%%,*}/meta.properties" && say "$directories"
+}
+
+# check_start BROKER: simulates the start of a stopped broker, if its files can be seen from here.
+check_start() {
+  local directories
+  if ! has_logdiff || ! directories=$(log_dirs_of "$1"); then
+    confirm "The script cannot check the start of broker $1, which takes logdiff and that broker's log dirs in BROKER_LOG_DIR_$1. On the broker's host, run: logdiff start LOG_DIR --bootstrap-server HOST:PORT. Does it report no loss but those that the plan names?"
+  elif ! "$acts"; then
+    say "It would run logdiff start on $directories."
+  elif ! run_logdiff start "$directories"; then
+    confirm "logdiff start does not call the start of broker $1 safe. Do you accept all that it reports?"
+  fi
+}

@@ -1,0 +1,414 @@
+# shellcheck shell=bash disable=SC2154,SC2034
+# ---- Moving leaders and rebuilding replicas. Each step reads the present state first, and takes the
+# lists of replicas from the cluster.
+
+# How long to wait for the cluster. The script can be run again to wait longer.
+WAIT_SECONDS=${WAIT_SECONDS:-3600}
+
+# The partitions of a file of rows, the first ten by name.
+names() {
+  awk 'NR <= 10 { printf "%s%s-%s", (NR > 1 ? ", " : ""), $1, $2 }
+    END { if (NR > 10) printf " and %d more", NR - 10 }' "$1"
+}
+
+# A list of broker ids without one of them.
+without() {
+  local list=",$1,"
+  list=${list/,$2,/,}
+  list=${list#,}
+  say "${list%,}"
+}
+
+sorted() { tr , '\n' <<<"$1" | sort -n | tr '\n' ,; }
+
+# Without --execute the first description stands, with what the steps would have changed in it.
+look() {
+  if "$acts"; then describe; fi
+  with_present "$1"
+}
+
+# await WHAT TEST ARGUMENT...: the test sets is_reached.
+await() {
+  local what=$1 deadline=$((SECONDS + WAIT_SECONDS)) pause=1
+  shift
+  say "Waiting until $what."
+  while true; do
+    is_reached=true
+    "$@"
+    ! "$is_reached" || return 0
+    ((SECONDS < deadline)) ||
+      stop "waited $WAIT_SECONDS seconds (WAIT_SECONDS) until $what. Run this again to wait longer."
+    sleep "$pause"
+    ((pause >= 30)) || pause=$((pause * 2))
+  done
+}
+
+# Rows: TOPIC PARTITION REPLICAS.
+as_json() {
+  awk '
+    BEGIN { printf "{\"version\":1,\"partitions\":[" }
+    { printf "%s\n{\"topic\":\"%s\",\"partition\":%s,\"replicas\":[%s]}", (NR > 1 ? "," : ""), $1, $2, $3 }
+    END { print "]}" }' "$1" >"$work/partitions.json"
+}
+
+show_lists() { awk -v what="$1" '{ print "  " $1 "-" $2 ": " what " " $3 }' "$2"; }
+
+# Reassignments of other partitions may go on; that of ours was ruled out just before. After a
+# timeout nobody knows whether the reassignment has begun, so only a refusal gives up the repair.
+reassign() {
+  as_json "$1"
+  if try_kafka kafka-reassign-partitions --execute --additional \
+    --reassignment-json-file "$work/partitions.json"; then
+    return
+  fi
+  if "${is_undoing:-false}" || tool_said 'Timeout|timed out|not the correct controller' ||
+    ! { is_denied || tool_said 'Error reassigning partition|Unsupported|not support|PolicyViolation'; }; then
+    stop_after kafka-reassign-partitions
+  fi
+  show_failure "$work/out" "$work/err"
+  say 'The cluster refuses the reassignment. The script undoes its changes.' >&2
+  [ ! -s "$state/rebuild" ] || add_broker_again
+  undo_changes "$work/expected"
+  other_ways >&2
+  stop 'the cluster refuses reassignments. Assignments and settings are as they were before the repair.'
+}
+
+# Rows: TOPIC PARTITION REPLICAS.
+is_assigned() {
+  local replicas is_moving wanted
+  look "$1"
+  while read -r _ _ _ replicas _ _ is_moving _ wanted; do
+    if "$is_moving" || [ "$replicas" != "$wanted" ]; then is_reached=false; fi
+  done <"$work/present"
+}
+
+is_led_by_first() {
+  local leader replicas
+  look "$1"
+  while read -r _ _ leader replicas _; do
+    [ "$leader" = "${replicas%%,*}" ] || is_reached=false
+  done <"$work/present"
+}
+
+# Gives the replicas of each row TOPIC PARTITION REPLICAS that order, and elects the first.
+reorder() {
+  show_lists 'replicas in the order' "$1"
+  if ! "$acts"; then
+    awk 'FILENAME == ARGV[1] { order[$1 " " $2] = $3; next }
+      ($1 " " $2) in order { $3 = $4 = order[$1 " " $2]; sub(/,.*/, "", $3) } { print }' \
+      "$1" "$work/partitions" >"$work/foreseen"
+    mv "$work/foreseen" "$work/partitions"
+    return
+  fi
+  reassign "$1"
+  await 'the replicas have that order' is_assigned "$1"
+  kafka kafka-leader-election --election-type preferred --path-to-json-file "$work/partitions.json"
+  await 'the first replica is the leader' is_led_by_first "$1"
+}
+
+# Rows: TOPIC PARTITION CANDIDATES [WRONG]. Candidates in the ISR come first, and the leader stays if
+# it may. Wrong replicas come last, so that a failover takes another.
+lead_from() {
+  local topic partition leader replicas isr is_moving candidates wrong broker first rest last
+  : >"$work/earlier"
+  : >"$work/orders"
+  with_present "$1"
+  while read -r topic partition leader replicas isr _ is_moving _ candidates wrong _; do
+    if has "$candidates" "$leader" && has "$candidates" "${replicas%%,*}"; then continue; fi
+    ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
+    first='' rest='' last=''
+    for broker in ${replicas//,/ }; do
+      if has "$wrong" "$broker"; then
+        last+=,$broker
+      elif ! has "$candidates" "$broker" || ! has "$isr" "$broker"; then
+        rest+=,$broker
+      elif [ "$broker" = "$leader" ]; then
+        first=,$broker$first
+      else
+        first+=,$broker
+      fi
+    done
+    [ -n "$first" ] ||
+      stop "the ISR of $topic-$partition is $isr, and has none of the brokers $candidates that are to lead."
+    say "$topic $partition $replicas" >>"$work/earlier"
+    say "$topic $partition ${first#,}$rest$last" >>"$work/orders"
+  done <"$work/present"
+  if [ ! -s "$work/orders" ]; then
+    say 'The leaders and the preferred leaders are as they should be.'
+    return
+  fi
+  # During a rebuild the lists lack a broker, and the rebuild restores them itself.
+  if "$acts" && [ ! -s "$state/rebuild" ]; then
+    remember_repair
+    remember order 2 <"$work/earlier"
+  fi
+  reorder "$work/orders"
+}
+
+# Rows: TOPIC PARTITION CANDIDATES WRONG NEEDS_ALL_IN_ISR. Leaders change, so each run does it anew.
+move_leadership() {
+  look "$work/rows"
+  awk '$5 == "true"' "$work/rows" >"$work/doubtful"
+  check_all_in_sync "$work/doubtful"
+  lead_from "$work/rows"
+}
+
+# restore_order TOPICS: gives the replicas of these topics the order that they had before round one.
+restore_order() {
+  local topic partition leader replicas earlier
+  among "$1" "$state/order" >"$work/earlier"
+  [ -s "$work/earlier" ] || return 0
+  describe
+  check_all_in_sync "$work/earlier"
+  while read -r topic partition leader replicas _ _ _ _ earlier; do
+    if [ "$(sorted "$replicas")" != "$(sorted "$earlier")" ]; then
+      say "$topic-$partition has moved from $earlier to $replicas meanwhile, and stays so." >&2
+    elif [ "$replicas" != "$earlier" ] || [ "$leader" != "${earlier%%,*}" ]; then
+      say "$topic $partition $earlier"
+    fi
+  done <"$work/present" >"$work/orders"
+  [ ! -s "$work/orders" ] || reorder "$work/orders"
+  forget order "$1"
+}
+
+# list_directories BROKER FILE: writes into $work/held those rows whose partition the broker has. It
+# fails for a broker that is down, and an offline log dir lists nothing, whatever it holds.
+list_directories() {
+  kafka kafka-log-dirs --describe --broker-list "$1" \
+    --topic-list "$(awk '!seen[$1]++ { printf "%s%s", (n++ ? "," : ""), $1 }' "$2")"
+  grep -q '"logDir":' "$work/out" || stop "kafka-log-dirs.sh lists no log dir of broker $1."
+  ! grep -q '"error":"' "$work/out" || stop "a log dir of broker $1 is offline. Repair that first."
+  tr '{},' '[\n*]' <"$work/out" >"$work/fields"
+  awk 'FILENAME == ARGV[1] { field[$0]; next } ("\"partition\":\"" $1 "-" $2 "\"") in field' \
+    "$work/fields" "$2" >"$work/held"
+}
+
+has_dropped() {
+  list_directories "$1" "$2"
+  [ ! -s "$work/held" ] || is_reached=false
+}
+
+check_source_leads() {
+  has "$4" "$3" ||
+    stop "the leader of $1-$2 is $3, but only the brokers $4 are known to be correct. Compare again for a new script."
+}
+
+# check_isr_without BROKER TOPIC PARTITION ISR MIN_ISR
+check_isr_without() {
+  local broker count=0
+  for broker in ${4//,/ }; do
+    [ "$broker" = "$1" ] || [ "$broker" = - ] || count=$((count + 1))
+  done
+  ((count >= $5)) ||
+    stop "without broker $1, $2-$3 has $count in-sync replicas, and min.insync.replicas is $5: producers with acks=all would fail. Bring another replica into the ISR, or lower min.insync.replicas meanwhile."
+}
+
+is_at_rest() {
+  local is_moving
+  look "$1"
+  while read -r _ _ _ _ _ _ is_moving _; do
+    ! "$is_moving" || is_reached=false
+  done <"$work/present"
+}
+
+# is_in_sync BROKER FILE, with rows TOPIC PARTITION [SOURCES]. Until then the broker copies from the leader.
+is_in_sync() {
+  local topic partition leader isr is_moving sources
+  look "$2"
+  renew_pause
+  while read -r topic partition leader _ isr _ is_moving _ sources _; do
+    if "$is_moving" || ! has "$isr" "$1"; then
+      is_reached=false
+      [ "$leader" = none ] || [ -z "$sources" ] || check_source_leads "$topic" "$partition" "$leader" "$sources"
+    fi
+  done <"$work/present"
+}
+
+# The second half of a rebuild, also after an interruption. It never takes a replica away.
+add_broker_again() {
+  local topic partition replicas broker sources whole of_step is_undoing=true
+  read -r _ _ _ broker _ _ of_step <"$state/rebuild"
+  awk '{ print $1, $2, $5, $6 }' "$state/rebuild" >"$work/rebuilt"
+  await "no reassignment of $(names "$work/rebuilt") is under way" is_at_rest "$work/rebuilt"
+  : >"$work/short"
+  : >"$work/whole"
+  while read -r topic partition _ replicas _ _ _ _ sources whole; do
+    if has "$replicas" "$broker"; then
+      # Unless it is back already, it was never taken out, and the step is still to do.
+      [ -e "$state/dropped" ] || of_step=
+    elif [ "$(sorted "$replicas")" = "$(sorted "$(without "$whole" "$broker")")" ]; then
+      say "$topic $partition $sources" >>"$work/short"
+      say "$topic $partition $whole" >>"$work/whole"
+    else
+      stop "$topic-$partition had the replicas $whole, and somebody else has made that $replicas. See to its replication factor, take its line out of $state/rebuild, and run this again."
+    fi
+  done <"$work/present"
+  if [ -s "$work/short" ]; then
+    await "broker $broker has deleted its directories" has_dropped "$broker" "$work/short"
+    [ -z "$of_step" ] || : >"$state/dropped"
+    describe
+    renew_pause
+    lead_from "$work/short" >"$work/said"
+    [ ! -s "$work/orders" ] || cat "$work/said"
+    show_lists 'replicas again' "$work/whole"
+    reassign "$work/whole"
+    await "broker $broker is in the ISR" is_in_sync "$broker" "$work/short"
+  elif [ -n "$of_step" ]; then
+    await "broker $broker is in the ISR" is_in_sync "$broker" "$work/rebuilt"
+  fi
+  [ -z "$of_step" ] || say "$of_step" >>"$state/done"
+  rm -f "$state/rebuild" "$state/dropped"
+  remove_throttle
+}
+
+# Setting the throttle takes a while, in which leaders and ISRs must not have changed.
+check_unchanged() {
+  cp "$work/present" "$work/checked"
+  look "$1"
+  cmp -s "$work/present" "$work/checked" ||
+    stop "the leader or the ISR of $(names "$1") has just changed. Run this again."
+}
+
+# rebuild_by_reassignment BROKER. Rows: TOPIC PARTITION SOURCES REPLICAS_IN_THE_EVIDENCE.
+rebuild_by_reassignment() {
+  local broker=$1 topic partition leader replicas isr min_isr is_moving sources earlier
+  check_copies_saved
+  look "$work/rows"
+  check_pause_holds
+  : >"$work/fewer"
+  : >"$work/record"
+  while read -r topic partition leader replicas isr min_isr is_moving _ sources earlier; do
+    ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
+    check_source_leads "$topic" "$partition" "$leader" "$sources"
+    if has "$replicas" "$broker"; then
+      check_isr_without "$broker" "$topic" "$partition" "$isr" "$min_isr"
+      say "$topic $partition $(without "$replicas" "$broker")" >>"$work/fewer"
+    elif [ "$(sorted "$replicas,$broker")" = "$(sorted "$earlier")" ]; then
+      confirm "$topic-$partition has the replicas $replicas, and had $earlier. Was a rebuild interrupted, so that broker $broker is to be added again?"
+      replicas=$earlier
+    else
+      stop "broker $broker has no replica of $topic-$partition any more: its replicas are $replicas. Compare again for a new script."
+    fi
+    say "$topic $partition $broker $sources $replicas" >>"$work/record"
+  done <"$work/present"
+  # Taken out and in while it is down, a broker starts on its old directory.
+  list_directories "$broker" "$work/record"
+  show_lists 'replicas for a moment' "$work/fewer"
+  if ! "$acts"; then
+    say "Once broker $broker has deleted its directories, it would be added again."
+    return
+  fi
+  remember_repair
+  throttle_replicas "$broker" "$work/record"
+  throttle_broker "$broker"
+  if [ -n "$throttle" ]; then check_unchanged "$work/rows"; fi
+  rm -f "$state/dropped"
+  awk -v step="$PLAN_ID $step" 'FILENAME == ARGV[1] { id[$1] = $2; next }
+    { print $1, $2, id[$1], $3, $4, $5, step }' "$work/topics" "$work/record" | keep rebuild
+  if [ -s "$work/fewer" ]; then
+    reassign "$work/fewer"
+    await "broker $broker is no replica" is_assigned "$work/fewer"
+  fi
+  add_broker_again
+  is_done "$step" || stop "broker $broker was a replica again too early. Run this again."
+}
+
+# A broker that is in the ISR or the ELR can be elected with its empty log (KIP-966).
+check_cannot_lead() {
+  local topic partition leader isr sources elr is_elr_shown=true
+  look "$work/rows"
+  while read -r topic partition leader _ isr _ _ elr sources _; do
+    check_source_leads "$topic" "$partition" "$leader" "$sources"
+    if has "$isr" "$1" || has "$elr" "$1"; then
+      stop "broker $1 is in the ISR or the ELR of $topic-$partition. It must not start without that directory. Run this again when it is in neither."
+    fi
+    [ "$elr" != unknown ] || is_elr_shown=false
+  done <"$work/present"
+  "$is_elr_shown" ||
+    confirm "These tools are too old to show the ELR. Are the brokers older than 4.0, or is broker $1 in no ELR?"
+}
+
+# rebuild_on_disk BROKER. Rows: TOPIC PARTITION SOURCES.
+rebuild_on_disk() {
+  local broker=$1 topic partition isr min_isr
+  if ! is_done "$step moved"; then
+    look "$work/rows"
+    check_pause_holds
+    while read -r topic partition _ _ isr min_isr _; do
+      ! has "$isr" "$broker" || check_isr_without "$broker" "$topic" "$partition" "$isr" "$min_isr"
+    done <"$work/present"
+    confirm "Is broker $broker stopped? If it runs, stop it now."
+    check_cannot_lead "$broker"
+    have_directories_moved "$broker"
+    mark_done "$step moved"
+  fi
+  if ! is_done "$step checked"; then
+    check_start "$broker"
+    if "$acts"; then
+      throttle_replicas "$broker" "$work/rows"
+      check_cannot_lead "$broker"
+      check_pause_holds
+    fi
+    mark_done "$step checked"
+  fi
+  await_start "$broker"
+}
+
+# is_moved LOG_DIRS: whether none of these log dirs has a partition of $work/rows.
+is_moved() {
+  local topic partition directory directories
+  IFS=, read -ra directories <<<"$1"
+  while read -r topic partition _; do
+    for directory in "${directories[@]}"; do
+      [ ! -e "$directory/$topic-$partition" ] || is_reached=false
+    done
+  done <"$work/rows"
+}
+
+have_directories_moved() {
+  local directories
+  say "On the host of broker $1, move these directories out of its log dirs, and keep them. Do not start the broker yet."
+  awk '{ print "  " $1 "-" $2 }' "$work/rows"
+  confirm 'Are they moved?'
+  if "$acts" && directories=$(log_dirs_of "$1"); then
+    await "the directories have left $directories" is_moved "$directories"
+  fi
+}
+
+# Only a running broker takes a change of its own settings.
+is_running() { try_kafka kafka-log-dirs --describe --broker-list "$1" --topic-list - || is_reached=false; }
+
+# await_start BROKER. Rows: TOPIC PARTITION [SOURCES].
+await_start() {
+  if ! "$acts"; then
+    say "It would tell you to start broker $1, and wait until that broker is in the ISR."
+    return
+  fi
+  say "Start broker $1 now, unless it is running."
+  if [ -s "$state/throttle" ] && [ -n "$throttle" ]; then
+    await "broker $1 is running" is_running "$1"
+    throttle_broker "$1"
+  fi
+  await "broker $1 is in the ISR" is_in_sync "$1" "$work/rows"
+  remove_throttle
+}
+
+# catch_up BROKER. Rows: TOPIC PARTITION.
+catch_up() {
+  look "$work/rows"
+  check_pause_holds
+  await_start "$1"
+}
+
+# start_broker BROKER. Rows: TOPIC PARTITION.
+start_broker() {
+  remark
+  if ! is_done "$step checked"; then
+    check_copies_saved
+    check_start "$1"
+    look "$work/rows"
+    check_pause_holds
+    mark_done "$step checked"
+  fi
+  await_start "$1"
+}

@@ -1,0 +1,93 @@
+# shellcheck shell=bash disable=SC2154,SC2034
+# ---- The state directory. All scripts for one cluster share it, so that the last round of a repair
+# can undo what the first has changed:
+#   done       PLAN_ID STEP, for each step that is done
+#   topics     TOPIC TOPIC_ID, for the topics in the files below
+#   repairing  TOPIC PARTITION, which must be consistent before anything is undone
+#   order      TOPIC PARTITION REPLICAS, as they were before the leadership was first moved
+#   paused     TOPIC, whose compaction a script has paused
+#   resources  TOPIC NAMESPACE NAME EARLIER_ANNOTATION, for each KafkaTopic that was paused
+#   throttle   topics|brokers NAME SETTING EARLIER_VALUE, for each throttle that is set
+#   rebuild    TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS STEP, while a broker is taken out
+#   dropped    exists once that broker has deleted its directories
+
+STATE_FILES=('done' topics repairing order paused resources throttle)
+
+is_done() { grep -qxF "$PLAN_ID $1" "$state/done"; }
+mark_done() { ! "$acts" || say "$PLAN_ID $1" >>"$state/done"; }
+
+# keep NAME: replaces a file of $state with standard input, wholly or not at all.
+keep() {
+  cat >"$state/$1.new"
+  mv "$state/$1.new" "$state/$1"
+}
+
+# remember NAME COLUMNS: adds the rows on standard input to a file of $state. A row whose first
+# COLUMNS fields are there already is dropped, so the file keeps the state before the first round.
+remember() {
+  awk -v columns="$2" '{ key = ""; for (i = 1; i <= columns; i++) key = key " " $i } !seen[key]++' \
+    "$state/$1" - | keep "$1"
+}
+
+# forget NAME TOPICS: takes the rows of these topics out of a file of $state.
+forget() {
+  awk 'FILENAME == ARGV[1] { ours[$1]; next } !($1 in ours)' "$2" "$state/$1" | keep "$1"
+}
+
+# Notes the partitions of this plan, before its first change.
+remember_repair() {
+  among "$work/expected" "$work/topics" | awk '{ print $1, $2 }' | remember topics 1
+  repaired_partitions | remember repairing 2
+}
+
+state_root() { say "${XDG_STATE_HOME:-${HOME:-.}/.local/state}/logdiff"; }
+
+# Without --execute the steps work on a copy. Two runs at a time would take each other's rebuild for
+# an interrupted one.
+open_state() {
+  local kept=${STATE_DIR:-$(state_root)/${cluster//[^A-Za-z0-9_-]/_}} other name
+  if "$acts"; then
+    mkdir -p "$kept" || stop "$kept cannot be made. Set STATE_DIR to a directory that can."
+    other=$(cat "$kept/lock" 2>/dev/null || true)
+    if [ -n "$other" ] && ! kill -0 "$other" 2>/dev/null; then rm "$kept/lock"; fi
+    (set -C && say $$ >"$kept/lock") 2>/dev/null ||
+      stop "process $other repairs this cluster already. If it does not, remove $kept/lock."
+    state=$kept
+    is_locked=true
+  elif [ -d "$kept" ]; then
+    cp -R "$kept/." "$state"
+  fi
+  for name in "${STATE_FILES[@]}"; do touch "$state/$name"; done
+  if [ -s "$state/topics" ] && [ "$(cat "$state/cluster")" != "$cluster" ]; then
+    stop "$kept holds unfinished work on another cluster. Set STATE_DIR to another directory."
+  fi
+  say "$cluster" | keep cluster
+  [ ! -s "$state/rebuild" ] || awk '{ print $1, $3 }' "$state/rebuild" >>"$work/expected"
+  cp "$state/topics" "$work/also"
+}
+
+# What was noted for a topic says nothing about a new topic of the same name.
+forget_recreated_topics() {
+  local name
+  awk 'FILENAME == ARGV[1] { id[$1] = $2; next } $1 in id && id[$1] != $2' \
+    "$work/topics" "$state/topics" >"$work/recreated"
+  for name in repairing order paused topics; do forget "$name" "$work/recreated"; done
+}
+
+# Whether some round has left a change in a topic that this client can see.
+has_changes() { [ -n "$(cat "$state"/{order,paused,resources} | among "$work/topics" -)" ]; }
+
+# However the script ends, it says what is still changed.
+show_changes() {
+  if [ -s "$state/rebuild" ]; then
+    say "A rebuild is not finished: $(names "$state/rebuild") can have a replica too few. Run this script again."
+  fi
+  [ ! -s "$state/throttle" ] || say 'The replication throttle is still set.'
+  [ ! -s "$state/paused" ] ||
+    say "Compaction is still paused, and the logs grow: $(topic_names "$state/paused")."
+  [ ! -s "$state/order" ] || say "The preferred leaders are still moved: $(names "$state/order")."
+  [ ! -s "$state/resources" ] ||
+    say "Strimzi's reconciliation is still paused: $(topic_names "$state/resources")."
+  [ -z "$(cat "$state"/{throttle,paused,order,resources})" ] ||
+    say "This script or that of a later comparison undoes these changes once the replicas are consistent; with --restore it does so at once. The earlier state is in $state: on another host, give a copy as STATE_DIR."
+}
