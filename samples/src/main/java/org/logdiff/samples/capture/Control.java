@@ -25,9 +25,17 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** The administrator of a cluster, by Kafka's own admin client. */
 final class Control {
@@ -90,12 +98,58 @@ final class Control {
 
   /** What is set for the topic itself, by name. */
   Map<String, String> topicConfig(String topic) throws Exception {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return own(
+        new ConfigResource(ConfigResource.Type.TOPIC, topic),
+        ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+  }
+
+  /** The dynamic settings of one broker, by name. */
+  Map<String, String> brokerConfig(int broker) throws Exception {
+    return own(
+        new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker)),
+        ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
+  }
+
+  private Map<String, String> own(ConfigResource resource, ConfigEntry.ConfigSource source)
+      throws Exception {
     Map<String, String> own = new TreeMap<>();
     admin.describeConfigs(Set.of(resource)).all().get().get(resource).entries().stream()
-        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+        .filter(entry -> entry.source() == source)
         .forEach(entry -> own.put(entry.name(), entry.value()));
     return own;
+  }
+
+  /** Gives a topic just these settings, in one change. */
+  void replaceTopicConfig(String topic, Map<String, String> wanted) throws Exception {
+    List<AlterConfigOp> changes = new ArrayList<>();
+    wanted.forEach(
+        (name, value) ->
+            changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+    for (String name : topicConfig(topic).keySet()) {
+      if (!wanted.containsKey(name)) {
+        changes.add(new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE));
+      }
+    }
+    admin
+        .incrementalAlterConfigs(
+            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
+        .all()
+        .get();
+  }
+
+  /**
+   * Adds an ACL.
+   *
+   * @param topic null for the cluster
+   */
+  void allow(String user, AclOperation operation, String topic) throws Exception {
+    ResourcePattern resource =
+        topic == null
+            ? new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL)
+            : new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL);
+    AccessControlEntry entry =
+        new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW);
+    admin.createAcls(List.of(new AclBinding(resource, entry))).all().get();
   }
 
   /** Deletes a topic, and creates an empty one of the same name. */

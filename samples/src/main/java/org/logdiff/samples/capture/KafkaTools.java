@@ -7,6 +7,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,7 +42,9 @@ public final class KafkaTools {
 
   private final Path directory;
   private final KafkaRelease release;
-  private final String bootstrapServers;
+  private String bootstrapServers;
+  private Path clientProperties;
+  private final Map<String, String> environment = new HashMap<>();
 
   /**
    * @param directory where the tools' scripts are put
@@ -51,6 +54,8 @@ public final class KafkaTools {
     this.directory = Files.createDirectories(directory);
     this.release = release;
     this.bootstrapServers = bootstrapServers;
+    clientProperties =
+        Files.writeString(directory.resolve("client.properties"), "client.id=repair\n");
     // As tools-log4j2.yaml of the distribution: warnings and errors, to standard error.
     Files.write(
         directory.resolve(Cluster.LOG4J_FILE),
@@ -65,11 +70,23 @@ public final class KafkaTools {
     writeScripts("");
   }
 
+  /** From here on the commands use another listener, with these properties. */
+  void logIn(String servers, Path properties) {
+    bootstrapServers = servers;
+    clientProperties = properties;
+  }
+
+  /** Gives all later commands an environment variable. */
+  void set(String name, String value) {
+    environment.put(name, value);
+  }
+
   /** Makes every later start quicker, by an archive of the classes that one call loads. */
   void archiveClasses() throws IOException, InterruptedException {
     Path archive = directory.resolve("classes.jsa");
     writeScripts("-Xlog:disable '-XX:ArchiveClassesAtExit=" + archive + "'");
-    run("kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe");
+    run(
+        "kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --describe");
     writeScripts("-Xlog:disable '-XX:SharedArchiveFile=" + archive + "'");
   }
 
@@ -110,7 +127,7 @@ public final class KafkaTools {
     }
   }
 
-  private static void writeScript(Path script, String commands) throws IOException {
+  static void writeScript(Path script, String commands) throws IOException {
     Files.createDirectories(script.getParent());
     Files.writeString(script, "#!/usr/bin/env bash\n" + commands);
     if (!script.toFile().setExecutable(true)) {
@@ -120,7 +137,7 @@ public final class KafkaTools {
 
   /**
    * A directory to put before these tools on the PATH, with a console producer that first runs a
-   * command, unless it is only asked for its version.
+   * command, if it is given keys to write.
    */
   Path withProducerAfter(String command) throws IOException {
     Path before = directory.resolve("producer-after");
@@ -128,41 +145,10 @@ public final class KafkaTools {
         before.resolve("kafka-console-producer.sh"),
         """
         PATH=${PATH#*:}
-        [ "$1" = --version ] || { %s; } </dev/null
+        [[ $* != *parse.key* ]] || { %s; } </dev/null
         exec kafka-console-producer.sh "$@"
         """
             .formatted(command));
-    return before;
-  }
-
-  /**
-   * A directory to put before these tools on the PATH, with tools that append each call to a file:
-   * {@code $ TOOL ARGUMENTS}, standard output after {@code >}, standard error after {@code !}, and
-   * the exit status after {@code =}.
-   */
-  Path recordingTo(Path file) throws IOException {
-    Path before = directory.resolve("recording");
-    for (String tool : MAIN_CLASSES.keySet()) {
-      writeScript(
-          before.resolve(tool),
-          """
-          PATH=${PATH#*:}
-          call=$(mktemp -d)
-          trap : TERM
-          %1$s "$@" 2>"$call/err" | tee "$call/out"
-          status=${PIPESTATUS[0]}
-          cat "$call/err" >&2
-          {
-            echo "\\$ %1$s $*"
-            awk '{ print "> " $0 }' "$call/out"
-            awk '!/^\\tat / { print "! " $0 }' "$call/err"
-            echo "= $status"
-          } >>'%2$s'
-          rm -r "$call"
-          exit "$status"
-          """
-              .formatted(tool, file));
-    }
     return before;
   }
 
@@ -186,8 +172,9 @@ public final class KafkaTools {
     shell.environment().put("BOOTSTRAP_SERVER", bootstrapServers);
     // Brokers and tools share one machine, where a consumer can take long to start.
     shell.environment().put("READ_TIMEOUT_MS", "60000");
-    Path config = Files.writeString(directory.resolve("client.properties"), "client.id=repair\n");
-    shell.environment().put("COMMAND_CONFIG", config.toString());
+    shell.environment().put("COMMAND_CONFIG", clientProperties.toString());
+    shell.environment().put("XDG_STATE_HOME", directory.resolveSibling("state").toString());
+    shell.environment().putAll(environment);
     return new Running(command, shell.directory(directory.getParent().toFile()));
   }
 

@@ -23,7 +23,7 @@ final class ManyLosses {
   static final String KEY = "user-17";
 
   /** With one partition, whose key {@link #KEY} is deleted. */
-  static final List<String> SMALL_TOPICS = List.of("foo", "single", "recorded", "stale", "stopped");
+  static final List<String> SMALL_TOPICS = List.of("foo", "single", "stale", "stopped");
 
   /** With three partitions, no load, and a COMMIT at the end of each. */
   static final String IDLE = "pay.in";
@@ -138,8 +138,27 @@ final class ManyLosses {
   }
 
   private void cleanAway() throws Exception {
-    List<String> topics = all().stream().map(TopicPartition::topic).distinct().toList();
     stage.cleanEagerly(ConsumerGroups.OFFSETS.topic());
+    cleanAway(
+        stage,
+        all(),
+        () -> {
+          groups.commit("clock", System.currentTimeMillis());
+          for (TopicPartition partition : of(IDLE, "stale")) {
+            stage.fill(partition);
+          }
+        });
+  }
+
+  /** Writes to the partitions that have no load, so that their segments roll. */
+  interface Filler {
+    void fill() throws Exception;
+  }
+
+  /** Lets brokers 1 and 3 compact until they have no tombstone and no marker left. */
+  static void cleanAway(Stage stage, List<TopicPartition> partitions, Filler filler)
+      throws Exception {
+    List<String> topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
     for (String topic : topics) {
       stage.rollQuickly(topic, true);
     }
@@ -147,12 +166,9 @@ final class ManyLosses {
         "brokers 1 and 3 have no tombstone and no marker left",
         WAIT_MS,
         () -> {
-          groups.commit("clock", System.currentTimeMillis());
-          for (TopicPartition partition : of(IDLE, "stale")) {
-            stage.fill(partition);
-          }
+          filler.fill();
           Thread.sleep(1000);
-          for (TopicPartition partition : all()) {
+          for (TopicPartition partition : partitions) {
             if (!isCleaned(stage.log(partition, 1)) || !isCleaned(stage.log(partition, 3))) {
               return false;
             }

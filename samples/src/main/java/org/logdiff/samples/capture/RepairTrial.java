@@ -15,12 +15,11 @@ import org.logdiff.samples.Samples;
 
 /**
  * Carries out logdiff's advice on real brokers, with the tools of their own release, while an
- * application runs: the two scripts, and the commands that {@code --plan} prints.
+ * application runs: the two scripts, and the commands that {@code --plan} prints. The scripts are
+ * not given logdiff, so they ask for the backup and the comparison; {@link SecuredRepairTrial} has
+ * it.
  *
  * <pre>RepairTrial EMPTY_DIRECTORY [RELEASE...]</pre>
- *
- * <p>{@code RELEASE/recorded} gets what the tools answered in two of the runs; the tests of the
- * scripts replay that.
  */
 public final class RepairTrial {
   private static final String WITH_ZOOKEEPER = "3.9.1";
@@ -43,28 +42,15 @@ public final class RepairTrial {
     this.stage = stage;
     losses = new ManyLosses(stage, groups);
     tools = new KafkaTools(work.resolve("bin"), cluster.release(), cluster.bootstrapServers());
+    tools.set("LOGDIFF", "none");
   }
 
   /** Exits with 1 at the first thing that is not as it should be. */
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length == 0) {
-      System.err.println("usage: bin/drill EMPTY_DIRECTORY repair [RELEASE...]");
-      System.exit(2);
-    }
-    String current = KafkaRelease.current().version();
-    List<String> releases =
-        arguments.length > 1
-            ? List.of(arguments).subList(1, arguments.length)
-            : List.of(current, WITH_ZOOKEEPER);
     List<String> passed = new ArrayList<>();
-    for (String release : releases) {
+    for (String release : releases(arguments)) {
       Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath().resolve(release);
-      ClusterSettings settings =
-          release.equals(current)
-              ? ClusterSettings.standard()
-              : ClusterSettings.withZooKeeper(release);
-      try (Cluster cluster =
-          new Cluster(Files.createDirectory(work), ManyLosses.settings(settings))) {
+      try (Cluster cluster = new Cluster(Files.createDirectory(work), settings(release))) {
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
         cluster.formatAndStart();
         try (Stage stage = new Stage(cluster, new Truth());
@@ -78,6 +64,20 @@ public final class RepairTrial {
     passed.forEach(System.out::println);
   }
 
+  /** Those after the directory; by default this program's release, and one with ZooKeeper. */
+  static List<String> releases(String[] arguments) {
+    return arguments.length > 1
+        ? List.of(arguments).subList(1, arguments.length)
+        : List.of(KafkaRelease.current().version(), WITH_ZOOKEEPER);
+  }
+
+  static ClusterSettings settings(String release) {
+    return ManyLosses.settings(
+        release.equals(KafkaRelease.current().version())
+            ? ClusterSettings.standard()
+            : ClusterSettings.withZooKeeper(release));
+  }
+
   private void run() throws Exception {
     stage.awaitCluster();
     load = new CheckedLoad(cluster.bootstrapServers(), losses.createTopics());
@@ -85,7 +85,6 @@ public final class RepairTrial {
     losses.provoke();
     expect(losses.all(), losses.wrongWithLeader(2, load), "the partitions that broker 2 has wrong");
     pass("broker 2 leads " + losses.all().size() + " partitions, and serves each wrongly");
-    Files.createDirectories(work.resolve("recorded"));
     refuseOtherClusterAndOldTools();
     refuseStaleScripts();
     writeTombstones();
@@ -147,7 +146,7 @@ public final class RepairTrial {
   }
 
   private void writeTombstones() throws Exception {
-    tools.start("sh foo.sh" + ARGUMENTS, recording("remedy")).ends(0, "1 deletion written");
+    tools.start("sh foo.sh" + ARGUMENTS).ends(0, "1 deletion written");
     compare("-t foo", 0);
     compare("-t " + ManyLosses.IDLE + " --remedy-script idle.sh", 1);
     losses.writeToIdleTopic();
@@ -169,10 +168,6 @@ public final class RepairTrial {
     stage.setTopic(single.topic(), "min.insync.replicas", "2");
     answer(tools.start("bash single.sh --execute"), "-t single").ends(0, "carried out");
     pass("run again, it goes on where it stopped");
-
-    compare("-t recorded --plan-script recorded.sh", 1);
-    answer(tools.start("bash recorded.sh --execute", recording("plan")), "-t recorded")
-        .ends(0, "carried out");
   }
 
   private void pasteCommands() throws Exception {
@@ -219,7 +214,9 @@ public final class RepairTrial {
         script,
         "Are they moved?",
         () -> Files.move(stage.directory(stopped, 2), work.resolve("moved-away")));
-    goOnAfter(script, "Is it started?", () -> stage.start(2));
+    goOnAfter(script, "run: logdiff start", () -> {});
+    script.until("Start broker 2 now");
+    stage.start(2);
     answer(script, "-t stopped").ends(0, "carried out");
     pass("the plan's script rebuilds the replica of a stopped broker on its disk");
     for (TopicPartition partition : losses.all()) {
@@ -328,16 +325,12 @@ public final class RepairTrial {
         .ends(status, "");
   }
 
-  private Path recording(String name) throws IOException {
-    return tools.recordingTo(work.resolve("recorded").resolve(name + ".txt"));
-  }
-
   private void pass(String what) {
     System.out.println("PASSED: " + what);
     passed.add(what);
   }
 
-  private static void expect(Object expected, Object actual, String what) {
+  static void expect(Object expected, Object actual, String what) {
     if (!expected.equals(actual)) {
       throw new IllegalStateException(what + ": " + actual + ", not " + expected);
     }

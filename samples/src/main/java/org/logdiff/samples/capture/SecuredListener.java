@@ -73,8 +73,26 @@ final class SecuredListener {
     }
   }
 
-  /** The options with which logdiff logs in; the properties are written beside the key store. */
+  String bootstrapServers() {
+    return String.join(",", addresses);
+  }
+
+  /** The options with which logdiff logs in. */
   List<String> options(String mechanism, String module, String password) throws IOException {
+    return List.of(
+        "--bootstrap-server",
+        bootstrapServers(),
+        "--command-config",
+        properties(mechanism, module, password).toString());
+  }
+
+  /** A file with which {@link #USER} logs in. */
+  Path properties() throws IOException {
+    return properties("PLAIN", PLAIN, PASSWORD);
+  }
+
+  /** The file is written beside the key store. */
+  private Path properties(String mechanism, String module, String password) throws IOException {
     String login =
         module.equals(OAUTH)
             ? "unsecuredLoginStringClaim_sub=\"" + USER + "\""
@@ -88,7 +106,6 @@ final class SecuredListener {
             "ssl.truststore.password=" + STORE_PASSWORD,
             "sasl.mechanism=" + mechanism,
             "sasl.jaas.config=" + module + " required " + login + ";"));
-    return List.of(
-        "--bootstrap-server", String.join(",", addresses), "--command-config", file.toString());
+    return file;
   }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.logdiff.samples.capture.FullDisk;
 import org.logdiff.samples.capture.OversizedBatch;
 import org.logdiff.samples.capture.RepairTrial;
+import org.logdiff.samples.capture.SecuredRepairTrial;
 import org.logdiff.samples.capture.WholeQuorums;
 import org.logdiff.samples.capture.WholeStarts;
 
@@ -24,6 +25,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "runs the plan and both scripts on three brokers under load",
               RepairTrial::main),
+          new Trial(
+              "secured-repair",
+              "[4.4.0] [3.9.1]",
+              "repairs in two rounds with SASL_SSL and ACLs, an interruption and a reverting operator",
+              SecuredRepairTrial::main),
           new Trial(
               "starts",
               "",
