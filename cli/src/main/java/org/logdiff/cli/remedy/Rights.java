@@ -12,8 +12,11 @@ final class Rights {
   void add(ClusterAction type, Assessment partition) {
     switch (type) {
       case MOVE_LEADERSHIP, RESTORE_PREFERRED_LEADERS -> toReassign();
-      case PAUSE_COMPACTION, RESUME_COMPACTION -> rows.add("AlterConfigs " + partition.topic());
-      case SAVE_COPIES, COMPARE -> rows.add("Read " + partition.topic() + " logdiff");
+      case PAUSE_COMPACTION, RESUME_COMPACTION -> {
+        rows.add("AlterConfigs " + partition.topic());
+        toFetch(partition);
+      }
+      case SAVE_COPIES, COMPARE -> toFetch(partition);
       case REBUILD_BY_REASSIGNMENT -> {
         toReassign();
         toThrottle(partition);
@@ -30,6 +33,10 @@ final class Rights {
   void toWriteTombstones(Assessment partition) {
     rows.add("Read " + partition.topic());
     rows.add("Write " + partition.topic());
+  }
+
+  private void toFetch(Assessment partition) {
+    rows.add("Read " + partition.topic() + " logdiff");
   }
 
   /** Without Describe, kafka-topics.sh silently leaves out the reassignments that are under way. */

@@ -93,7 +93,7 @@ check_compared() {
       stop 'the comparison still finds errors. Compare again with --plan-script for the next round.'
     stop "the comparison still finds errors. The next round is in $next: read it, and run it in the same way."
   elif ((status != 0)); then
-    confirm "The script could not compare the replicas itself. Does a comparison of fresh copies find the replicas consistent?$(awk '{ printf "%s%s-%s", (NR > 1 ? ", " : " It must cover "), $1, $2 } END { if (NR) printf "." }' "$work/repaired")"
+    confirm "The script could not show that the replicas are consistent. Does a comparison of fresh copies find them so?$(awk '{ printf "%s%s-%s", (NR > 1 ? ", " : " It must cover "), $1, $2 } END { if (NR) printf "." }' "$work/repaired")"
   fi
   mark_done compared
   : >"$work/compared"

@@ -54,14 +54,15 @@ as_json() {
 show_lists() { awk -v what="$1" '{ print "  " $1 "-" $2 ": " what " " $3 }' "$2"; }
 
 # Reassignments of other partitions may go on; that of ours was ruled out just before. After a
-# timeout nobody knows whether the reassignment has begun, so only a refusal gives up the repair.
+# timeout or a broker's failure a second try can succeed, so only a refusal gives up the repair.
 reassign() {
   as_json "$1"
   if try_kafka kafka-reassign-partitions --execute --additional \
     --reassignment-json-file "$work/partitions.json"; then
     return
   fi
-  if "${is_undoing:-false}" || tool_said 'Timeout|timed out|not the correct controller' ||
+  if "${is_undoing:-false}" ||
+    tool_said 'Timeout|timed out|(correct|active) controller|alive|registered|unknown broker|does not host|in progress' ||
     ! { is_denied || tool_said 'Error reassigning partition|Unsupported|not support|PolicyViolation'; }; then
     stop_after kafka-reassign-partitions
   fi

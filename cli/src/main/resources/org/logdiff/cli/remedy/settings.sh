@@ -133,13 +133,19 @@ resume_topics() {
 set_throttle() {
   local earlier value=$4
   own_settings "$1" "$2"
-  say "$1 $2 $3 $(own_value "$3")" | remember throttle 3
-  earlier=$(awk -v key="$1 $2 $3" '$1 " " $2 " " $3 == key { print $4 }' "$state/throttle")
-  if [ "$1" = topics ]; then
-    [ "$earlier" != '*' ] || return 0
-    value="[${earlier:+$earlier,}$4]"
+  cp "$state/throttle" "$work/throttle"
+  earlier=$({ cat "$state/throttle" && say "$1 $2 $3 $(own_value "$3")"; } |
+    awk -v key="$1 $2 $3" '$1 " " $2 " " $3 == key && !n++ { print $4 }')
+  if [ "$earlier" = null ]; then
+    say "  broker $2 has a $3 whose value it does not show. That rate stays, and applies instead."
+    return
   fi
-  kafka kafka-configs --alter --entity-type "$1" --entity-name "$2" --add-config "$3=$value"
+  [ "$earlier" != '*' ] || return 0
+  [ "$1" = brokers ] || value="[${earlier:+$earlier,}$4]"
+  say "$1 $2 $3 $earlier" | remember throttle 3
+  try_kafka kafka-configs --alter --entity-type "$1" --entity-name "$2" --add-config "$3=$value" && return
+  if is_denied || tool_said 'All sensitive broker config'; then keep throttle <"$work/throttle"; fi
+  stop_after kafka-configs --alter --entity-type "$1" --entity-name "$2"
 }
 
 # The --throttle of kafka-reassign-partitions.sh is not used: it overwrites the throttles that others
@@ -186,14 +192,7 @@ check_throttle() {
   if [ -z "$throttle" ] || [ -s "$state/throttle" ] || ! "$acts"; then return; fi
   broker=$(awk '$3 ~ /^[0-9]+$/ { print $3; exit }' "$work/partitions")
   [ -n "$broker" ] || return 0
-  own_settings brokers "$broker"
-  say "brokers $broker follower.replication.throttled.rate $(own_value follower.replication.throttled.rate)" |
-    keep throttle
-  if ! try_kafka kafka-configs --alter --entity-type brokers --entity-name "$broker" \
-    --add-config "follower.replication.throttled.rate=$throttle"; then
-    ! is_denied || keep throttle </dev/null
-    stop_after kafka-configs --alter --entity-type brokers
-  fi
+  set_throttle brokers "$broker" follower.replication.throttled.rate "$throttle"
   remove_throttle
 }
 

@@ -208,7 +208,7 @@ public final class SecuredRepairTrial {
     expect(true, killed.until("has deleted its directories") != null, "whether it rebuilds");
     killed.kill();
     expect(List.of(1, 3), stage.control().replicas(ACCOUNTS), "the replicas at the kill");
-    expect("262144", stage.control().brokerConfig(2).get(RATE), "the throttle");
+    expect(true, stage.control().brokerConfig(2).containsKey(RATE), "whether it is throttled");
 
     Running again = tools.start(command);
     again.until("Waiting until broker 2 is in the ISR");
