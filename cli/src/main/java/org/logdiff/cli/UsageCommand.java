@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:Everything was accounted for, whatever was found.",
       "2:Something that was asked for could not be done.",
-      "3:Something could not be examined, so a reason may be wrong."
+      "3:Something could not be examined, or files hold records that may be needed."
     },
     footerHeading = "%nExamples:%n",
     footer = {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.json.JsonTree;
 
 /**
- * The command on a real broker's files, which {@code bin/drill DIR usage-remedies} has captured and
- * then freed.
+ * The command on a real broker's files, which {@code bin/try-usage-remedies} has captured and then
+ * freed. A stray directory there holds the only copy of 20 records, so the exit status is 3.
  */
 class UsageCommandTest {
   private static final Path SAMPLE = Path.of("samples", "usage");
@@ -97,7 +97,7 @@ class UsageCommandTest {
   @Test
   void theAnswerFitsAScreenAndCleanUsesItsWords() throws IOException {
     TestConsole screen = TestConsole.screen();
-    assertEquals(0, Program.run(screen.console, "usage", broker.toString(), "--at", at));
+    assertEquals(3, Program.run(screen.console, "usage", broker.toString(), "--at", at));
     assertTrue(
         screen.out().lines().count() <= 30
             && screen.out().lines().allMatch(line -> line.length() <= 80),
@@ -158,7 +158,7 @@ class UsageCommandTest {
     Files.delete(broker.resolve("__cluster_metadata-0"));
     JsonNode usage =
         JsonTree.read(
-            run(0, "--json", "-", "--make-room", "--at", "2040-01-01")
+            run(3, "--json", "-", "--make-room", "--at", "2040-01-01")
                 .out()
                 .getBytes(StandardCharsets.UTF_8));
     assertTrue(action(usage, "give-settings").isPresent());
@@ -180,8 +180,7 @@ class UsageCommandTest {
             .orElseThrow()
             .findValues("files")
             .toString();
-    for (String wanted :
-        List.of("-stray", "java_pid1.hprof", ".log.deleted", "events-0/" + FIRST + ".log")) {
+    for (String wanted : List.of("java_pid1.hprof", ".log.deleted", "events-0/" + FIRST + ".log")) {
       assertTrue(moved.contains(wanted), wanted + " is not in " + moved);
     }
     Path active =
@@ -191,6 +190,7 @@ class UsageCommandTest {
             .orElseThrow();
     for (String kept :
         List.of(
+            "-stray",
             "prices-0",
             "clicks-0",
             "traces-0",
@@ -228,8 +228,8 @@ class UsageCommandTest {
   @Test
   void keysAndGroupsAreHiddenUnlessAskedFor() throws IOException {
     for (String form : List.of("--json", "--report")) {
-      assertFalse(run(0, "--deep", form, "-").out().contains("key-1"), form);
-      assertTrue(run(0, "--deep", "--show-keys", form, "-").out().contains("key-1"), form);
+      assertFalse(run(3, "--deep", form, "-").out().contains("key-1"), form);
+      assertTrue(run(3, "--deep", "--show-keys", form, "-").out().contains("key-1"), form);
     }
     JsonNode heaviest = topic(json("--deep", "-k"), "prices").findValue("heaviest");
     assertEquals(List.of("50", "50", "50", "50"), heaviest.findValuesAsText("records"));
@@ -238,7 +238,7 @@ class UsageCommandTest {
   @Test
   void thePageIsWellFormedAndTheMetricsAddUp() throws Exception {
     Files.write(broker.resolve("<b>&.txt"), new byte[5]);
-    String page = run(0, "--report", "-").out();
+    String page = run(3, "--report", "-").out();
     assertEquals(
         json().get("topics").size(),
         DocumentBuilderFactory.newInstance()
@@ -248,12 +248,34 @@ class UsageCommandTest {
             .getLength());
     assertEquals(
         json().get("bytes").asLong(),
-        run(0, "--metrics", "-")
+        run(3, "--metrics", "-")
             .out()
             .lines()
             .filter(line -> line.startsWith("logdiff_usage_bytes{"))
             .mapToLong(line -> Long.parseLong(line.replaceAll(".* ", "")))
             .sum());
+  }
+
+  @Test
+  void aPlanWithoutStepsSaysWhyAndUnknownFilesAreNamed() throws IOException {
+    Files.write(broker.resolve("quiet-0/" + FIRST + ".tierstate.adler"), new byte[0]);
+    String said = run(0, "--topic", "quiet", "--at", at, "--config", "segment.ms=1000").out();
+    assertTrue(said.contains("There is no step, because "), said);
+    assertTrue(said.contains("no step moves: quiet-0/" + FIRST + ".tierstate.adler"), said);
+    assertFalse(run(3, "--at", at).out().contains("There is no step"));
+  }
+
+  @Test
+  void eachLogDirIsNamedWithItsBytes() throws IOException {
+    Path sample = Path.of("samples", "starts", "abandoned-future");
+    String logDirs = sample.resolve("kafka2") + "," + sample.resolve("kafka2-disk2");
+    for (String form : List.of("--verbose", "--metrics=-", "--report=-")) {
+      TestConsole test = TestConsole.pipe();
+      Program.run(test.console, "usage", logDirs, form);
+      assertTrue(
+          test.out().matches("(?s).*(kafka2-disk2 holds \\d|log_dir=\"[^\"]*kafka2-disk2\").*"),
+          test.out());
+    }
   }
 
   @Test
@@ -312,7 +334,7 @@ class UsageCommandTest {
                 "--config",
                 SAMPLE.resolve("server.properties").toString()));
     all.addAll(List.of(options));
-    return JsonTree.read(run(0, all.toArray(String[]::new)).out().getBytes(StandardCharsets.UTF_8));
+    return JsonTree.read(run(3, all.toArray(String[]::new)).out().getBytes(StandardCharsets.UTF_8));
   }
 
   private TestConsole run(int status, String... options) {

@@ -46,6 +46,7 @@ public record Obstacle(
     SEGMENT_NOT_EXPIRED("segment not expired yet", true),
     ACTIVE_SEGMENT("active segment", true),
     RETENTION_CHECK("next retention check", true),
+    RETENTION_OVERDUE("retention is overdue", false),
     NO_RETENTION("no retention limit", true),
     RETENTION_IGNORED("retention has no effect", false),
     RETENTION_BYTES_PER_PARTITION("limit is per partition", true),
@@ -60,11 +61,16 @@ public record Obstacle(
     UNIQUE_KEYS("keys do not repeat", true),
     UNFINISHED_UPLOAD("upload has not ended", false),
     NOT_UPLOADED("not uploaded", false),
+    UPLOADS_DISABLED("uploads are switched off", false),
+    NO_LOCAL_RETENTION("no local retention limit", true),
+    CONFLUENT_TIERED_STORAGE("Confluent tiered storage", true),
+    UNSERVED_RECORDS("records may be needed", false),
     DELETE_DIRECTORY("marked for deletion", true),
     STRAY_DIRECTORY("stray directory", false),
     FUTURE_DIRECTORY("move between log dirs", true),
     LEFTOVER_FILES("leftover files", true),
     FOREIGN_FILES("not Kafka's files", false),
+    UNKNOWN_FILES("unknown files", true),
     NO_METADATA_SNAPSHOT("no metadata snapshot", false);
 
     private final String label;

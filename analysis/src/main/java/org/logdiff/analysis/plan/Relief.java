@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.config.ConfigKey;
 
@@ -13,6 +14,7 @@ import org.logdiff.analysis.config.ConfigKey;
  * @param records that go, at most
  * @param recordsStillKept those of them that today's settings would keep, at most
  * @param settings values by name
+ * @param remarks sentences that name the records which the action is about
  */
 public record Relief(
     long bytes,
@@ -20,23 +22,35 @@ public record Relief(
     long offset,
     long records,
     long recordsStillKept,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    List<String> remarks) {
   public static Relief of(long bytes) {
-    return new Relief(bytes, false, -1, 0, 0, Map.of());
+    return new Relief(bytes, false, -1, 0, 0, Map.of(), List.of());
   }
 
   public static Relief atMost(long bytes) {
-    return new Relief(bytes, true, -1, 0, 0, Map.of());
+    return new Relief(bytes, true, -1, 0, 0, Map.of(), List.of());
   }
 
   public Relief deleting(long belowOffset, long going, long stillKept) {
-    return new Relief(bytes, isEstimate, belowOffset, going, stillKept, settings);
+    return new Relief(bytes, isEstimate, belowOffset, going, stillKept, settings, remarks);
+  }
+
+  public Relief remarking(List<String> sentences) {
+    return new Relief(
+        bytes, isEstimate, offset, records, recordsStillKept, settings, List.copyOf(sentences));
   }
 
   public Relief setting(ConfigKey key, Object value) {
     Map<String, String> all = new LinkedHashMap<>(settings);
     all.put(key.kafkaName(), value.toString());
     return new Relief(
-        bytes, isEstimate, offset, records, recordsStillKept, Collections.unmodifiableMap(all));
+        bytes,
+        isEstimate,
+        offset,
+        records,
+        recordsStillKept,
+        Collections.unmodifiableMap(all),
+        remarks);
   }
 }

@@ -16,11 +16,18 @@ public enum SpaceAction implements ActionType {
   /** All that a stopped broker starts as well without, by the replay of its start. */
   MAKE_ROOM(Phase.REPAIR_FILES, Effect.CHANGES, BROKER_STOPPED),
   ENLARGE_VOLUME(Phase.REPAIR_FILES, Effect.NONE),
+  /** Of a broker with several log dirs, of which logdiff cannot tell the full one. */
+  ENLARGE_VOLUME_IF_FULL(Phase.REPAIR_FILES, Effect.NONE),
+  CHECK_UNSERVED_RECORDS(Phase.DECIDE, Effect.NONE),
   GIVE_SETTINGS(Phase.DECIDE, Effect.NONE),
   CHECK_DAMAGE(Phase.DECIDE, Effect.NONE),
   MOVE_STRAY_DIRECTORIES(Phase.REPAIR_FILES, Effect.CHANGES, BROKER_STOPPED),
   MOVE_FOREIGN_FILES(Phase.REPAIR_FILES, Effect.CHANGES),
   RESUME_UPLOADS(Phase.WRITE, Effect.CHANGES),
+  ENABLE_UPLOADS(Phase.WRITE, Effect.CHANGES),
+  RESTART_FOR_RETENTION(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR, RECORDS_NOT_NEEDED),
+  FINISH_LOG_DIR_MOVE(Phase.WRITE, Effect.DESTROYS, RECORDS_NOT_NEEDED),
+  ADVANCE_HIGH_WATERMARK(Phase.WRITE, Effect.DESTROYS, RECORDS_NOT_NEEDED),
   RESUME_METADATA_SNAPSHOTS(Phase.WRITE, Effect.CHANGES),
   LIMIT_LOCAL_BYTES(Phase.WRITE, Effect.CHANGES),
   ROLL_FOR_RETENTION(Phase.WRITE, Effect.DESTROYS),

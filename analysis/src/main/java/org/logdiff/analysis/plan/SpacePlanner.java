@@ -31,6 +31,22 @@ public final class SpacePlanner {
           SpaceAction.LOWER_DIRTY_RATIO,
           SpaceAction.DIVIDE_RETENTION_BYTES);
 
+  /** In this order. The step that makes room ends with the broker's start. */
+  private static final List<ActionType> FIRST =
+      List.of(
+          SpaceAction.CHECK_UNSERVED_RECORDS,
+          SpaceAction.ENLARGE_VOLUME_IF_FULL,
+          SpaceAction.MAKE_ROOM,
+          SpaceAction.ENLARGE_VOLUME,
+          SpaceAction.GIVE_SETTINGS);
+
+  /** Faults whose repair deletes only records that have expired. */
+  private static final Set<ActionType> OVERDUE =
+      Set.of(
+          SpaceAction.RESTART_FOR_RETENTION,
+          SpaceAction.FINISH_LOG_DIR_MOVE,
+          SpaceAction.ADVANCE_HIGH_WATERMARK);
+
   /**
    * What one directory needs.
    *
@@ -93,15 +109,13 @@ public final class SpacePlanner {
   }
 
   private static int rank(Action action) {
-    if (action.type() == SpaceAction.MAKE_ROOM || action.type() == SpaceAction.ENLARGE_VOLUME) {
-      return 0;
-    } else if (action.type() == SpaceAction.GIVE_SETTINGS) {
-      return 1;
+    if (FIRST.contains(action.type())) {
+      return FIRST.indexOf(action.type()) - FIRST.size();
+    } else if (action.preconditions().contains(Precondition.RECORDS_NOT_NEEDED)
+        && !OVERDUE.contains(action.type())) {
+      return 2;
     }
-    if (action.preconditions().contains(Precondition.RECORDS_NOT_NEEDED)) {
-      return 4;
-    }
-    return TUNING.contains(action.type()) ? 3 : 2;
+    return TUNING.contains(action.type()) ? 1 : 0;
   }
 
   private static long bytes(Action action) {

@@ -31,6 +31,13 @@ final class Account {
   /** What a stopped broker can start without; {@link Room} has the last word. */
   final List<DirectoryEntry> movable = new ArrayList<>();
 
+  /** Sentences about the records in the movable files that the broker does not serve. */
+  final List<String> remarks = new ArrayList<>();
+
+  /** The expired records in the movable files that the broker still serves. */
+  Relief expired = Relief.of(0);
+
+  List<String> unknownFiles = List.of();
   long bytes;
   long preallocatedBytes;
   long excessBytes;
@@ -62,7 +69,7 @@ final class Account {
    * @param files in its log dir
    */
   void need(ActionType type, Relief relief, List<Path> files) {
-    Path logDir = partition.isPresent() ? path.getParent() : path;
+    Path logDir = logDir();
     needs.add(
         new SpacePlanner.Need(
             type,
@@ -70,6 +77,10 @@ final class Account {
             logDir,
             files.stream().map(file -> logDir.relativize(file).toString()).toList(),
             relief));
+  }
+
+  Path logDir() {
+    return partition.isPresent() ? path.getParent() : path;
   }
 
   DirectoryUsage usage() {
@@ -87,6 +98,7 @@ final class Account {
                 Comparator.comparing((Obstacle obstacle) -> obstacle.kind().isOrdinary())
                     .thenComparingLong(obstacle -> -obstacle.bytes()))
             .toList(),
-        List.copyOf(settings));
+        List.copyOf(settings),
+        unknownFiles);
   }
 }

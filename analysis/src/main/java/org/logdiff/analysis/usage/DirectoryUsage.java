@@ -23,6 +23,7 @@ import org.logdiff.format.TopicPartition;
  * @param compaction empty unless it is such a replica, and compacted
  * @param obstacles at most one of a kind, the gravest first
  * @param settings that the answer rests on
+ * @param unknownFiles the names in a partition's directory that Apache Kafka does not give
  */
 public record DirectoryUsage(
     String name,
@@ -34,7 +35,8 @@ public record DirectoryUsage(
     Optional<Expiry> expiry,
     Optional<Compaction> compaction,
     List<Obstacle> obstacles,
-    List<ConfigValue> settings) {
+    List<ConfigValue> settings,
+    List<String> unknownFiles) {
   static final Comparator<DirectoryUsage> LARGEST_FIRST =
       Comparator.comparingLong((DirectoryUsage directory) -> -directory.bytes())
           .thenComparing(DirectoryUsage::name);
@@ -93,6 +95,10 @@ public record DirectoryUsage(
    */
   public record Weight(
       Bytes name, Optional<NamedText.Role> owner, long records, long bytes, double share) {}
+
+  public Path logDir() {
+    return partition.isPresent() ? path.getParent() : path;
+  }
 
   /** Only its records tell what is superseded in a compacted partition. */
   public boolean isExcessKnown() {

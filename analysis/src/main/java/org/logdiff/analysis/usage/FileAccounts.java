@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.obstacle.Figures;
@@ -69,9 +71,16 @@ final class FileAccounts {
       Account account,
       DirectoryEntry entry,
       PartitionDirectoryName.State state,
-      boolean hasReplica) {
+      boolean hasReplica,
+      UnservedRecords records)
+      throws IOException {
     long bytes = account.bytes;
-    account.excessBytes = bytes;
+    // A move between log dirs ends by itself, and the replica in use has the records.
+    boolean isCopy = state == PartitionDirectoryName.State.FUTURE && hasReplica;
+    boolean isMovable = isCopy || records.enter(account, bytes);
+    if (isCopy) {
+      account.excessBytes = bytes;
+    }
     switch (state) {
       case DELETE ->
           account.add(
@@ -85,9 +94,14 @@ final class FileAccounts {
             new Obstacle(
                 Kind.STRAY_DIRECTORY,
                 bytes,
-                "The broker has set this directory aside, as the cluster's metadata did not place it here. It may hold the only copy of its records.",
+                "The broker has set this directory aside, as the cluster's metadata did not place it here.",
                 "Kafka never deletes it."));
-        account.need(SpaceAction.MOVE_STRAY_DIRECTORIES, Relief.of(bytes), List.of(entry.path()));
+        if (isMovable) {
+          account.need(
+              SpaceAction.MOVE_STRAY_DIRECTORIES,
+              Relief.of(bytes).remarking(account.remarks),
+              List.of(entry.path()));
+        }
       }
       case FUTURE ->
           account.add(
@@ -98,13 +112,14 @@ final class FileAccounts {
                   "When this copy has caught up, the broker deletes the other one. If it does not grow, remove the throttle replica.alter.log.dirs.io.max.bytes.per.second."));
       case CURRENT -> throw new IllegalArgumentException(entry.name());
     }
-    if (state != PartitionDirectoryName.State.FUTURE || hasReplica) {
+    if (isMovable && (state != PartitionDirectoryName.State.FUTURE || hasReplica)) {
       account.movable.add(entry);
     }
   }
 
   /** Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0. */
-  static void leftovers(Account account, PartitionDirectory directory) {
+  static void leftovers(Account account, PartitionDirectory directory, UnservedRecords records)
+      throws IOException {
     if (directory.leftoverSegments().isEmpty() && directory.leftoverFiles().isEmpty()) {
       return;
     }
@@ -119,7 +134,7 @@ final class FileAccounts {
             .distinct()
             .sorted()
             .toList();
-    account.excessBytes += bytes;
+    boolean isMovable = records.enter(account, bytes);
     account.add(
         new Obstacle(
             Kind.LEFTOVER_FILES,
@@ -133,7 +148,7 @@ final class FileAccounts {
                 + AtStart.DELETES_LEFTOVERS.words()
                 + "; a running one within file.delete.delay.ms, or when the pass ends."));
     // A .cleaned file tells the broker that the .swap files beside it are not complete.
-    if (!suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
+    if (isMovable && !suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
       account.movable.addAll(files);
     }
   }
@@ -144,20 +159,67 @@ final class FileAccounts {
   }
 
   /**
-   * Files whose names no broker gives.
+   * Files in a log dir, outside the partitions' directories, whose names Apache Kafka does not
+   * give.
    *
    * @return their bytes
    */
   static long foreign(Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
-    long bytes = 0;
-    List<DirectoryEntry> found = new ArrayList<>();
+    Map<DirectoryEntry, Long> sizes = sizes(entries, notes);
+    sizes.values().removeIf(size -> size == 0);
+    long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+    if (bytes > 0) {
+      account.excessBytes += bytes;
+      account.add(
+          new Obstacle(
+              Kind.FOREIGN_FILES,
+              bytes,
+              "Apache Kafka does not write " + Words.some(names(sizes), 3) + ".",
+              "Kafka never deletes such files."));
+      account.need(
+          SpaceAction.MOVE_FOREIGN_FILES,
+          Relief.of(bytes),
+          sizes.keySet().stream().map(DirectoryEntry::path).toList());
+      account.movable.addAll(sizes.keySet());
+    }
+    return bytes;
+  }
+
+  /**
+   * Such files inside a partition's directory. Another distribution of Kafka may need them to serve
+   * the partition, as Confluent Server needs its tier state, so they are never moved.
+   *
+   * @return their bytes
+   */
+  static long unknown(Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
+    Map<DirectoryEntry, Long> sizes = sizes(entries, notes);
+    long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+    account.unknownFiles = names(sizes);
+    if (!sizes.isEmpty()) {
+      account.add(
+          new Obstacle(
+              Kind.UNKNOWN_FILES,
+              bytes,
+              "Apache Kafka does not write " + Words.some(account.unknownFiles, 3) + ".",
+              "Leave such files in place until you know who wrote them: your distribution of Kafka or a plug-in may need them."));
+    }
+    return bytes;
+  }
+
+  /** The largest first. */
+  private static List<String> names(Map<DirectoryEntry, Long> sizes) {
+    return sizes.keySet().stream()
+        .sorted(Comparator.comparingLong(entry -> -sizes.get(entry)))
+        .map(DirectoryEntry::name)
+        .toList();
+  }
+
+  private static Map<DirectoryEntry, Long> sizes(
+      List<DirectoryEntry> entries, List<NotExamined> notes) {
+    Map<DirectoryEntry, Long> sizes = new LinkedHashMap<>();
     for (DirectoryEntry entry : entries) {
       try {
-        long size = bytes(entry);
-        bytes += size;
-        if (size > 0) {
-          found.add(entry);
-        }
+        sizes.put(entry, bytes(entry));
       } catch (IOException e) {
         notes.add(
             new NotExamined(
@@ -167,23 +229,7 @@ final class FileAccounts {
                 false));
       }
     }
-    if (bytes > 0) {
-      account.excessBytes += bytes;
-      account.add(
-          new Obstacle(
-              Kind.FOREIGN_FILES,
-              bytes,
-              "No broker wrote "
-                  + Words.some(found.stream().map(DirectoryEntry::name).toList(), 3)
-                  + ".",
-              "Kafka never deletes such files."));
-      account.need(
-          SpaceAction.MOVE_FOREIGN_FILES,
-          Relief.of(bytes),
-          found.stream().map(DirectoryEntry::path).toList());
-      account.movable.addAll(found);
-    }
-    return bytes;
+    return sizes;
   }
 
   /**

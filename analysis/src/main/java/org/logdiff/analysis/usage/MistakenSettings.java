@@ -58,7 +58,9 @@ final class MistakenSettings {
             "The last value of each key stays until a tombstone deletes it.",
             Stream.concat(set.stream(), Stream.of(limits.policy())).toArray(ConfigValue[]::new)));
     if (STATE.matcher(account.partition.orElseThrow().topic()).matches()
-        || !limits.policy().asPolicies().contains("compact")) {
+        || !limits.policy().asPolicies().contains("compact")
+        || limits.isTiered()
+        || !limits.isUpToDate()) {
       return;
     }
     // A limit that is not known would come into force too; -1 keeps it out.
@@ -92,7 +94,7 @@ final class MistakenSettings {
       long atMs)
       throws IOException {
     long limit = limits.rule().retentionBytes();
-    if (limit < 0 || partitions < 2 || topicBytes <= limit || limits.isUploaded()) {
+    if (limit < 0 || partitions < 2 || topicBytes <= limit || limits.isTiered()) {
       return;
     }
     long share = limit / partitions;
@@ -113,7 +115,7 @@ final class MistakenSettings {
                 .formatted(Figures.setting(limits.size()), partitions, Figures.bytes(topicBytes)),
             "A partition loses its oldest segment only when the rest still reaches the limit.",
             limits.size()));
-    if (going > due && limits.size().isKnown() && share > 0) {
+    if (going > due && limits.size().isKnown() && limits.isUpToDate() && share > 0) {
       account.need(
           SpaceAction.DIVIDE_RETENTION_BYTES,
           deletion(log, due, going).setting(ConfigKey.RETENTION_BYTES, share));

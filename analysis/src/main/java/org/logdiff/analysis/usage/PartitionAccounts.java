@@ -1,11 +1,15 @@
 package org.logdiff.analysis.usage;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.ProducerStates;
@@ -14,6 +18,7 @@ import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.obstacle.CleanerObstacles;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Relief;
@@ -26,6 +31,8 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -39,6 +46,8 @@ import org.logdiff.format.message.InternalTopic;
 final class PartitionAccounts {
   /** A running broker deletes and replaces segments while they are read. */
   private static final int ATTEMPTS = 3;
+
+  private static final long TORN_END_MS = Duration.ofMinutes(1).toMillis();
 
   private static final String LATER_FILES =
       "a segment without a timestamp, or with one in the future, is as old as its file, and that is newer than the time of this answer; if this is a copy, make it with its file times (cp -a)";
@@ -57,14 +66,20 @@ final class PartitionAccounts {
   private final Usage.Survey survey;
   private final String topic;
   private final List<Place> places;
+  private final Set<TopicPartition> inUse;
+  private final Set<TopicPartition> moving;
   private final ReplicaConfig config;
   private final TopicRetention limits;
+  private final TieringSettings tiering;
+  private final UnservedRecords unserved;
   private final Map<Account, StoredLog> served = new LinkedHashMap<>();
 
   PartitionAccounts(Usage.Survey survey, String topic, List<Place> places) {
     this.survey = survey;
     this.topic = topic;
     this.places = places;
+    inUse = in(places, PartitionDirectoryName.State.CURRENT);
+    moving = in(places, PartitionDirectoryName.State.FUTURE);
     TopicConfiguration configuration =
         TopicConfiguration.of(
             topic,
@@ -77,7 +92,58 @@ final class PartitionAccounts {
         .filter(note -> !survey.notes().contains(note))
         .forEach(survey.notes()::add);
     config = configuration.last(Optional.ofNullable(survey.broker().nodeId()));
-    limits = TopicRetention.of(topic, config);
+    limits = TopicRetention.of(topic, config, areSettingsUpToDate());
+    tiering = new TieringSettings(configuration, Optional.ofNullable(survey.broker().nodeId()));
+    unserved = new UnservedRecords(survey.records(), survey.notes());
+  }
+
+  /**
+   * Whether the settings in the metadata are those of these directories when the broker last ran. A
+   * full disk tears the last batch of the metadata log, which hides no earlier change.
+   */
+  private boolean areSettingsUpToDate() {
+    ClusterMetadataLog metadata = survey.metadata();
+    Optional<TopicHistory> known = metadata.topic(topic);
+    if (known.isEmpty()) {
+      return true;
+    }
+    String doubt = null;
+    if (!metadata.isReadToTheEnd() && metadata.lastRecordMs() < survey.lastRunMs() - TORN_END_MS) {
+      doubt = "the metadata log can be read only up to " + Figures.time(metadata.lastRecordMs());
+    } else if (places.stream().anyMatch(place -> hasOtherId(place, known.get().topicId()))) {
+      doubt = "a directory has another topic id than the topic in the metadata log";
+    }
+    if (doubt != null) {
+      survey
+          .notes()
+          .add(
+              new NotExamined(
+                  null,
+                  "the settings of " + topic,
+                  doubt
+                      + ", so no segment is moved or deleted by these settings; give a controller's log dir with --beside",
+                  true));
+    }
+    return doubt == null;
+  }
+
+  private static boolean hasOtherId(Place place, KafkaUuid topicId) {
+    try {
+      return place.isCurrent()
+          && PartitionMetadata.read(place.entry().path().resolve(PartitionMetadata.FILE_NAME))
+              .value()
+              .filter(own -> !own.topicId().equals(topicId))
+              .isPresent();
+    } catch (IOException e) {
+      return false; // an unreadable directory is reported when it is accounted for
+    }
+  }
+
+  private static Set<TopicPartition> in(List<Place> places, PartitionDirectoryName.State state) {
+    return places.stream()
+        .filter(place -> place.name().state() == state)
+        .map(place -> place.name().partition())
+        .collect(Collectors.toSet());
   }
 
   List<Account> all() {
@@ -141,20 +207,15 @@ final class PartitionAccounts {
       account.bytes -= account.preallocatedBytes;
     }
     if (!place.isCurrent()) {
-      boolean hasReplica =
-          places.stream()
-              .anyMatch(
-                  other ->
-                      other.isCurrent()
-                          && other.name().partition().equals(place.name().partition()));
-      FileAccounts.unserved(account, place.entry(), place.name().state(), hasReplica);
+      boolean hasReplica = inUse.contains(place.name().partition());
+      FileAccounts.unserved(account, place.entry(), place.name().state(), hasReplica, unserved);
       return;
     }
     List<DirectoryEntry> foreign = directory.unrecognised();
     account.bytes +=
-        FileAccounts.foreign(account, foreign, survey.notes())
+        FileAccounts.unknown(account, foreign, survey.notes())
             - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
-    FileAccounts.leftovers(account, directory);
+    FileAccounts.leftovers(account, directory, unserved);
     if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
       FileAccounts.metadataLog(account, directory, log);
     } else if (log != null) {
@@ -180,7 +241,12 @@ final class PartitionAccounts {
             : log.logEndOffset();
     RetentionAccount retention =
         new RetentionAccount(account, log, config, limits, keptFrom, survey.atMs());
-    retention.enter(survey.startMs());
+    OptionalLong highWatermark = LogDir.entry(place.logDir().highWatermarks(), partition);
+    retention.enter(
+        survey.startMs(),
+        new OverdueRetention(
+            survey, account, log, limits, highWatermark, moving.contains(partition)));
+    tiering.enter(account, log, survey.atMs());
     if (log.isAgedByLaterFile(survey.atMs())) {
       survey.notes().add(new NotExamined(null, account.name, LATER_FILES, false, true));
     }
@@ -188,14 +254,16 @@ final class PartitionAccounts {
     if (limits.isUploaded()) {
       awaitUpload(account, place, log, topicId, keptFrom, retention.notUploadedBytes());
     } else if (survey.request().makesRoom()
-        && !config.value(ConfigKey.REMOTE_STORAGE_ENABLE).asBoolean()
+        && !limits.isTiered()
+        && (config.value(ConfigKey.CONFLUENT_TIER_ENABLE).isKnown()
+            || account.unknownFiles.stream().noneMatch(name -> name.contains("tierstate")))
         && directory.leftoverSegments().stream()
             .noneMatch(files -> files.leftover().orElseThrow() == LeftoverSuffix.SWAP)) {
       Room.offerExpired(
           account,
           log,
           limits,
-          LogDir.entry(place.logDir().highWatermarks(), partition),
+          highWatermark,
           Math.min(survey.startMs(), survey.request().nowMs()));
     }
     if (config.isCompacted()) {

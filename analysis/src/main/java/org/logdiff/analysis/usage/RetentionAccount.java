@@ -27,9 +27,6 @@ final class RetentionAccount {
   /** Of segments with future timestamps, so much is read to count their records exactly. */
   private static final long MOST_COUNTED_BYTES = 64L << 20;
 
-  /** Far more than {@code log.retention.check.interval.ms}. */
-  private static final long LONG_OVERDUE_MS = Duration.ofHours(1).toMillis();
-
   private final Account account;
   private final StoredLog log;
   private final ReplicaConfig config;
@@ -110,12 +107,13 @@ final class RetentionAccount {
   /**
    * @param nowMs when a broker that is stopped could start
    */
-  void enter(long nowMs) throws IOException {
+  void enter(long nowMs, OverdueRetention overdue) throws IOException {
     account.settings.add(limits.policy());
     account.settings.addAll(limits.limits());
     account.expiry = Optional.of(expiry(nowMs));
     account.excessBytes += Arrays.stream(beyondBytes).sum();
-    if (log.bytes(0, due) > 0) {
+    // When a segment became deletable in a tiered topic depends on the time of its upload.
+    if (log.bytes(0, due) > 0 && (limits.isTiered() || !overdue.enter(due))) {
       account.add(dueNow());
     }
     if (head == log.count() && due < head) {
@@ -128,7 +126,10 @@ final class RetentionAccount {
               .at(log.baseOffset(log.active())));
     } else if (rule.retentionMs() >= 0 && head < log.count()) {
       atHead();
-    } else if (limits.applies() && limits.limits().isEmpty() && log.bytes() > 0) {
+    } else if (limits.applies()
+        && limits.limits().isEmpty()
+        && log.bytes() > 0
+        && !limits.isTiered()) {
       account.add(
           new Obstacle(
               Kind.NO_RETENTION,
@@ -184,7 +185,7 @@ final class RetentionAccount {
     int belowStart =
         new RetentionRule(-1, -1).expired(log, log.logStartOffset(), keptFromOffset, atMs);
     String segments = Figures.count(due, "segment lies", "segments lie");
-    boolean isOverdue = rule.isOld(log.largestTimestampMs(0), atMs - LONG_OVERDUE_MS);
+    boolean isLongDue = rule.isOld(log.largestTimestampMs(0), atMs - OverdueRetention.LONG_MS);
     return new Obstacle(
             Kind.RETENTION_CHECK,
             log.bytes(0, due),
@@ -195,7 +196,7 @@ final class RetentionAccount {
                     + Words.or(limits.limits().stream().map(Figures::setting).toList())
                     + ".",
             "The next retention check deletes that."
-                + (isOverdue && !limits.time().isKnown()
+                + (isLongDue && !limits.time().isKnown()
                     ? " If the broker has been running, its retention is longer than assumed."
                     : ""),
             limits.limits().toArray(ConfigValue[]::new))
@@ -261,7 +262,9 @@ final class RetentionAccount {
       return;
     }
     long bytes = log.bytes(head, end);
-    if (!limits.time().isKnown()
+    if (!limits.isUpToDate()) {
+      return;
+    } else if (!limits.time().isKnown()
         || limits.policy().certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
       account.need(SpaceAction.GIVE_SETTINGS, Relief.of(bytes));
     } else if (limits.isUploaded()) {
@@ -269,7 +272,7 @@ final class RetentionAccount {
       account.need(
           SpaceAction.LIMIT_LOCAL_BYTES,
           Relief.of(bytes).setting(ConfigKey.LOCAL_RETENTION_BYTES, log.bytes(end, log.count())));
-    } else if (!config.value(ConfigKey.REMOTE_STORAGE_ENABLE).asBoolean()) {
+    } else if (!limits.isTiered()) {
       long offset = log.baseOffset(end);
       account.need(
           SpaceAction.DELETE_RECORDS,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,20 +67,23 @@ final class Room {
           .flatMap(Optional::stream)
           .forEach(file -> account.movable.add(file.entry()));
     }
-    if (assumed > certain) {
+    if (certain > 0) {
+      account.expired = log.expiredBelow(Math.min(certain, log.active()));
+    }
+    if (assumed > certain && limits.isUpToDate()) {
       account.need(SpaceAction.GIVE_SETTINGS, Relief.of(log.bytes(certain, assumed)));
     }
   }
 
-  /** Gives each account its need, and returns whether any has one. */
-  boolean make(List<Account> accounts, List<NotExamined> notes, List<String> failures)
+  /** Gives each account its need, and returns the log dirs in which that frees anything. */
+  Set<Path> make(List<Account> accounts, List<NotExamined> notes, List<String> failures)
       throws IOException {
     List<Account> moved =
         new ArrayList<>(accounts.stream().filter(account -> !account.movable.isEmpty()).toList());
     StartReport before = start(List.of());
     failures.addAll(before.failures());
     if (before.brokers().size() != 1) {
-      return false;
+      return Set.of();
     }
     if (!moved.isEmpty() && !isNoWorse(before, start(moved), moved)) {
       List<Account> kept = new ArrayList<>();
@@ -95,24 +99,29 @@ final class Room {
                       false)));
       moved = kept;
     }
-    long bytes = 0;
+    Set<Path> relieved = new HashSet<>();
     for (Account account : moved) {
       long own = 0;
       for (DirectoryEntry entry : account.movable) {
         own += FileAccounts.bytes(entry);
       }
       own = Math.min(own, account.bytes);
-      bytes += own;
+      if (own == 0) {
+        continue;
+      }
+      relieved.add(account.logDir());
       account.needs.removeIf(
           need ->
               need.type() == SpaceAction.MOVE_STRAY_DIRECTORIES
                   || need.type() == SpaceAction.MOVE_FOREIGN_FILES);
       account.need(
           SpaceAction.MAKE_ROOM,
-          Relief.of(own),
+          Relief.of(own)
+              .deleting(account.expired.offset(), account.expired.records(), 0)
+              .remarking(account.remarks),
           account.movable.stream().map(DirectoryEntry::path).toList());
     }
-    return bytes > 0;
+    return relieved;
   }
 
   /** By halves, as few directories do harm. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.logdiff.analysis.obstacle.RetentionRule;
+import org.logdiff.analysis.plan.Relief;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -167,6 +168,12 @@ final class StoredLog implements RetentionRule.Segments {
 
   long bytes() {
     return bytes(0, count());
+  }
+
+  /** The first segments, as the price of an action that lets them expire. */
+  Relief expiredBelow(int segment) {
+    long offset = Math.max(baseOffset(segment), logStartOffset);
+    return Relief.of(bytes(0, segment)).deleting(offset, offset - logStartOffset, 0);
   }
 
   long preallocatedBytes() {

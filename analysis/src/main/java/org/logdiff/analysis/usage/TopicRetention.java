@@ -14,12 +14,20 @@ import org.logdiff.format.message.InternalTopic;
  *
  * @param isUploaded whether a segment goes only once tiered storage has it
  * @param applies whether the topic's policy lets these limits delete anything
+ * @param isTiered whether some of the topic's records may be in a remote storage only
+ * @param isUpToDate whether the metadata shows these settings to be the latest ones
  */
 record TopicRetention(
-    ConfigValue policy, ConfigValue time, ConfigValue size, boolean isUploaded, boolean applies) {
+    ConfigValue policy,
+    ConfigValue time,
+    ConfigValue size,
+    boolean isUploaded,
+    boolean applies,
+    boolean isTiered,
+    boolean isUpToDate) {
   private static final long AS_THE_TOTAL = -2;
 
-  static TopicRetention of(String topic, ReplicaConfig config) {
+  static TopicRetention of(String topic, ReplicaConfig config, boolean isUpToDate) {
     boolean isUploaded =
         config.value(ConfigKey.REMOTE_STORAGE_ENABLE).asBoolean()
             && !config.value(ConfigKey.REMOTE_LOG_COPY_DISABLE).asBoolean()
@@ -30,7 +38,9 @@ record TopicRetention(
         limit(config, isUploaded, ConfigKey.LOCAL_RETENTION_MS, ConfigKey.RETENTION_MS),
         limit(config, isUploaded, ConfigKey.LOCAL_RETENTION_BYTES, ConfigKey.RETENTION_BYTES),
         isUploaded,
-        config.isDeleted() || isUploaded);
+        config.isDeleted() || isUploaded,
+        config.tiering().isPresent(),
+        isUpToDate);
   }
 
   private static ConfigValue limit(
@@ -44,7 +54,7 @@ record TopicRetention(
 
   /** The same rule without the limits that are only assumed. */
   RetentionRule certainRule() {
-    boolean isCertain = applies && policy.isKnown();
+    boolean isCertain = applies && policy.isKnown() && isUpToDate;
     return new RetentionRule(
         isCertain && time.isKnown() ? time.asLong() : -1,
         isCertain && size.isKnown() ? size.asLong() : -1);

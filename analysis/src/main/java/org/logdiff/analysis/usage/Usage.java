@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.cleaner.CleanerProfile;
@@ -53,6 +54,7 @@ public final class Usage {
    * What is the same for all partitions.
    *
    * @param startMs when a broker that is stopped could start
+   * @param lastRunMs when the broker last wrote its checkpoints
    */
   record Survey(
       UsageRequest request,
@@ -60,7 +62,9 @@ public final class Usage {
       boolean isRunning,
       long atMs,
       long startMs,
+      long lastRunMs,
       ClusterMetadataLog metadata,
+      BrokerAccount records,
       Uploads uploads,
       SegmentCursor headers,
       Watcher watcher,
@@ -207,7 +211,9 @@ public final class Usage {
             isRunning,
             atMs,
             startMs,
+            Math.min(atMs, lastRunMs.orElse(atMs)),
             metadata,
+            new BrokerAccount(paths, metadata, request.config()),
             new Uploads(all, notes),
             SegmentCursor.ofHeaders(),
             watcher,
@@ -224,19 +230,28 @@ public final class Usage {
       failures.add(name + " has no directory of " + request.selection());
     }
     List<SpacePlanner.Need> needs = new ArrayList<>();
-    if (request.makesRoom()
-        && !new Room(paths, request.config(), startMs).make(accounts, notes, failures)) {
-      needs.add(
-          new SpacePlanner.Need(
-              SpaceAction.ENLARGE_VOLUME,
-              Assessment.LOG_DIR,
-              paths.get(0),
-              List.of(),
-              Relief.of(0)));
+    if (request.makesRoom()) {
+      Set<Path> relieved =
+          new Room(paths, request.config(), startMs).make(accounts, notes, failures);
+      for (Path logDir : paths) {
+        if (!relieved.contains(logDir)) {
+          needs.add(
+              new SpacePlanner.Need(
+                  relieved.isEmpty()
+                      ? SpaceAction.ENLARGE_VOLUME
+                      : SpaceAction.ENLARGE_VOLUME_IF_FULL,
+                  Assessment.LOG_DIR,
+                  logDir,
+                  List.of(),
+                  Relief.of(0)));
+        }
+      }
     }
     accounts.forEach(account -> needs.addAll(account.needs));
     // What has expired by a later time has not expired yet.
     needs.removeIf(need -> need.type() == SpaceAction.DELETE_RECORDS && atMs > request.nowMs());
+    // A broker that cannot start checks retention when it has started.
+    needs.removeIf(need -> need.type() == SpaceAction.RESTART_FOR_RETENTION && request.makesRoom());
     Plan plan =
         SpacePlanner.of(broker, needs, accounts.stream().mapToLong(account -> account.bytes).sum());
     return new UsageReport(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.obstacle.Obstacle;
@@ -90,10 +91,13 @@ public record UsageReport(
    */
   public record Reason(DirectoryUsage largest, Obstacle obstacle, int directories, long bytes) {
     /**
-     * What is out of the ordinary comes first, then what could go, and then what keeps the most.
+     * Records at risk come first, then what is out of the ordinary, then what could go, and then
+     * what keeps the most.
      */
     public static final Comparator<Reason> ORDER =
-        Comparator.comparing((Reason reason) -> reason.obstacle().kind().isOrdinary())
+        Comparator.comparing(
+                (Reason reason) -> reason.obstacle().kind() != Obstacle.Kind.UNSERVED_RECORDS)
+            .thenComparing(reason -> reason.obstacle().kind().isOrdinary())
             .thenComparing(
                 reason ->
                     reason.largest().excessBytes() == 0 && reason.obstacle().kind().isOrdinary())
@@ -109,6 +113,27 @@ public record UsageReport(
           all.size(),
           all.stream().mapToLong(kept).sum());
     }
+  }
+
+  /** The directories in one log dir, the largest first. */
+  public record LogDirUsage(Path path, List<DirectoryUsage> directories) {
+    public long bytes() {
+      return directories.stream().mapToLong(DirectoryUsage::bytes).sum();
+    }
+
+    public long excessBytes() {
+      return directories.stream().mapToLong(DirectoryUsage::excessBytes).sum();
+    }
+  }
+
+  /** The largest first. */
+  public List<LogDirUsage> byLogDir() {
+    Map<Path, List<DirectoryUsage>> all =
+        directories().stream().collect(Collectors.groupingBy(DirectoryUsage::logDir));
+    return logDirs.stream()
+        .map(path -> new LogDirUsage(path, all.getOrDefault(path, List.of())))
+        .sorted(Comparator.comparingLong(logDir -> -logDir.bytes()))
+        .toList();
   }
 
   /** Of all topics, the largest first. */

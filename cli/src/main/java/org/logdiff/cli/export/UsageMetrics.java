@@ -44,6 +44,12 @@ public final class UsageMetrics {
     }
     metrics.ending(exitStatus, finished);
     metrics.gauge("bytes", "Of all files, without what is only preallocated.", bytes);
+    Map<String, Long> byLogDir = new TreeMap<>();
+    report
+        .byLogDir()
+        .forEach(
+            each -> byLogDir.put(Metrics.label("log_dir", each.path().toString()), each.bytes()));
+    metrics.gauge("log_dir_bytes", "The same for each log dir.", byLogDir);
     metrics.gauge("excess_bytes", "Expired, superseded or unused, as far as is known.", excess);
     metrics.gauge(
         "obstacle_bytes", "Kept on the disk, or kept from compaction, by an obstacle.", held);

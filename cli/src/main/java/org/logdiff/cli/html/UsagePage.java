@@ -57,6 +57,8 @@ public final class UsagePage {
       new FirstScreen(html).plan(report.plan());
     }
     html.endLine();
+    list("What to do", words.whyNoStep().stream().toList());
+    list("Log dirs", words.logDirs(MOST_TOPICS));
     List<Reason> reasons = report.reasons();
     list(
         "Why it is still there",
@@ -155,7 +157,7 @@ public final class UsagePage {
     for (DirectoryUsage each : all.stream().limit(MOST_PARTITIONS).toList()) {
       String label = UsageWords.label(each);
       html.begin("tr")
-          .element("td", each.name())
+          .element("td", words.name(each))
           .element("td", Figures.bytes(each.bytes()))
           .element("td", UsageWords.excess(each.excessBytes(), each.isExcessKnown()))
           .element("td", (label.isEmpty() ? "" : label + ". ") + UsageWords.outlook(each))

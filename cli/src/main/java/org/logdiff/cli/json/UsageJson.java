@@ -28,6 +28,7 @@ public record UsageJson(
     long bytes,
     long excessBytes,
     long preallocatedBytes,
+    List<LogDirJson> logDirUsage,
     List<TopicUsageJson> topics,
     PlanJson plan,
     List<String> failures,
@@ -46,6 +47,9 @@ public record UsageJson(
         report.bytes(),
         report.sum(DirectoryUsage::excessBytes),
         report.sum(DirectoryUsage::preallocatedBytes),
+        report.byLogDir().stream()
+            .map(each -> new LogDirJson(each.path().toString(), each.bytes(), each.excessBytes()))
+            .toList(),
         report.topics().stream()
             .map(
                 topic ->
@@ -66,12 +70,15 @@ public record UsageJson(
     return number.isPresent() ? number.getAsLong() : null;
   }
 
+  record LogDirJson(String path, long bytes, long excessBytes) {}
+
   record TopicUsageJson(
       String topic, long bytes, long excessBytes, List<DirectoryJson> directories) {}
 
   record DirectoryJson(
       String name,
       String path,
+      String logDir,
       long bytes,
       long excessBytes,
       boolean excessKnown,
@@ -79,7 +86,8 @@ public record UsageJson(
       RetentionJson retention,
       CompactionJson compaction,
       List<ReasonJson> obstacles,
-      Map<String, String> assumed) {
+      Map<String, String> assumed,
+      List<String> unknownFiles) {
     static DirectoryJson of(DirectoryUsage usage, KeyDisclosure keys) {
       Map<String, String> assumed = new TreeMap<>();
       usage.settings().stream()
@@ -88,6 +96,7 @@ public record UsageJson(
       return new DirectoryJson(
           usage.name(),
           usage.path().toString(),
+          usage.logDir().toString(),
           usage.bytes(),
           usage.excessBytes(),
           usage.isExcessKnown(),
@@ -105,7 +114,8 @@ public record UsageJson(
                           orNull(each.offset()),
                           orNull(each.endsAtMs())))
               .toList(),
-          assumed);
+          assumed,
+          usage.unknownFiles());
     }
   }
 

@@ -90,6 +90,7 @@ public final class UsageRenderer {
     if (detail != Detail.QUIET) {
       page.paragraph(2, words.time());
       page.blank();
+      logDirs();
       table();
       reasons();
       plan();
@@ -116,6 +117,18 @@ public final class UsageRenderer {
     return detail == Detail.VERBOSE;
   }
 
+  private void logDirs() throws IOException {
+    List<String> lines =
+        words.logDirs(
+            isVerbose() ? Integer.MAX_VALUE : layout.namesPartitions() ? PARTITIONS_NAMED : 1);
+    for (String line : lines) {
+      page.item(2, "Log dir ", line);
+    }
+    if (!lines.isEmpty()) {
+      page.blank();
+    }
+  }
+
   private void table() throws IOException {
     List<Topic> topics = report.topics();
     int shown =
@@ -137,7 +150,7 @@ public final class UsageRenderer {
               : List.<DirectoryUsage>of()) {
         row(
             table,
-            "  " + each.name(),
+            "  " + words.name(each),
             each.bytes(),
             each.excessBytes(),
             each.isExcessKnown(),
@@ -157,6 +170,7 @@ public final class UsageRenderer {
     table.render(page, 2);
     if (!listsPartitions
         && layout.namesPartitions()
+        && report.logDirs().size() < 2
         && topics.subList(0, shown).stream().anyMatch(topic -> topic.directories().size() > 1)) {
       page.paragraph(
           2,
@@ -223,6 +237,10 @@ public final class UsageRenderer {
   }
 
   private void plan() throws IOException {
+    if (words.whyNoStep().isPresent()) {
+      page.blank();
+      page.paragraph(2, words.whyNoStep().get());
+    }
     List<Plan.Step> steps = report.plan().steps();
     boolean isCut = detail == Detail.SUMMARY && steps.size() > layout.steps() + 1;
     new PlanSection(page)

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.obstacle.Figures;
@@ -169,11 +170,79 @@ public final class UsageWords {
     return name + ", " + Math.round(100 * weight.share()) + " %";
   }
 
+  /** Why the plan has no step; empty if it has one. */
+  public Optional<String> whyNoStep() {
+    if (!report.plan().steps().isEmpty() || report.topics().isEmpty()) {
+      return Optional.empty();
+    }
+    long due = report.sum(directory -> directory.expiry().map(Expiry::dueBytes).orElse(0L));
+    String why;
+    if (report.reasons().stream().anyMatch(reason -> !reason.obstacle().kind().isOrdinary())) {
+      why = "no change is known to free these bytes without deleting records that may be needed";
+    } else if (report.sum(DirectoryUsage::excessBytes) > 0) {
+      why =
+          "the broker removes the bytes that could go by itself"
+              + (due > 0 ? ", " + Figures.bytes(due) + " of them at its next retention check" : "");
+    } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
+      why = "the topics' settings keep all of these records";
+    } else {
+      why = "nothing has expired, and nothing unusual holds compaction back";
+    }
+    return Optional.of(
+        "There is no step, because "
+            + why
+            + ". For more room, enlarge the volume, move replicas to other disks or brokers, or lower the retention of a topic whose older records nobody needs.");
+  }
+
+  /** As in "d0 holds 3 MiB (1 MiB could go): orders-0, ..."; empty if there is one log dir. */
+  public List<String> logDirs(int mostPartitions) {
+    if (report.logDirs().size() < 2) {
+      return List.of();
+    }
+    boolean isSelection = report.topics().stream().allMatch(topic -> topic.name() != null);
+    List<String> lines = new ArrayList<>();
+    for (UsageReport.LogDirUsage logDir : report.byLogDir()) {
+      if (logDir.directories().isEmpty()) {
+        continue;
+      }
+      List<String> partitions =
+          logDir.directories().stream()
+              .filter(each -> each.partition().isPresent())
+              .map(each -> each.name() + " (" + Figures.bytes(each.bytes()) + ")")
+              .toList();
+      lines.add(
+          logDir.path()
+              + " holds "
+              + Figures.bytes(logDir.bytes())
+              + (isSelection ? " in the selected partitions" : "")
+              + (logDir.excessBytes() == 0
+                  ? ""
+                  : ", of which " + Figures.bytes(logDir.excessBytes()) + " could go")
+              + (partitions.isEmpty() || mostPartitions == 0
+                  ? ""
+                  : ": " + Words.some(partitions, Math.min(mostPartitions, partitions.size())))
+              + ".");
+    }
+    return lines;
+  }
+
+  /** With its log dir, if the broker has several. */
+  public String name(DirectoryUsage directory) {
+    return directory.name() + (report.logDirs().size() < 2 ? "" : " in " + directory.logDir());
+  }
+
   /** What the reader must know to trust the figures. */
   public List<String> caveats() {
     List<String> lines = new ArrayList<>();
     if (!report.isDeep() && !report.topics().stream().allMatch(Topic::isExcessKnown)) {
-      lines.add("? is a compacted topic: --deep reads its records to tell what is superseded.");
+      lines.add("COULD GO is unknown (?) for compacted topics: --deep reads their records.");
+    }
+    List<String> unknown =
+        report.directories().stream()
+            .flatMap(each -> each.unknownFiles().stream().map(name -> each.name() + "/" + name))
+            .toList();
+    if (!unknown.isEmpty()) {
+      lines.add("Unknown files, which no step moves: " + Words.some(unknown, 2) + ".");
     }
     long preallocated = report.sum(DirectoryUsage::preallocatedBytes);
     if (preallocated >= Math.min(1 << 20, report.bytes() / 10) && preallocated > 0) {

@@ -272,7 +272,17 @@ public final class FullDisk {
     }
     node.kill();
     JsonNode stopped = usage();
-    carryOut(stopped, "move-stray-directories", "move-foreign-files");
+    require(
+        stopped.get("plan").findValuesAsText("type").contains("check-unserved-records")
+            && !stopped.get("plan").findValues("files").toString().contains("-stray"),
+        "the plan gives up the stray directory, which has the only copy of its records");
+    // Once the topic is deleted, nobody needs that copy.
+    start();
+    admin.deleteTopics(List.of("misplaced")).all().get();
+    Waiting.until(
+        "misplaced is deleted", WAIT_MS, () -> !Files.exists(logDir().resolve("misplaced-0")));
+    node.kill();
+    carryOut(usage(), "move-stray-directories", "move-foreign-files");
     require(
         DataFiles.list(logDir()).stream()
             .noneMatch(path -> path.toString().matches(".*(-stray|hprof)")),
@@ -560,6 +570,8 @@ public final class FullDisk {
                 node.address(),
                 "BROKER_LOG_DIR",
                 logDir.toString(),
+                "BROKER_LOG_DIRS",
+                logDirs,
                 "BACKUP_DIR",
                 Files.createDirectories(work.resolve("backup")).toString()));
     require(shell.start().waitFor() == 0, "failed: " + command);

@@ -22,6 +22,8 @@ public final class PlanWords {
               "BOOTSTRAP_SERVER", "HOST:PORT of a broker",
               "COMMAND_CONFIG", "the client's properties file, if the cluster needs one",
               "BROKER_LOG_DIR", "the broker's own log dir that holds the partition, not a copy",
+              "BROKER_LOG_DIRS",
+                  "only if the broker has several log dirs: all of them, joined by commas",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
 

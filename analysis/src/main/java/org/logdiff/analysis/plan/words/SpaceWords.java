@@ -15,6 +15,7 @@ import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -25,6 +26,15 @@ final class SpaceWords {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String SUPERSEDED_ONLY =
       "Compaction removes only superseded records, aborted ones, and tombstones past delete.retention.ms.";
+  private static final String COPY_LOG_DIR =
+      "Or copy the whole log dir to a larger volume with cp -a --sparse=always, and name that in log.dirs.";
+  private static final String NOT_BY_HAND =
+      "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.";
+  private static final String DELETED_FOR_GOOD = "The expired records are deleted for good.";
+  private static final String LOG_DIRS = "\"${BROKER_LOG_DIRS:-${BROKER_LOG_DIR:?}}\"";
+  private static final String CHECK_START =
+      "Check the start of the whole broker, with the same --config and --beside, and follow the plan that this prints.";
+  private static final Command START = Command.of("logdiff start", LOG_DIRS);
 
   private final Subject subject;
 
@@ -38,20 +48,68 @@ final class SpaceWords {
     return switch (type) {
       case MAKE_ROOM ->
           move(
-                  "Move " + bytes() + " to another volume, so that " + broker + " can start",
+                  "Move "
+                      + bytes()
+                      + " to another volume, so that "
+                      + broker
+                      + " can start"
+                      + (sum(Relief::records) == 0
+                          ? ""
+                          : " (takes up to " + expiredRecords() + " out of its logs)"),
                   "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete.")
-              .say(
-                  "See that the start is safe, then start the broker.",
-                  Command.of("logdiff start", BrokerFiles.LOG_DIR))
+              .say(CHECK_START, START)
+              .say("Start the broker only when logdiff start says that this is safe.")
               .risk(
-                  "Keep the moved files until the broker has rejoined the ISR. A -stray or -delete directory may hold the only copy of its records.");
+                  "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
+      case ENLARGE_VOLUME_IF_FULL ->
+          new AdviceBuilder(
+                  "If the full disk is that of "
+                      + Words.or(logDirs().keySet().stream().map(Path::toString).toList())
+                      + ", enlarge its volume: nothing can be moved away from there safely")
+              .say("df shows which disk is full.")
+              .say(COPY_LOG_DIR)
+              .risk(NOT_BY_HAND);
+      case CHECK_UNSERVED_RECORDS -> checkUnservedRecords();
+      case RESTART_FOR_RETENTION ->
+          overdue("Restart " + broker + ", so that retention acts on " + subject.partitions())
+              .say(
+                  "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
+              .say("Stop the broker with a clean shutdown.")
+              .say(CHECK_START, START)
+              .say("Start the broker only when logdiff start says that this is safe.")
+              .risk(
+                  DELETED_FOR_GOOD
+                      + " A partition with no other in-sync replica is offline while the broker is stopped.");
+      case FINISH_LOG_DIR_MOVE ->
+          overdue("Let the move of " + subject.partitions() + " between log dirs finish")
+              .say(
+                  "Remove the broker's throttle replica.alter.log.dirs.io.max.bytes.per.second, and check that the target disk has room for the whole replica. Do not cancel or redirect the move: retention can then stay paused until the broker restarts.")
+              .risk(DELETED_FOR_GOOD);
+      case ADVANCE_HIGH_WATERMARK ->
+          overdue("Get the high watermark of " + subject.partitions() + " to advance")
+              .say(
+                  "The high watermark does not advance while the ISR is smaller than min.insync.replicas, or while this replica has no leader to fetch from. Bring the missing replicas back into the ISR.",
+                  TOOLS.describe(subject.topicNames()))
+              .risk(DELETED_FOR_GOOD);
+      case ENABLE_UPLOADS ->
+          setting(
+                  "Unless they were switched off on purpose, switch the uploads of "
+                      + topics
+                      + " to tiered storage on again"
+                      + frees(),
+                  subject.targets().stream()
+                          .allMatch(target -> target.relief().settings().size() > 1)
+                      ? "The command also puts back the local retention that was set before."
+                      : "Then set local.retention.ms or local.retention.bytes: without a local limit, uploaded segments stay on the disk too.")
+              .risk(
+                  "No record is lost: a segment leaves the disk only after its upload. Check first that the remote storage is working and has room.");
       case ENLARGE_VOLUME ->
           new AdviceBuilder(
                   "Enlarge the volume of " + broker + ": nothing can be moved away safely")
-              .say(
-                  "Or copy the whole log dir to a larger volume with cp -a --sparse=always, and name that in log.dirs.")
-              .risk(
-                  "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.");
+              .say(COPY_LOG_DIR)
+              .say(CHECK_START, START)
+              .say("Start the broker only when logdiff start says that this is safe.")
+              .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
           new AdviceBuilder(
                   "Give the settings of "
@@ -63,7 +121,7 @@ final class SpaceWords {
                   TOOLS.describe(subject.topicNames()).and(">topics.txt"),
                   Command.of(
                       "logdiff usage",
-                      BrokerFiles.LOG_DIR,
+                      LOG_DIRS,
                       "--config topics.txt",
                       "--config server.properties"))
               .build();
@@ -72,7 +130,7 @@ final class SpaceWords {
                   "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
               .say(
                   "Compaction goes on once the replica is repaired and the broker has been restarted.",
-                  Command.of("logdiff check", BrokerFiles.LOG_DIR, "--deep")
+                  Command.of("logdiff check", LOG_DIRS, "--deep")
                       .and(
                           subject.directories().stream()
                               .map(name -> "-p " + Shell.word(name))
@@ -88,11 +146,11 @@ final class SpaceWords {
                       + frees(),
                   "A running broker keeps their files open.")
               .risk(
-                  "A -stray directory may hold the only copy of its records. Run logdiff start before, and keep the directory if it says so.");
+                  "Keep the moved directories until you are sure that nobody needs their records.");
       case MOVE_FOREIGN_FILES ->
           move(
-                  "Move the files that no broker wrote to another volume" + frees(),
-                  "Find out who wrote them, and whether a program still has them open.")
+                  "Move the files that are not Kafka's to another volume" + frees(),
+                  "Find out who wrote them, and whether a program still has them open. Leave them if they belong to a plug-in or to your distribution of Kafka.")
               .build();
       case RESUME_UPLOADS ->
           new AdviceBuilder(
@@ -174,6 +232,48 @@ final class SpaceWords {
     };
   }
 
+  private Advice checkUnservedRecords() {
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            "Run logdiff start, and follow its plan: "
+                + subject.broker()
+                + " holds records that it does not serve, and that may be needed");
+    remarks().forEach(advice::say);
+    return advice
+        .say("That plan saves the records, or brings them back.", START)
+        .risk(
+            "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
+  }
+
+  private AdviceBuilder overdue(String title) {
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                title + " (frees " + bytes() + "; deletes up to " + expiredRecords() + ")")
+            .say(subject.checks(Precondition.values()));
+    remarks().forEach(advice::say);
+    return advice;
+  }
+
+  private String expiredRecords() {
+    return Figures.count(sum(Relief::records), "expired record", "expired records");
+  }
+
+  private List<String> remarks() {
+    List<String> remarks = new ArrayList<>();
+    for (Target target : subject.targets()) {
+      if (target.relief().records() > 0) {
+        remarks.add(
+            "%s: offsets %d to %d have expired, and this broker will no longer serve them."
+                .formatted(
+                    target.partition(),
+                    target.relief().offset() - target.relief().records(),
+                    target.relief().offset() - 1));
+      }
+      remarks.addAll(target.relief().remarks());
+    }
+    return remarks;
+  }
+
   private Advice deleteRecords() {
     long kept = sum(Relief::recordsStillKept);
     Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
@@ -202,7 +302,7 @@ final class SpaceWords {
                     each ->
                         Command.of(
                             "logdiff export",
-                            BrokerFiles.LOG_DIR,
+                            LOG_DIRS,
                             "-p " + Shell.word(each.getKey().toString()),
                             "--offsets .." + (each.getValue() - 1),
                             "--out " + Shell.path(each.getKey() + ".jsonl")))
@@ -247,23 +347,28 @@ final class SpaceWords {
   private AdviceBuilder move(String title, String why) {
     AdviceBuilder advice =
         new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
-    Map<Path, List<String>> byLogDir = new LinkedHashMap<>();
-    subject
-        .targets()
+    remarks().forEach(advice::say);
+    logDirs()
         .forEach(
-            target ->
-                byLogDir
-                    .computeIfAbsent(
-                        target.replica().directory().resolveSibling(""), none -> new ArrayList<>())
-                    .addAll(target.files()));
-    byLogDir.forEach(
-        (logDir, files) ->
-            advice.say(
-                "BACKUP_DIR must be on another volume, and BROKER_LOG_DIR the log dir that was read as "
-                    + logDir
-                    + ".",
-                BrokerFiles.moveAway(files)));
+            (logDir, targets) ->
+                advice.say(
+                    "This frees %s in the log dir that was read as %s. BROKER_LOG_DIR must be that log dir, and BACKUP_DIR must be on another volume."
+                        .formatted(
+                            Figures.bytes(
+                                targets.stream().mapToLong(each -> each.relief().bytes()).sum()),
+                            logDir),
+                    BrokerFiles.moveAway(
+                        targets.stream().flatMap(each -> each.files().stream()).toList())));
     return advice;
+  }
+
+  private Map<Path, List<Target>> logDirs() {
+    return subject.targets().stream()
+        .collect(
+            Collectors.groupingBy(
+                target -> target.replica().directory().resolveSibling(""),
+                LinkedHashMap::new,
+                Collectors.toList()));
   }
 
   private String frees() {

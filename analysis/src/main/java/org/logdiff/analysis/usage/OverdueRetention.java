@@ -1,0 +1,192 @@
+package org.logdiff.analysis.usage;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.logdiff.analysis.config.ConfigOrigin;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.obstacle.Obstacle;
+import org.logdiff.analysis.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.obstacle.RetentionRule;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.BrokerEvent;
+import org.logdiff.analysis.witness.ConfigSetting;
+
+/**
+ * Segments that a running broker should have deleted long ago. A broker checks retention 30 seconds
+ * after its start, and then every five minutes by default ({@code LogManager.startup}, Kafka
+ * 3.9.1).
+ *
+ * <table>
+ * <caption>Causes; the first that applies</caption>
+ * <tr><td>a</td><td>the high watermark has not passed the oldest segment</td></tr>
+ * <tr><td>b</td><td>a move between log dirs has paused retention</td></tr>
+ * <tr><td>c</td><td>the settings are assumed, and may be wrong</td></tr>
+ * <tr><td>d</td><td>else retention is stuck until the broker restarts</td></tr>
+ * </table>
+ */
+final class OverdueRetention {
+  /** Far more than {@code log.retention.check.interval.ms}. */
+  static final long LONG_MS = Duration.ofHours(1).toMillis();
+
+  /** Twice its default. */
+  private static final long TWO_CHECKS_MS = Duration.ofMinutes(10).toMillis();
+
+  private final Usage.Survey survey;
+  private final Account account;
+  private final StoredLog log;
+  private final TopicRetention limits;
+  private final OptionalLong highWatermark;
+  private final boolean isBeingMoved;
+
+  OverdueRetention(
+      Usage.Survey survey,
+      Account account,
+      StoredLog log,
+      TopicRetention limits,
+      OptionalLong highWatermark,
+      boolean isBeingMoved) {
+    this.survey = survey;
+    this.account = account;
+    this.log = log;
+    this.limits = limits;
+    this.highWatermark = highWatermark;
+    this.isBeingMoved = isBeingMoved;
+  }
+
+  /**
+   * Enters the obstacle and its remedy if the broker has missed retention checks.
+   *
+   * @param due how many segments the next check would delete
+   * @return whether it has
+   */
+  boolean enter(int due) throws IOException {
+    OptionalLong dueMs = dueSinceMs();
+    OptionalLong ranMs = dueMs.isEmpty() ? dueMs : ranUntilMs(dueMs.getAsLong());
+    if (ranMs.isEmpty()) {
+      return false;
+    }
+    String why =
+        "%s beyond %s, the oldest since %s, although the broker was running %s later."
+            .formatted(
+                Figures.count(due, "segment is", "segments are"),
+                Words.or(limits.limits().stream().map(Figures::setting).toList()),
+                Figures.time(dueMs.getAsLong()),
+                Figures.duration((ranMs.getAsLong() - dueMs.getAsLong()) / LONG_MS * LONG_MS));
+    account.add(
+        new Obstacle(
+                Kind.RETENTION_OVERDUE,
+                log.bytes(0, due),
+                why,
+                causeAndRemedy(due),
+                limits.limits().toArray(ConfigValue[]::new))
+            .at(log.baseOffset(0)));
+    return true;
+  }
+
+  private String causeAndRemedy(int due) throws IOException {
+    Relief relief = log.expiredBelow(due);
+    if (highWatermark.orElse(Long.MAX_VALUE) < log.endOffset(0)) {
+      account.need(SpaceAction.ADVANCE_HIGH_WATERMARK, relief);
+      return "Retention deletes nothing above the high watermark, which is at offset "
+          + highWatermark.getAsLong()
+          + ".";
+    }
+    if (isBeingMoved) {
+      account.need(SpaceAction.FINISH_LOG_DIR_MOVE, relief);
+      return "Retention is paused while the replica is being moved to another log dir.";
+    }
+    if (limits.certainRule().expired(log, log.baseOffset(0), log.logEndOffset(), survey.atMs())
+        < due) {
+      account.need(SpaceAction.GIVE_SETTINGS, Relief.of(relief.bytes()));
+      return "Either the settings are not the assumed ones, or retention is not acting on this partition.";
+    }
+    account.need(SpaceAction.RESTART_FOR_RETENTION, relief);
+    return (hasSettingOfUnknownAge() ? "Unless that limit was lowered just now, r" : "R")
+        + "etention is not acting on this partition, and stays stuck until the broker restarts.";
+  }
+
+  /** Only the metadata log shows when a topic's setting was made. */
+  private boolean hasSettingOfUnknownAge() {
+    return limits.limits().stream()
+        .anyMatch(
+            limit ->
+                limit.origin() == ConfigOrigin.GIVEN
+                    && (limit.setAs().equals(limit.key().kafkaName())
+                        || survey.metadata().isSilent()));
+  }
+
+  /**
+   * Since when the oldest segment has been deletable under today's settings. Records with old
+   * timestamps may have arrived lately, so the time of the segment's file counts too.
+   */
+  private OptionalLong dueSinceMs() throws IOException {
+    RetentionRule rule = limits.rule();
+    long sinceMs = rule.oldFromMs(log.largestTimestampMs(0)).orElse(Long.MAX_VALUE);
+    long laterBytes = 0;
+    for (int s = 1; rule.retentionBytes() >= 0 && s < log.count(); s++) {
+      laterBytes += log.sizeBytes(s);
+      if (laterBytes >= rule.retentionBytes()) {
+        sinceMs = Math.min(sinceMs, log.lastModifiedMs(s));
+        break;
+      }
+    }
+    sinceMs = Math.max(sinceMs, Math.max(log.lastModifiedMs(0), lastChangeMs()));
+    return sinceMs < survey.atMs() ? OptionalLong.of(sinceMs) : OptionalLong.empty();
+  }
+
+  private long lastChangeMs() {
+    return Stream.concat(
+            survey.metadata().topic(account.partition.orElseThrow().topic()).stream()
+                .flatMap(topic -> topic.configChanges().stream()),
+            survey.metadata().brokerConfigChanges().stream())
+        .filter(change -> change.name().matches(".*(retention|cleanup|remote).*"))
+        .map(ConfigSetting::at)
+        .mapToLong(at -> at.timestampMs())
+        .max()
+        .orElse(Long.MIN_VALUE);
+  }
+
+  /** The last time at which the broker ran, if it ran for long after a moment; else empty. */
+  private OptionalLong ranUntilMs(long dueMs) {
+    long firstWriteMs = Long.MAX_VALUE;
+    long lastWriteMs = Long.MIN_VALUE;
+    for (int s = 0; s < log.count(); s++) {
+      long writeMs = log.lastModifiedMs(s);
+      if (writeMs > dueMs + LONG_MS && writeMs <= survey.atMs()) {
+        firstWriteMs = Math.min(firstWriteMs, writeMs);
+        lastWriteMs = Math.max(lastWriteMs, writeMs);
+      }
+    }
+    OptionalLong byMetadata = unfencedUntilMs(dueMs);
+    return byMetadata.isPresent()
+            || lastWriteMs < firstWriteMs
+            || lastWriteMs - firstWriteMs < TWO_CHECKS_MS
+        ? byMetadata
+        : OptionalLong.of(lastWriteMs);
+  }
+
+  /** The end of the broker's last long time in the cluster after a moment. */
+  private OptionalLong unfencedUntilMs(long dueMs) {
+    List<BrokerEvent> events =
+        Optional.ofNullable(survey.broker().nodeId())
+            .map(survey.metadata()::brokerEvents)
+            .orElse(List.of());
+    long endMs = survey.metadata().lastRecordMs();
+    for (int i = events.size() - 1; i >= 0; i--) {
+      long untilMs = Math.min(endMs, survey.lastRunMs());
+      endMs = events.get(i).timestampMs();
+      if (events.get(i).kind() == BrokerEvent.Kind.UNFENCED
+          && untilMs - Math.max(dueMs, endMs) > LONG_MS) {
+        return OptionalLong.of(untilMs);
+      }
+    }
+    return OptionalLong.empty();
+  }
+}
