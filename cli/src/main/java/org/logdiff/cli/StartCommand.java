@@ -59,10 +59,10 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:It is safe to start; warnings may have been given.",
+      "0:It is safe to start: every record is served, or drops out as intended.",
       "1:Records or metadata would be lost, the broker or a log dir would fail, or the comparison has found an error.",
       "2:Something that was asked for could not be done.",
-      "3:No error was found, but part of the startup could not be simulated."
+      "3:No error was found, but records are not accounted for, or part of the startup could not be simulated."
     })
 final class StartCommand extends ConsoleCommand {
   private static final int LISTED_FINDINGS = 100;
@@ -168,10 +168,18 @@ final class StartCommand extends ConsoleCommand {
       ComparisonRequest comparison,
       RedactOptions.Privacy privacy,
       Detail detail) {
-    Redaction redaction = privacy.redaction(comparison.directories(), PartitionSelection.ALL);
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     StartReport found = new Starts(request).replay(() -> compare(comparison));
     found.failures().forEach(console::complain);
+    Redaction redaction =
+        privacy.redaction(
+            comparison.directories(),
+            new PartitionSelection(
+                found.brokers().stream()
+                    .flatMap(broker -> broker.absent().stream())
+                    .map(Object::toString)
+                    .toList(),
+                List.of()));
     StartReport redacted =
         redaction.of(new KnownInReport(fingerprints).without(found), StartReport.class);
     // A redacted report has fingerprints of its own.

@@ -239,7 +239,7 @@ class CoverageTest {
       assertEquals("missing-segment", findings.get(0).path("id").asText());
       assertTrue(findings.get(0).path("summary").asText().startsWith("offsets 592 to 672"));
     }
-    assertRun(3, "foo-0/00000000000000000592.log: missing", run("start", broker));
+    assertRun(3, "no segment holds offsets 592 to 672", run("start", broker));
     assertRun(3, "the segment at offset 592 is missing", run("key", "x", broker, "-p", "foo-0"));
   }
 

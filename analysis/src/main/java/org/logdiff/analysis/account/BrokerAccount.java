@@ -9,21 +9,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
 
 /**
  * The account of one broker's records. It keeps only the listings of the log dirs; the account of a
@@ -129,6 +134,40 @@ public final class BrokerAccount {
     return new PartitionAccount(partition, entries);
   }
 
+  /**
+   * The entry for the first segments of a directory in use, which retention is about to delete.
+   *
+   * @param count of those segments
+   * @return empty if they hold no offsets
+   * @throws IOException if a file cannot be read
+   */
+  public Optional<Entry> expiring(TopicPartition partition, int count, long atMs)
+      throws IOException {
+    ReplicaSource source = inUse.get(partition);
+    try (Replica replica = source == null ? null : open(source).orElse(null)) {
+      Optional<PartitionDirectory> listing =
+          replica == null ? Optional.empty() : PartitionDirectory.list(source.directory());
+      if (listing.isEmpty()) {
+        return Optional.empty();
+      }
+      List<SegmentFiles> segments = SegmentsAtStart.of(listing.get()).segments();
+      long end =
+          count < segments.size() ? segments.get(count).baseOffset() : replica.logEndOffset();
+      if (count > segments.size() || end <= replica.logStartOffset()) {
+        return Optional.empty();
+      }
+      Expiry.Judgement judgement =
+          new Expiry(evidenceOf(partition, listing), segments, replica).of(count, atMs);
+      return Optional.of(
+          new Entry(
+              new OffsetRange(replica.logStartOffset(), end - 1),
+              Location.LIVE_SEGMENTS,
+              source.directory(),
+              judgement.reason(),
+              judgement.why()));
+    }
+  }
+
   private static boolean isSame(Path one, Path other) {
     return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
@@ -147,6 +186,9 @@ public final class BrokerAccount {
     return new PartitionEvidence(
         partition,
         nodeId,
+        logDirs.stream()
+            .flatMap(logDir -> logDir.meta().flatMap(MetaProperties::directoryId).stream())
+            .collect(Collectors.toSet()),
         metadata,
         configOf(partition, topic),
         Math.max(lastWriteMs, listing.map(own -> lastWriteMs(own.entries())).orElse(0L)));

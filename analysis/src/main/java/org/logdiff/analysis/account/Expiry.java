@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.obstacle.RetentionRule;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.layout.SegmentFiles;
 
 /**
@@ -17,10 +19,10 @@ import org.logdiff.format.layout.SegmentFiles;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>the settings in force delete them, but those of shortly before would not</td><td>in doubt</td></tr>
+ * <tr><td>a</td><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
  * <tr><td>b</td><td>the settings in force delete them</td><td>discarded</td></tr>
  * <tr><td>c</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
- * <tr><td>d</td><td>they are the smaller part of the log, or of a repartition topic</td><td>discarded</td></tr>
+ * <tr><td>d</td><td>they lie below a log start offset inside a segment, are of a repartition topic, or are the smaller part of the log</td><td>discarded</td></tr>
  * <tr><td>e</td><td>else</td><td>in doubt</td></tr>
  * </table>
  */
@@ -34,16 +36,22 @@ final class Expiry implements RetentionRule.Segments {
   private final PartitionEvidence evidence;
   private final List<SegmentFiles> segments;
   private final long logEndOffset;
+  private final long movedStartOffset;
 
   record Judgement(Reason reason, String why) {}
 
   /**
    * @param segments the whole log as it was before any of them expired
    */
-  Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, long logEndOffset) {
+  Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, Replica replica) {
     this.evidence = evidence;
     this.segments = segments;
-    this.logEndOffset = logEndOffset;
+    logEndOffset = replica.logEndOffset();
+    // A log start offset inside a segment was set by DeleteRecords, or taken from the leader.
+    movedStartOffset =
+        replica.logStartOffset() > replica.segments().get(0).baseOffset()
+            ? replica.logStartOffset()
+            : 0;
   }
 
   /**
@@ -57,7 +65,8 @@ final class Expiry implements RetentionRule.Segments {
     for (long changeMs : recentChanges().descendingSet()) {
       ReplicaConfig before = topic.at(evidence.nodeId(), changeMs - 1);
       int expiredBefore = expired(before, atMs);
-      if (expired >= count ? expiredBefore < count : expiredBefore > expired) {
+      boolean isLowered = expiredBefore < count && largestTimestampMs(0) < changeMs;
+      if (expired >= count ? isLowered : expiredBefore > expired) {
         return new Judgement(
             expired >= count ? Reason.RETENTION_LOWERED : Reason.RETENTION_RAISED_AGAIN,
             expired >= count
@@ -71,6 +80,9 @@ final class Expiry implements RetentionRule.Segments {
     }
     if (expired >= count) {
       return new Judgement(Reason.EXPIRED, "they have expired under " + limits(now));
+    }
+    if (movedStartOffset >= endOffset(count - 1)) {
+      return new Judgement(Reason.EXPIRED, "the log start offset was moved to " + movedStartOffset);
     }
     if (evidence.partition().topic().endsWith("-repartition")) {
       return new Judgement(Reason.EXPIRED, "Kafka Streams purges its repartition topics");
@@ -113,7 +125,10 @@ final class Expiry implements RetentionRule.Segments {
             : config.longValue(ConfigKey.RETENTION_BYTES) < 0
                 ? List.of(ConfigKey.RETENTION_MS)
                 : List.of(ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
-    return keys.stream()
+    return Stream.concat(
+            keys.stream(),
+            Stream.of(ConfigKey.CLEANUP_POLICY).filter(key -> !config.value(key).isKnown()))
+        .distinct()
         .map(
             key ->
                 key.kafkaName()

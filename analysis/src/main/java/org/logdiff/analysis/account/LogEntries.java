@@ -110,8 +110,7 @@ final class LogEntries {
                   SegmentsAtStart.of(listing.orElseThrow()).segments().stream())
               .toList();
       Expiry.Judgement judgement =
-          new Expiry(evidence, before, replica.logEndOffset())
-              .of(expired.size(), evidence.lastWriteMs());
+          new Expiry(evidence, before, replica).of(expired.size(), evidence.lastWriteMs());
       addDeleted(expired, judgement.reason(), judgement.why());
     }
   }

@@ -12,6 +12,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -24,6 +25,7 @@ final class SetAsideDirectory {
   private final Path directory;
   private final OffsetRange offsets;
   private final Optional<KafkaUuid> topicId;
+  private final int lastEpoch;
   private final Optional<Replica> current;
 
   private SetAsideDirectory(
@@ -38,6 +40,12 @@ final class SetAsideDirectory {
     name = listing.name().orElseThrow();
     directory = listing.path();
     topicId = topicIdOf(listing);
+    lastEpoch =
+        listing.leaderEpochs().value().stream()
+            .flatMap(checkpoint -> checkpoint.entries().stream())
+            .mapToInt(EpochEntry::epoch)
+            .max()
+            .orElse(-1);
   }
 
   /**
@@ -108,10 +116,17 @@ final class SetAsideDirectory {
     // After a reassignment away and back, the broker fetches a new copy before it joins the ISR.
     boolean isRefetched =
         state.replicas().size() > 1
-            && topicId.isPresent()
+            && (topicId.isPresent() || currentEnd() > offsets.last())
             && (!state.isr().contains(node) || currentEnd() > 0);
-    return isRefetched || name.state() == PartitionDirectoryName.State.DELETE
-        ? entry(Reason.REASSIGNED, "the broker has given up this copy for a new one")
+    if (isRefetched || name.state() == PartitionDirectoryName.State.DELETE) {
+      return entry(Reason.REASSIGNED, "the broker has given up this copy for a new one");
+    }
+    return current.isEmpty()
+            && state
+                .directoryOf(node)
+                .filter(id -> !evidence.directoryIds().contains(id))
+                .isPresent()
+        ? entry(Reason.TOPIC_UNKNOWN, "the partition is assigned to a log dir that was not given")
         : setAside();
   }
 
@@ -125,8 +140,12 @@ final class SetAsideDirectory {
     return current.map(Replica::logEndOffset).orElse(0L);
   }
 
+  /** A log that began anew gives the same offsets to other records, in a later leader epoch. */
   private boolean isCovered() {
-    return currentEnd() > offsets.last();
+    return currentEnd() > offsets.last()
+        && (lastEpoch < 0
+            || current.orElseThrow().leaderEpochs().epochAt(offsets.first()).orElse(-1)
+                <= lastEpoch);
   }
 
   private Entry superseded() {
@@ -138,7 +157,9 @@ final class SetAsideDirectory {
         Reason.SET_ASIDE,
         current.isEmpty()
             ? "the broker has no directory in use for this partition"
-            : "the directory in use ends at offset " + currentEnd());
+            : currentEnd() > offsets.last()
+                ? "the directory in use has given these offsets to newer records"
+                : "the directory in use ends at offset " + currentEnd());
   }
 
   private Entry entry(Reason reason, String why) {

@@ -90,6 +90,7 @@ public enum KindMeaning {
           SPLIT_TRANSACTION,
           OPEN_ON_ALL_REPLICAS,
           GROUP_AHEAD_OF_LOG,
+          UNACCOUNTED_RECORDS,
           START_DISCARDS_DIRECTORY ->
           NONE;
     };

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.align.WorkThreads;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -153,7 +154,7 @@ public final class Checkup {
         checkup.check(broker.whole().get(i));
         hazards =
             StartFindings.ofKnownFormats(
-                hazardsOf(broker.whole().get(i), metadata), checkup.notes());
+                hazardsOf(broker.whole().get(i), broker, metadata), checkup.notes());
       } catch (IOException e) {
         failures.add(path + ": " + Unreadable.why(e));
       }
@@ -172,14 +173,17 @@ public final class Checkup {
 
   /**
    * A folder without a broker's own files is no log dir that anybody starts; a damaged
-   * meta.properties has its own error. A broker that may be running deletes within a minute.
+   * meta.properties has its own error, and every stray directory has its own finding. A broker that
+   * may be running deletes within a minute.
    */
-  private static List<Hazard> hazardsOf(LogDirectory logDir, ClusterMetadataLog metadata)
+  private List<Hazard> hazardsOf(
+      LogDirectory logDir, CheckTargets.Broker broker, ClusterMetadataLog metadata)
       throws IOException {
     return logDir.brokerFiles().isEmpty()
         ? List.of()
         : new LogDirStart(logDir, metadata)
-            .hazards().stream()
+            .hazards(new BrokerAccount(broker.paths(), metadata, request.config())).stream()
+                .filter(hazard -> hazard.cause() != Hazard.Cause.UNEXPLAINED_STRAY)
                 .filter(
                     hazard ->
                         hazard.cause() != Hazard.Cause.META_PROPERTIES

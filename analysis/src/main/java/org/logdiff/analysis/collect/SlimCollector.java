@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -313,10 +314,12 @@ public final class SlimCollector {
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
             logDirs,
-            asked()
-                .map(directory -> directory.name().partition().topic())
+            sources.stream()
+                .flatMap(source -> source.listing.partitions().stream())
+                .map(name -> name.partition().topic())
                 .collect(Collectors.toSet()),
             request.config().isMigrating());
+    BrokerAccount account = new BrokerAccount(logDirs, metadata, request.config());
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
@@ -324,7 +327,7 @@ public final class SlimCollector {
       copy.own(
           SlimCopy.START,
           SlimJson.write(
-              QuotedStart.of(source.listing, selection, metadata, request.config(), atMs),
+              QuotedStart.of(source.listing, selection, account, metadata, request.config(), atMs),
               UnaryOperator.identity()));
     }
     return check;

@@ -304,6 +304,21 @@ public final class GivenConfig implements Serializable {
     return NodeSettings.directoryCount(fileOf(nodeId).map(settings::get).orElse(Map.of()));
   }
 
+  /** Whether the properties file of a node makes it a broker in KRaft mode. */
+  public boolean isKRaftBroker(Optional<Integer> nodeId) {
+    return fileOf(nodeId)
+        .map(file -> settings.get(file).getOrDefault(NodeSettings.ROLES, ""))
+        .filter(roles -> roles.contains("broker"))
+        .isPresent();
+  }
+
+  /** The partitions whose replicas a description lists. */
+  public List<TopicPartition> describedPartitions() {
+    return partitions.keySet().stream()
+        .flatMap(name -> TopicPartition.parse(name).stream())
+        .toList();
+  }
+
   /** A partition's replicas and ISR, if a description has them. */
   public Optional<DescribedPartition> described(TopicPartition partition) {
     return Optional.ofNullable(partitions.get(partition.toString()));

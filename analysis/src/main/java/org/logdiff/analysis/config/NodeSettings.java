@@ -7,15 +7,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The settings of a node that say where its metadata log is, and who votes. Source: {@code
- * QuorumConfig.parseVoterConnections}, {@code KafkaConfig.metadataLogDir}, Kafka 4.0.2.
+ * The settings of a node that say where its metadata log is, who votes, and whether it runs in
+ * KRaft mode. Source: {@code QuorumConfig.parseVoterConnections}, {@code
+ * KafkaConfig.metadataLogDir}, Kafka 4.0.2.
  */
 final class NodeSettings {
   static final String VOTERS = "controller.quorum.voters";
+  static final String ROLES = "process.roles";
   private static final String METADATA_LOG_DIR = "metadata.log.dir";
   private static final String LOG_DIRS = "log.dirs";
   private static final String LOG_DIR = "log.dir";
-  static final Set<String> NAMES = Set.of(VOTERS, METADATA_LOG_DIR, LOG_DIRS, LOG_DIR);
+  static final Set<String> NAMES = Set.of(VOTERS, ROLES, METADATA_LOG_DIR, LOG_DIRS, LOG_DIR);
 
   private NodeSettings() {}
 

@@ -24,6 +24,8 @@ public enum FileAction implements ActionType {
   RESTORE_MISSING_FILES,
   MOVE_CLEAN_SHUTDOWN_FILE,
   RESTORE_STRAY_DIRECTORY,
+  SAVE_DELETED_SEGMENTS,
+  RESTORE_DELETED_SEGMENTS,
   SAVE_DISCARDED_DIRECTORIES,
   RECREATE_TOPICS,
   SALVAGE,
@@ -34,7 +36,7 @@ public enum FileAction implements ActionType {
   @Override
   public Phase phase() {
     return switch (this) {
-      case SAVE_DISCARDED_DIRECTORIES -> Phase.EXPORT;
+      case SAVE_DISCARDED_DIRECTORIES, SAVE_DELETED_SEGMENTS -> Phase.EXPORT;
       // It begins with a start, and only if the topics are still wanted.
       case RECREATE_TOPICS -> Phase.WRITE;
       default -> Phase.REPAIR_FILES;
@@ -43,13 +45,14 @@ public enum FileAction implements ActionType {
 
   @Override
   public Effect effect() {
-    return this == SAVE_DISCARDED_DIRECTORIES ? Effect.NONE : Effect.CHANGES;
+    return phase() == Phase.EXPORT ? Effect.NONE : Effect.CHANGES;
   }
 
   @Override
   public List<Precondition> preconditions() {
     return switch (this) {
-      case SAVE_DISCARDED_DIRECTORIES, RECREATE_TOPICS, RESTORE_QUORUM -> List.of();
+      case SAVE_DISCARDED_DIRECTORIES, SAVE_DELETED_SEGMENTS, RECREATE_TOPICS, RESTORE_QUORUM ->
+          List.of();
       case REPLACE_METADATA_LOG, MOVE_QUORUM_STATE ->
           List.of(Precondition.QUORUM_RUNS_WITHOUT_NODE, Precondition.BROKER_STOPPED);
       default -> List.of(Precondition.BROKER_STOPPED);

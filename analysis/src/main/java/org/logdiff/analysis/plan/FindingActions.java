@@ -85,7 +85,12 @@ final class FindingActions {
 
   private static boolean isOfBrokenLog(Hazard hazard) {
     return switch (hazard.cause()) {
-      case UNREADABLE_BATCH, REPEATED_TRANSACTIONS, OFFSETS_GO_BACK, RECOVERY_TRUNCATES -> true;
+      case UNREADABLE_BATCH,
+          REPEATED_TRANSACTIONS,
+          OFFSETS_GO_BACK,
+          RECOVERY_TRUNCATES,
+          LEADS_WITHOUT_FIRST_SEGMENTS ->
+          true;
       case FATAL_PARTITION_FILE, MALFORMED_PARTITION_FILE ->
           !hazard.path().endsWith(PartitionMetadata.FILE_NAME);
       default -> false;
@@ -218,6 +223,7 @@ final class FindingActions {
           STRAY_HOLDS_RECORDS,
           QUORUM_LOSES_METADATA,
           QUORUM_HAS_NO_LEADER,
+          UNACCOUNTED_RECORDS,
           START_DISCARDS_DIRECTORY ->
           List.of(Note.RUN_START);
     };
@@ -290,6 +296,23 @@ final class FindingActions {
       case DELETED_TOPIC, MARKED_FOR_DELETION ->
           List.of(SAVE_DISCARDED_DIRECTORIES, RECREATE_TOPICS);
       case TOPIC_IS_GONE -> List.of(RECREATE_TOPICS);
+      case DELETED_SEGMENTS ->
+          List.of(FileAction.SAVE_DELETED_SEGMENTS, FileAction.RESTORE_DELETED_SEGMENTS);
+      case DOUBTFUL_DELETED_SEGMENTS ->
+          List.of(
+              KEEP_STOPPED,
+              FileAction.SAVE_DELETED_SEGMENTS,
+              FileAction.RESTORE_DELETED_SEGMENTS,
+              Note.RAISE_RETENTION);
+      case TRUNCATED_SEGMENTS -> List.of(KEEP_STOPPED, FileAction.SAVE_DELETED_SEGMENTS);
+      case RETENTION_LOWERED -> List.of(KEEP_STOPPED, SAVE_COPIES, Note.RAISE_RETENTION);
+      case LEADS_WITHOUT_FIRST_SEGMENTS -> List.of(COPY_AGAIN);
+      case MISSING_SEGMENTS -> List.of(KEEP_STOPPED, Note.FIND_MISSING_SEGMENTS);
+      case NOT_LOADED -> List.of(KEEP_STOPPED, SAVE_COPIES);
+      case ABSENT_REPLICA, MAY_LEAD_WITHOUT_LOG, MISSING_END, OLDER_THAN_METADATA ->
+          List.of(KEEP_STOPPED, RESTORE_MISSING_FILES);
+      case NOT_MIGRATED -> List.of(Note.MIGRATE_FIRST);
+      case UNEXPLAINED_STRAY -> List.of(Note.CHECK_STRAY_DIRECTORIES);
       case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, RESTORE_MISSING_FILES);
       case LEADS_WITH_SHORT_LOG ->
           finding.detail().has(Fact.MAY_START_UNCLEAN)
@@ -321,6 +344,16 @@ final class FindingActions {
         OffsetCheckpoint.Kind.RECOVERY_POINT.fileName(),
         CleanShutdownMarker.FILE_NAME
       };
+    }
+    if (type == FileAction.SAVE_DELETED_SEGMENTS || type == FileAction.RESTORE_DELETED_SEGMENTS) {
+      return hazard.details().stream()
+          .map(name -> assessment.partition() + "/" + name)
+          .toArray(String[]::new);
+    }
+    if (type == SAVE_DISCARDED_DIRECTORIES) {
+      return hazard.details().stream()
+          .map(line -> line.substring(0, line.indexOf(':')))
+          .toArray(String[]::new);
     }
     if (hazard == null ? finding.exhibits().isEmpty() : !hazard.details().isEmpty()) {
       return new String[0];

@@ -72,7 +72,8 @@ public enum FindingKind {
   POSSIBLY_COMMITTED_TAIL("possibly-committed-tail", Severity.WARNING),
   QUORUM_LOSES_METADATA("quorum-loses-metadata", Severity.ERROR),
   QUORUM_HAS_NO_LEADER("quorum-has-no-leader", Severity.ERROR),
-  START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING);
+  START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING),
+  UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

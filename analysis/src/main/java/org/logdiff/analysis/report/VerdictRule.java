@@ -12,6 +12,7 @@ public final class VerdictRule {
           FindingKind.DAMAGED_BATCH,
           FindingKind.DISPUTED_VALUE,
           FindingKind.MISSING_SEGMENT,
+          FindingKind.UNACCOUNTED_RECORDS,
           FindingKind.POSSIBLY_COMMITTED_TAIL);
 
   private VerdictRule() {}

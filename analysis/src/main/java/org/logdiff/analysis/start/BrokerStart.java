@@ -2,6 +2,7 @@ package org.logdiff.analysis.start;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.PartitionCopy;
-import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -28,8 +29,6 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.LogFileName;
-import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -44,7 +43,10 @@ final class BrokerStart {
   private final String name;
   private final StartRequest request;
   private final ClusterMetadataLog metadata;
+  private final BrokerAccount account;
   private final List<NotExamined> notes;
+  private final List<TopicPartition> absent = new ArrayList<>();
+  private final List<Dropout> dropouts = new ArrayList<>();
   private final List<LogDirStart> logDirs = new ArrayList<>();
   private final List<LoadedLog> logs = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
@@ -69,6 +71,7 @@ final class BrokerStart {
     this.notes = notes;
     name = own.name();
     metadata = cluster.metadata();
+    account = new BrokerAccount(own.paths(), metadata, request.config());
     for (LogDirectory listing : own.listings()) {
       logDirs.add(new LogDirStart(listing, metadata));
     }
@@ -81,7 +84,7 @@ final class BrokerStart {
       throws IOException {
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
-      logDir.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+      logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
       for (PartitionDirectoryName partition : logDir.partitions()) {
         LoadedLog log = logDir.load(partition, logDir.wasClean(), request.config(), request.atMs());
         logs.add(log);
@@ -92,9 +95,6 @@ final class BrokerStart {
       }
     }
     own.unknownEnds().ifPresent(notes::add);
-    for (LoadedLog log : logs) {
-      noteMissingSegments(log);
-    }
     inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
@@ -107,7 +107,7 @@ final class BrokerStart {
       takeOver(future, served);
     }
     requireOneIdentity();
-    asLeader(served);
+    asLeader(served, accountForLogs());
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
     findings.forEach(
         (partition, found) ->
@@ -120,29 +120,33 @@ final class BrokerStart {
                         logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
     return new StartReport.StartedBroker(
-        name, processStarts(), started, logs, all, compared.errorsOf(nodeId()));
+        name, processStarts(), started, logs, all, compared.errorsOf(nodeId()), dropouts, absent);
   }
 
   /**
-   * The broker deletes such indexes and serves the log with its gap. Source: {@code
-   * LogLoader.loadSegmentFiles}, Kafka 4.2.1. A missing end is a short log, and a gap in the
-   * metadata log has a finding of its own.
+   * Reports what drops out of each directory.
+   *
+   * @return the hazards of logs that have lost their end, which matter only if the broker can lead
    */
-  private void noteMissingSegments(LoadedLog log) throws IOException {
-    if (log.use() != LoadedLog.Use.SERVED || log.partition().equals(PartitionStart.METADATA)) {
-      return;
+  private Map<TopicPartition, Hazard> accountForLogs() throws IOException {
+    Map<TopicPartition, Hazard> missingEnds = new HashMap<>();
+    for (LogDirStart logDir : logDirs) {
+      for (LoadedLog log : logs) {
+        if (!log.directory().equals(logDir.path().resolve(log.directory().getFileName()))) {
+          continue;
+        }
+        AccountedLog accounted = logDir.account(log, account, request.atMs());
+        dropouts.addAll(accounted.dropouts());
+        for (Hazard hazard : accounted.hazards()) {
+          if (hazard.cause() == Hazard.Cause.MISSING_END) {
+            missingEnds.put(log.partition(), hazard);
+          } else {
+            tell(hazard, log.partition().toString());
+          }
+        }
+      }
     }
-    PartitionDirectory.list(log.directory()).stream()
-        .flatMap(directory -> SegmentOpener.orphanedBaseOffsets(directory).stream())
-        .filter(base -> base < log.logEndOffset())
-        .map(
-            base ->
-                new NotExamined(
-                    name,
-                    log.partition() + "/" + LogFileName.of(LogFileName.Kind.LOG, base),
-                    "missing, though its indexes are there. If the broker lacks it too, it would serve the log without these records: restore the file, or compare the replicas",
-                    base >= log.logStartOffset()))
-        .forEach(notes::add);
+    return missingEnds;
   }
 
   private void add(String partition, Finding finding) {
@@ -176,8 +180,11 @@ final class BrokerStart {
       return;
     }
     quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
-    if (metadata.isOnZooKeeper(own.meta(own.first()))
-        || (log.isPresent() && !log.get().hazards().isEmpty())) {
+    if (metadata.isOnZooKeeper(own.meta(own.first()))) {
+      comeFromZooKeeper();
+      return;
+    }
+    if (log.isPresent() && !log.get().hazards().isEmpty()) {
       return;
     }
     boolean isMissing = log.isEmpty() || raft.filter(RaftLog::isEmpty).isPresent();
@@ -200,6 +207,44 @@ final class BrokerStart {
                       ? "its __cluster_metadata-0 is empty or missing, which is harmless on a broker but loses all topics on a sole controller. If metadata.log.dir is elsewhere, give it too, as LOG_DIR,METADATA_DIR. Otherwise give --config server.properties, and"
                       : "it has directories of topics that its metadata log lacks. Give")
                   + " the other nodes' log dirs with --beside",
+              true));
+    }
+  }
+
+  /**
+   * In KRaft mode the broker accepts the old meta.properties, and sets aside every log that the
+   * metadata lacks. Source: {@code LogManager.isStrayKraftReplica}, Kafka 4.0.2.
+   */
+  private void comeFromZooKeeper() throws IOException {
+    if (!request.startsInKRaftMode(nodeId())) {
+      notes.add(
+          new NotExamined(
+              name,
+              "a start in KRaft mode"
+                  + (request.config().describedPartitions().isEmpty()
+                      ? ", and whether it lacks a partition altogether"
+                      : ""),
+              "its log dirs are those of ZooKeeper mode; give its server.properties and the output of kafka-topics.sh --describe with --config",
+              false));
+      return;
+    }
+    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    for (int i = 0; i < logs.size(); i++) {
+      LoadedLog log = logs.get(i);
+      if (log.use() == LoadedLog.Use.SERVED
+          && !log.partition().equals(PartitionStart.METADATA)
+          && unserved.addUnlessMigrated(log)) {
+        logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
+      }
+    }
+    List<Hazard> found = unserved.hazards(own.first());
+    found.forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    if (found.isEmpty() && own.hasData() && !cluster.isDeciding()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether the controllers have its topics",
+              "it last ran in ZooKeeper mode, and a migration that was rolled back leaves a stale metadata log. Give the controllers' log dirs with --beside",
               true));
     }
   }
@@ -291,7 +336,9 @@ final class BrokerStart {
     }
   }
 
-  private void asLeader(Map<TopicPartition, List<LoadedLog>> served) throws IOException {
+  private void asLeader(
+      Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Hazard> missingEnds)
+      throws IOException {
     Set<TopicPartition> told =
         logs.stream()
             .filter(
@@ -303,12 +350,8 @@ final class BrokerStart {
     told.addAll(replacedByShorter);
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
-    ShortLogs rule =
-        new ShortLogs(
-            own,
-            cluster.nodes().stream().filter(node -> node != own).toList(),
-            metadata,
-            request.config());
+    List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
+    ShortLogs rule = new ShortLogs(own, others, metadata, request.config());
     Set<TopicPartition> partitions = new TreeSet<>();
     cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
@@ -316,6 +359,11 @@ final class BrokerStart {
       rule.of(partition, served.getOrDefault(partition, List.of()).stream().findFirst())
           .ifPresent(hazard -> shortLogs.put(partition, hazard));
     }
+    againstAssignment(
+        new AssignedLogs(own, others, metadata, request.config()),
+        served,
+        isUnknown.or(shortLogs::containsKey));
+    judgeMissingEnds(missingEnds, shortLogs, rule);
     List<String> ofUnknownIsr =
         shortLogs.entrySet().stream()
             .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
@@ -347,6 +395,74 @@ final class BrokerStart {
                           Detail.Fact.MAY_START_UNCLEAN,
                           mayStartUnclean && isOfEligibleLeader(hazard))));
         });
+  }
+
+  /**
+   * @param isReported the partitions whose log is unknown, or already reported as short
+   */
+  private void againstAssignment(
+      AssignedLogs assigned,
+      Map<TopicPartition, List<LoadedLog>> served,
+      Predicate<TopicPartition> isReported)
+      throws IOException {
+    int configured = request.config().directoryCount(nodeId());
+    boolean isPartial = logDirs.stream().anyMatch(LogDirStart::isPartial);
+    List<String> elsewhere = new ArrayList<>();
+    for (TopicPartition partition : assigned.partitions()) {
+      if (!isPartial && !served.containsKey(partition) && own.inUse(partition).isEmpty()) {
+        absent.add(partition);
+      }
+      if (isReported.test(partition)) {
+        continue;
+      }
+      Optional<Hazard> hazard = Optional.empty();
+      if (served.containsKey(partition)) {
+        hazard = assigned.ofLoaded(served.get(partition).get(0));
+      } else if (isPartial) {
+        continue;
+      } else if (logDirs.size() < configured) {
+        elsewhere.add(partition.toString());
+      } else {
+        hazard = assigned.ofAbsent(partition);
+      }
+      hazard.ifPresent(found -> tell(found, partition.toString()));
+    }
+    if (!elsewhere.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              name,
+              Words.some(elsewhere, PARTITIONS_NAMED),
+              "assigned to this broker, but not in the given log dirs. Its properties file names %d directories; give them all"
+                  .formatted(configured),
+              true));
+    }
+  }
+
+  /** A broker that cannot be elected fetches the end of its log again. */
+  private void judgeMissingEnds(
+      Map<TopicPartition, Hazard> missingEnds,
+      Map<TopicPartition, Hazard> shortLogs,
+      ShortLogs rule) {
+    Set<TopicPartition> fetched = new HashSet<>();
+    missingEnds.forEach(
+        (partition, hazard) -> {
+          Hazard reported = shortLogs.get(partition);
+          if (reported != null
+              ? reported.cause().result() != Hazard.Result.RECORDS_LOST
+              : rule.roles(partition)
+                  .filter(roles -> rule.whyItCanLead(partition, roles).isEmpty())
+                  .isPresent()) {
+            fetched.add(partition);
+          } else if (reported == null) {
+            tell(hazard, partition.toString());
+          }
+        });
+    dropouts.replaceAll(
+        dropout ->
+            fetched.contains(dropout.partition())
+                    && dropout.offsets().equals(missingEnds.get(dropout.partition()).offsets())
+                ? dropout.fetchedAgain()
+                : dropout);
   }
 
   private static boolean isOfEligibleLeader(Hazard hazard) {

@@ -13,9 +13,11 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * The small text files with just the patience that a broker has, which takes some that no broker
@@ -87,6 +89,18 @@ final class BrokerTexts {
     } catch (LoadFailure e) {
       return Optional.empty();
     }
+  }
+
+  /** Of a partition directory; -1 if it knows none. */
+  static int latestLeaderEpoch(Path directory) throws IOException {
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(directory);
+    return listing.isEmpty()
+        ? -1
+        : listing.get().leaderEpochs().value().stream()
+            .flatMap(checkpoint -> checkpoint.entries().stream())
+            .mapToInt(EpochEntry::epoch)
+            .max()
+            .orElse(-1);
   }
 
   private static String value(List<String> lines, int line, Path file) throws LoadFailure {

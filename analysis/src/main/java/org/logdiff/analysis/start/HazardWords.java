@@ -1,11 +1,12 @@
 package org.logdiff.analysis.start;
 
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.obstacle.Figures;
 
 /** What each cause does at a start, in words. */
 final class HazardWords {
   private static final String NEVER_HAD =
-      ". The metadata log has never had these topics: it was recreated, or belongs to another cluster";
+      ". The metadata log has never had these topics: it was recreated, belongs to another cluster, or they were not migrated from ZooKeeper";
 
   private HazardWords() {}
 
@@ -110,6 +111,38 @@ final class HazardWords {
           "this -future directory replaces the longer replica, which loses " + offsets;
       case STRAY_HOLDS_RECORDS ->
           "this stray directory has records that the directory in use lacks";
+      case DELETED_SEGMENTS, DOUBTFUL_DELETED_SEGMENTS, TRUNCATED_SEGMENTS ->
+          "the start erases %s, which are still in %s: %s"
+              .formatted(
+                  offsets,
+                  Figures.count(hazard.details().size(), ".log.deleted file", ".log.deleted files"),
+                  hazard.seen());
+      case RETENTION_LOWERED ->
+          "seconds after the start, retention deletes " + offsets + ": " + hazard.seen();
+      case LEADS_WITHOUT_FIRST_SEGMENTS ->
+          "no segment holds "
+              + offsets
+              + ": "
+              + hazard.seen()
+              + ". Once this broker is the leader, the other replicas take its log start offset and delete these records too";
+      case MISSING_SEGMENTS, MISSING_END ->
+          "no segment holds " + offsets + ", so the broker cannot serve them: " + hazard.seen();
+      case NOT_LOADED -> "the broker does not serve " + offsets + ": " + hazard.seen();
+      case ABSENT_REPLICA ->
+          hazard.seen() + ". The broker creates an empty log and serves it from offset 0";
+      case MAY_LEAD_WITHOUT_LOG ->
+          hazard.seen()
+              + ". If it is elected with an empty log, the other replicas truncate theirs";
+      case OLDER_THAN_METADATA ->
+          hazard.seen()
+              + ". It may be an old snapshot of the disk; any later records are lost, and their offsets are used again";
+      case UNEXPLAINED_STRAY ->
+          "stray directories hold "
+              + hazard.seen()
+              + ", and no metadata shows whether their topics were deleted or their replicas reassigned";
+      case NOT_MIGRATED ->
+          "these log dirs are those of a ZooKeeper-mode broker, and no given KRaft metadata has its topics. In KRaft mode, "
+              + setAside(hazard);
       case FUTURE_TIMESTAMP ->
           "the segment has a timestamp far in the future, so retention.ms deletes neither it nor any later segment until then";
       case SEGMENT_IS_SPLIT, ODD_SEGMENT_NAME, METADATA_OF_LATER_RELEASE ->

@@ -12,15 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.account.BrokerAccount;
+import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.account.Location;
+import org.logdiff.analysis.account.Reason;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.DamageKind;
-import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -77,27 +79,54 @@ public final class LogDirStart {
         .flatMap(entry -> ifForeign(entry.path()).stream())
         .forEach(hazards::add);
     readBootstrap();
+  }
+
+  /** Those of the log dir's own files and of the names in it. */
+  List<Hazard> ownHazards() {
+    return List.copyOf(hazards);
+  }
+
+  /**
+   * Those that need no log to be loaded.
+   *
+   * @param account of the broker, with all its log dirs
+   * @throws IOException if a directory cannot be read
+   */
+  public List<Hazard> hazards(BrokerAccount account) throws IOException {
+    List<Hazard> all = new ArrayList<>(hazards);
     UnservedDirectories leftovers = new UnservedDirectories(metadata);
     for (PartitionDirectoryName name : listing.partitions()) {
-      boolean isStray = name.state() == PartitionDirectoryName.State.STRAY;
+      if (quoted.isPresent()
+          || name.state() == PartitionDirectoryName.State.CURRENT
+          || name.state() == PartitionDirectoryName.State.FUTURE) {
+        continue;
+      }
       try {
-        if (isStray) {
-          lookIntoStray(name);
-        }
-        if (isStray || name.state() == PartitionDirectoryName.State.DELETE) {
-          leftovers.addLeftover(
-              path().resolve(name.name()), name, meta.filter(own -> own.version() > 0).isPresent());
+        for (Entry entry : account.of(name.partition()).entries()) {
+          if (entry.directory().equals(path().resolve(name.name()))) {
+            leftovers.addLeftover(name.partition(), entry);
+            if (entry.location() == Location.STRAY_DIRECTORY
+                && entry.reason() == Reason.SET_ASIDE) {
+              all.add(strayHoldsRecords(name.partition(), entry));
+            }
+          }
         }
       } catch (NoSuchFileException e) {
         continue; // a running broker has just deleted it
       }
     }
-    hazards.addAll(leftovers.hazards(path()));
+    all.addAll(leftovers.hazards(path()));
+    return all;
   }
 
-  /** Those that need no log to be loaded. */
-  public List<Hazard> hazards() {
-    return List.copyOf(hazards);
+  /** What drops out of one of its directories. */
+  AccountedLog account(LoadedLog log, BrokerAccount account, long atMs) throws IOException {
+    return quoted.isPresent()
+        ? quoted
+            .get()
+            .accounts()
+            .getOrDefault(log.directory().getFileName().toString(), AccountedLog.NOTHING)
+        : LogAccounting.of(account, metadata, log, atMs);
   }
 
   Path path() {
@@ -118,6 +147,13 @@ public final class LogDirStart {
     return quoted.isPresent();
   }
 
+  /** Whether it is a slim copy that was made of some partitions only. */
+  boolean isPartial() {
+    return SlimCopies.holding(path())
+        .filter(copy -> !copy.manifest().selection().takesAll())
+        .isPresent();
+  }
+
   /** The partitions of which a slim copy cannot tell. */
   Predicate<TopicPartition> notReplayed() {
     Set<PartitionDirectoryName> replayed = Set.copyOf(partitions());
@@ -134,9 +170,7 @@ public final class LogDirStart {
     return SlimCopies.holding(path())
         .map(
             copy -> {
-              boolean isWhole =
-                  copy.manifest().selection().takesAll()
-                      && partitions().size() == listing.partitions().size();
+              boolean isWhole = !isPartial() && partitions().size() == listing.partitions().size();
               return new NotExamined(
                   broker,
                   "its start",
@@ -246,50 +280,22 @@ public final class LogDirStart {
     }
   }
 
-  /**
-   * A start has set the records aside, for want of partition.metadata or of the cluster's metadata,
-   * and nothing has filled a new directory.
-   */
-  private void lookIntoStray(PartitionDirectoryName name) throws IOException {
-    TopicPartition partition = name.partition();
-    Path directory = path().resolve(name.name());
-    PartitionCopy stray = PartitionCopy.of(directory, partition);
-    PartitionCopy current = PartitionCopy.of(path().resolve(partition.toString()), partition);
-    Optional<KafkaUuid> known = metadata.topic(partition.topic()).map(TopicHistory::topicId);
-    boolean hasNoId = ReadOnlyFile.describe(directory.resolve(PartitionMetadata.FILE_NAME)) == null;
-    boolean isMissed =
-        hasNoId
-            ? current.logEndOffset() >= 0
-            : BrokerTexts.topicIdIfAny(directory).equals(known)
-                && isOnlyOrEmpty(partition, current);
-    if (isMissed && stray.logEndOffset() > Math.max(0, current.logEndOffset())) {
-      hazards.add(
-          new Hazard(
-              Hazard.Cause.STRAY_HOLDS_RECORDS,
-              directory,
-              "it holds %s (%s)%s; the directory in use has less (%s)%s"
-                  .formatted(
-                      partition,
-                      stray.extent(),
-                      hasNoId ? " and has no partition.metadata" : "",
-                      current.extent(),
-                      known.map(id -> "; the topic id in the metadata is " + id).orElse(""))));
-    }
-  }
-
-  /** One that is out of the ISR, as after a reassignment, fetches what its stray directory has. */
-  private boolean isOnlyOrEmpty(TopicPartition partition, PartitionCopy current) {
-    int node = meta.map(own -> own.nodeId().orElse(-1)).orElse(-1);
-    return ShortLogs.state(metadata, partition)
-        .filter(last -> last.replicas().contains(node))
-        .filter(
-            last ->
-                last.replicas().size() == 1
-                    || (current.logEndOffset() <= 0 && last.isr().contains(node)))
-        .filter(
-            last ->
-                current.logEndOffset() >= 0
-                    || last.directoryOf(node).equals(meta.flatMap(MetaProperties::directoryId)))
-        .isPresent();
+  private Hazard strayHoldsRecords(TopicPartition partition, Entry entry) throws IOException {
+    boolean hasNoId =
+        ReadOnlyFile.describe(entry.directory().resolve(PartitionMetadata.FILE_NAME)) == null;
+    return new Hazard(
+        Hazard.Cause.STRAY_HOLDS_RECORDS,
+        entry.directory(),
+        entry.offsets(),
+        "it holds %s (%s)%s; %s%s"
+            .formatted(
+                partition,
+                PartitionCopy.of(entry.directory(), partition).extent(),
+                hasNoId ? " and has no partition.metadata" : "",
+                entry.why(),
+                metadata
+                    .topic(partition.topic())
+                    .map(topic -> "; the topic id in the metadata is " + topic.topicId())
+                    .orElse("")));
   }
 }

@@ -54,6 +54,11 @@ public record MetadataVersions(String release, int lowest, int highest) {
         : Optional.empty();
   }
 
+  /** Kafka 4.0 has removed ZooKeeper mode. */
+  boolean isKRaftOnly() {
+    return lowest >= LOWEST_FROM_4_0;
+  }
+
   /** 0 is for unknown. */
   private boolean refuses(int level) {
     return level != 0 && (level < lowest || level > highest);

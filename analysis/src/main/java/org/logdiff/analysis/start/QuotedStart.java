@@ -1,6 +1,7 @@
 package org.logdiff.analysis.start;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.select.PartitionSelection;
@@ -23,10 +25,27 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * @param hazards of the log dir itself
  * @param logs by the name of the directory; one that a running broker has changed meanwhile may be
  *     missing
+ * @param accounts likewise, of the directories from which records drop out
  */
-public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
+public record QuotedStart(
+    List<Hazard> hazards, Map<String, LoadedLog> logs, Map<String, AccountedLog> accounts) {
   /** It is read from JSON, in which anything may be missing. */
   public QuotedStart {
+    accounts = accounts == null ? Map.of() : accounts; // null in older slim copies
+    for (AccountedLog account : accounts.values()) {
+      account.hazards().forEach(QuotedStart::requireWhole);
+      account
+          .dropouts()
+          .forEach(
+              each ->
+                  Stream.of(
+                          each.partition().topic(),
+                          each.directory(),
+                          each.offsets(),
+                          each.location(),
+                          each.why())
+                      .forEach(Objects::requireNonNull));
+    }
     hazards.forEach(QuotedStart::requireWhole);
     for (LoadedLog log : logs.values()) {
       Stream.of(log.partition().topic(), log.directory(), log.use())
@@ -44,6 +63,7 @@ public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
   public static QuotedStart of(
       LogDirectory listing,
       PartitionSelection selection,
+      BrokerAccount account,
       ClusterMetadataLog metadata,
       GivenConfig given,
       long atMs)
@@ -59,7 +79,16 @@ public record QuotedStart(List<Hazard> hazards, Map<String, LoadedLog> logs) {
             .ifPresent(log -> logs.put(name.name(), log));
       }
     }
-    return new QuotedStart(logDir.hazards(), logs);
+    Map<String, AccountedLog> accounts = new TreeMap<>();
+    for (Map.Entry<String, LoadedLog> log : logs.entrySet()) {
+      try {
+        accounts.put(log.getKey(), logDir.account(log.getValue(), account, atMs));
+      } catch (NoSuchFileException e) {
+        continue; // a running broker has just deleted it
+      }
+    }
+    accounts.values().removeIf(AccountedLog.NOTHING::equals);
+    return new QuotedStart(logDir.hazards(account), logs, accounts);
   }
 
   /** Empty if it is no slim copy. */

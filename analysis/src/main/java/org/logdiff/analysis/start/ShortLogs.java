@@ -142,12 +142,12 @@ final class ShortLogs {
    * Without the clean shutdown file, the controller takes a broker out of the ELR when it
    * registers.
    */
-  private boolean isElectedFirst(Roles last) {
+  boolean isElectedFirst(Roles last) {
     return last.isr().equals(List.of(node))
         || (last.eligibleLeaderReplicas().contains(node) && own.wasClean());
   }
 
-  private Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
+  Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
     if (last.isr().contains(node) || isElectedFirst(last) || eligible(last).isEmpty()) {
       return Optional.of("the metadata shows that this broker can be elected");
     }

@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.TopicPartition;
 
 /**
  * What brokers do when they start.
@@ -48,6 +50,8 @@ public record StartReport(
    * @param logs as each would be loaded if the process lived that long
    * @param findings of the start, the gravest first
    * @param replicaErrors what is wrong with its replicas, whether it starts or not
+   * @param dropouts the offsets that it does not serve after the start, intended or not
+   * @param absent the partitions that are assigned to it, and for which it creates an empty log
    */
   public record StartedBroker(
       String name,
@@ -55,12 +59,22 @@ public record StartReport(
       List<StartedLogDir> logDirs,
       List<LoadedLog> logs,
       List<Finding> findings,
-      List<ReplicaError> replicaErrors) {
+      List<ReplicaError> replicaErrors,
+      List<Dropout> dropouts,
+      List<TopicPartition> absent) {
     public StartedBroker {
       logDirs = List.copyOf(logDirs);
       logs = List.copyOf(logs);
       findings = findings.stream().sorted(PartitionReport.ORDER).toList();
       replicaErrors = List.copyOf(replicaErrors);
+      dropouts = List.copyOf(dropouts);
+      absent = List.copyOf(absent);
+    }
+
+    /** Whether records may drop out that the evidence does not account for. */
+    public boolean hasUnaccountedRecords() {
+      return findings.stream()
+          .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS);
     }
 
     /** Whether the start itself does harm, or fails. */
@@ -80,7 +94,9 @@ public record StartReport(
         .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty())) {
       return Answer.NOT_SAFE;
     }
-    return failures.isEmpty() && notExamined.stream().noneMatch(NotExamined::leavesVerdictOpen)
+    return failures.isEmpty()
+            && brokers.stream().noneMatch(StartedBroker::hasUnaccountedRecords)
+            && notExamined.stream().noneMatch(NotExamined::leavesVerdictOpen)
         ? Answer.SAFE
         : Answer.UNDETERMINED;
   }

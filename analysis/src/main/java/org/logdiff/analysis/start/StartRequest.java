@@ -2,6 +2,7 @@ package org.logdiff.analysis.start;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.config.GivenConfig;
 
 /**
@@ -33,5 +34,10 @@ public record StartRequest(
       long atMs,
       MetadataVersions release) {
     this(brokers, beside, config, atMs, release, false);
+  }
+
+  /** Whether the release or the node's properties file rules out ZooKeeper mode. */
+  boolean startsInKRaftMode(Optional<Integer> nodeId) {
+    return release.isKRaftOnly() || config.isKRaftBroker(nodeId);
   }
 }

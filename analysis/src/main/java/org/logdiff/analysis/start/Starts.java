@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -134,17 +133,12 @@ public final class Starts {
   /** The cluster goes by the metadata of the quorum's leader, even if a broker's copy is longer. */
   private BrokerStart.Cluster cluster(List<BrokerLogDirs> all, List<BrokerLogDirs> beside)
       throws IOException {
-    Set<String> topics =
-        all.stream()
-            .flatMap(node -> node.partitions().stream())
-            .map(TopicPartition::topic)
-            .collect(Collectors.toSet());
-    boolean isMigrating = request.config().isMigrating();
+    // A broker that is restarted in KRaft mode goes by the metadata log of its migration.
+    boolean isMigrating =
+        request.config().isMigrating()
+            || all.stream().anyMatch(node -> request.startsInKRaftMode(node.nodeId()));
     ClusterMetadataLog metadata =
-        ClusterMetadataLog.read(
-            all.stream().flatMap(node -> node.listings().stream()).map(LogDirectory::path).toList(),
-            topics,
-            isMigrating);
+        metadataOf(all.stream().flatMap(node -> node.paths().stream()).toList(), isMigrating);
     Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, request.config(), notes));
     Optional<Path> deciding =
         quorum
@@ -154,12 +148,17 @@ public final class Starts {
                     SlimCopies.holding(logDir).stream()
                         .allMatch(copy -> copy.manifest().selection().takesAll()));
     if (deciding.isPresent() && all.size() > 1) {
-      metadata = ClusterMetadataLog.read(List.of(deciding.get()), topics, isMigrating);
+      metadata = metadataOf(List.of(deciding.get()), isMigrating);
     }
     notes.addAll(metadata.notes());
     notes.addAll(quorum.doubts());
     return new BrokerStart.Cluster(
         all, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
+  }
+
+  /** Of all topics, since a broker may have lost every trace of one. */
+  private static ClusterMetadataLog metadataOf(List<Path> logDirs, boolean isMigrating) {
+    return ClusterMetadataLog.readMatching(logDirs, topic -> true, isMigrating);
   }
 
   private List<PartitionReport> compare(

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.account.Location;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -17,7 +19,6 @@ import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
  * Directories with records that the metadata does not place on their broker. There is one hazard
@@ -35,25 +36,34 @@ final class UnservedDirectories {
     this.metadata = metadata;
   }
 
-  /**
-   * One that is named -stray or -delete already.
-   *
-   * @param wasAlwaysKRaft else its topic may have been deleted before the metadata log began
-   */
-  void addLeftover(Path directory, PartitionDirectoryName name, boolean wasAlwaysKRaft)
-      throws IOException {
-    Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(directory);
-    if (name.state() == PartitionDirectoryName.State.DELETE) {
-      if (id.flatMap(this::removal).isPresent()) {
-        add(Hazard.Cause.DELETED_TOPIC, directory, name.partition());
-      } else if (id.flatMap(metadata::topic).isEmpty()) {
-        add(Hazard.Cause.MARKED_FOR_DELETION, directory, name.partition());
-      }
-    } else if (wasAlwaysKRaft
-        && !name.mayHaveCutTopic()
-        && id.filter(own -> metadata.neverHad(name.partition().topic(), own)).isPresent()) {
-      add(Hazard.Cause.STRAY_OF_UNKNOWN_TOPIC, directory, name.partition());
+  /** One that is named -stray or -delete already. */
+  void addLeftover(TopicPartition partition, Entry entry) throws IOException {
+    boolean isStray = entry.location() == Location.STRAY_DIRECTORY;
+    Hazard.Cause cause =
+        switch (entry.reason()) {
+          case TOPIC_NEVER_REGISTERED -> Hazard.Cause.STRAY_OF_UNKNOWN_TOPIC;
+          case TOPIC_UNKNOWN ->
+              isStray ? Hazard.Cause.UNEXPLAINED_STRAY : Hazard.Cause.MARKED_FOR_DELETION;
+          case TOPIC_DELETED -> isStray ? null : Hazard.Cause.DELETED_TOPIC;
+          default -> null;
+        };
+    if (cause != null) {
+      add(cause, entry.directory(), partition);
     }
+  }
+
+  /**
+   * One of a ZooKeeper-mode broker that is about to start in KRaft mode. A migration copies the
+   * topic ids into the metadata log.
+   *
+   * @return whether it becomes stray
+   */
+  boolean addUnlessMigrated(LoadedLog log) throws IOException {
+    boolean isStray = BrokerTexts.topicIdIfAny(log.directory()).flatMap(metadata::topic).isEmpty();
+    if (isStray) {
+      add(Hazard.Cause.NOT_MIGRATED, log.directory(), log.partition());
+    }
+    return isStray;
   }
 
   /**

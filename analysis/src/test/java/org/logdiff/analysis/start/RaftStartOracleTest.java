@@ -75,7 +75,9 @@ class RaftStartOracleTest {
             new PartitionStart(
                 start.meta(), unread, GivenConfig.NONE, topic -> false, 0, version.profile));
     List<Hazard.Cause> causes =
-        Stream.concat(start.hazards().stream(), log.hazards().stream()).map(Hazard::cause).toList();
+        Stream.concat(start.ownHazards().stream(), log.hazards().stream())
+            .map(Hazard::cause)
+            .toList();
     // The metadata log's directory cannot go offline without the process.
     if (causes.stream()
         .map(Hazard.Cause::result)

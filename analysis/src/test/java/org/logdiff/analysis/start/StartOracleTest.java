@@ -158,7 +158,7 @@ class StartOracleTest {
                 atMs,
                 version.profile));
     List<Hazard.Result> results =
-        Stream.concat(start.hazards().stream(), log.hazards().stream())
+        Stream.concat(start.ownHazards().stream(), log.hazards().stream())
             .map(hazard -> hazard.cause().result())
             .toList();
     if (results.contains(Hazard.Result.NOT_REPLAYED)

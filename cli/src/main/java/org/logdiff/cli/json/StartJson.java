@@ -6,6 +6,7 @@ import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.start.Dropout;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
 import org.logdiff.analysis.start.StartReport;
@@ -88,6 +89,8 @@ public record StartJson(
       boolean processStarts,
       List<LogDirJson> logDirs,
       List<LogJson> partitions,
+      List<DropoutJson> dropouts,
+      List<String> absentPartitions,
       RecoveryJson recovery,
       List<FindingJson> findings) {
     static BrokerJson of(StartReport.StartedBroker broker) {
@@ -103,12 +106,34 @@ public record StartJson(
                           logDir.goesOffline()))
               .toList(),
           broker.logs().stream().map(LogJson::of).toList(),
+          broker.dropouts().stream().map(DropoutJson::of).toList(),
+          broker.absent().stream().map(Object::toString).toList(),
           RecoveryJson.of(Recovery.of(broker.logs())),
           StartJson.findings(
               Stream.concat(
                       broker.findings().stream(),
                       broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
                   .sorted(PartitionReport.ORDER)));
+    }
+  }
+
+  record DropoutJson(
+      String partition,
+      String directory,
+      long firstOffset,
+      long lastOffset,
+      String location,
+      boolean intended,
+      String why) {
+    static DropoutJson of(Dropout dropout) {
+      return new DropoutJson(
+          dropout.partition().toString(),
+          dropout.directory().toString(),
+          dropout.offsets().first(),
+          dropout.offsets().last(),
+          word(dropout.location()),
+          dropout.isIntended(),
+          dropout.why());
     }
   }
 

@@ -73,7 +73,9 @@ public final class KnownInReport {
                         broker.findings().stream().filter(kept::contains).toList(),
                         broker.replicaErrors().stream()
                             .filter(error -> kept.contains(error.finding()))
-                            .toList()))
+                            .toList(),
+                        broker.dropouts(),
+                        broker.absent()))
             .toList(),
         report.quorum(),
         report.otherErrors().stream().filter(error -> kept.contains(error.finding())).toList(),

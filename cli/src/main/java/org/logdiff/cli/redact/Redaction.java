@@ -253,7 +253,7 @@ public final class Redaction {
   private ReplicaSummary of(ReplicaSummary replica) {
     return new ReplicaSummary(
         of(replica.name()),
-        names.in(replica.name(), replica.directory()),
+        replica.directory() == null ? null : names.in(replica.name(), replica.directory()),
         replica.nodeId(),
         replica.logStartOffset(),
         replica.logEndOffset(),

@@ -87,6 +87,7 @@ final class FindingsOfKind implements Cause {
                   + Words.and(replicas.isEmpty() ? List.of("a replica") : replicas)
                   + ".";
           case STRAY_HOLDS_RECORDS -> "Stray directories hold records that may exist nowhere else.";
+          case UNACCOUNTED_RECORDS -> "Some records are not accounted for.";
           case STALLED_CLEANER -> "Compaction has stalled.";
           case DAMAGED_BATCH -> "A log segment is corrupt.";
           case DISPUTED_VALUE -> "The replicas disagree about some keys.";

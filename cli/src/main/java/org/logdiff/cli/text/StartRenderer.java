@@ -1,13 +1,18 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.account.Location;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.obstacle.Figures;
@@ -16,8 +21,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.start.Dropout;
 import org.logdiff.analysis.start.LoadedLog;
 import org.logdiff.analysis.start.Recovery;
 import org.logdiff.analysis.start.StartReport;
@@ -134,23 +141,13 @@ public final class StartRenderer {
             : "Recovery can take "
                 + Figures.duration(longest.estimatedMs() / 1000 * 1000)
                 + "; allow for it in startup probes.";
-    long expiring =
-        logs.stream().filter(log -> expiredSegments(log) > 0 && changesOf(log).size() == 1).count();
-    int changed = changes(logs).size();
-    String change =
-        changed == expiring
-            ? "Retention could delete segments of "
-                + Phrases.count(changed, "log", "logs")
-                + " at once"
-            : "The start would truncate or delete data of " + Phrases.count(changed, "log", "logs");
     return new Summary(
         Style.GOOD,
         Words.some(brokers.stream().map(StartReport.StartedBroker::name).toList(), FindingGroup.FEW)
             + ": safe to start.",
         List.of("Only simulated.", startup),
         Stream.concat(
-                Stream.of(change + ": see --verbose.").filter(any -> changed > 0),
-                QuorumLines.latestAmongVoters(report.quorum()).stream())
+                intended(brokers).stream(), QuorumLines.latestAmongVoters(report.quorum()).stream())
             .map(Paragraph::new)
             .toList(),
         new Causes(
@@ -189,7 +186,8 @@ public final class StartRenderer {
 
   private Summary summary(
       StartReport.StartedBroker broker, Causes causes, StartReport report, NotExaminedLines gaps) {
-    boolean isOpen = !report.failures().isEmpty() || !gaps.open().isEmpty();
+    boolean isOpen =
+        broker.hasUnaccountedRecords() || !report.failures().isEmpty() || !gaps.open().isEmpty();
     String tally = broker.findings().isEmpty() ? "" : ", with " + Phrases.tally(broker.findings());
     Style style = Style.BAD;
     String verdict;
@@ -232,17 +230,8 @@ public final class StartRenderer {
                   + Phrases.partitions(preferred)
                   + ", so it can take over soon after it starts."));
     }
-    List<String> changes = broker.mustNotStart() ? List.of() : changes(broker.logs());
-    if (!changes.isEmpty()) {
-      paragraphs.add(
-          new Paragraph(
-              "The start would change "
-                  + changes.get(0)
-                  + (changes.size() == 1
-                      ? "."
-                      : ". It would change "
-                          + Phrases.count(changes.size() - 1, "more log", "more logs")
-                          + ": see --verbose.")));
+    if (!broker.mustNotStart()) {
+      intended(List.of(broker)).map(Paragraph::new).ifPresent(paragraphs::add);
     }
     return new Summary(
         style,
@@ -252,6 +241,64 @@ public final class StartRenderer {
         causes,
         report.failures(),
         gaps);
+  }
+
+  /** The first thing that the start changes or drops on purpose, and how many more there are. */
+  private static Optional<String> intended(List<StartReport.StartedBroker> brokers) {
+    List<String> all = new ArrayList<>();
+    for (StartReport.StartedBroker broker : brokers) {
+      Set<Path> served =
+          broker.logs().stream()
+              .filter(log -> log.use() == LoadedLog.Use.SERVED)
+              .map(LoadedLog::directory)
+              .collect(Collectors.toSet());
+      Set<Path> named = new HashSet<>();
+      for (Dropout dropout : broker.dropouts()) {
+        named.add(dropout.directory());
+        if (dropout.isIntended() && dropout.isCausedByStart()) {
+          all.add(inShort(dropout, served.contains(dropout.directory())));
+        }
+      }
+      changes(broker.logs().stream().filter(log -> !named.contains(log.directory())).toList())
+          .forEach(change -> all.add("The start would change " + change));
+      if (broker.findings().isEmpty() && !broker.absent().isEmpty()) {
+        all.add(
+            "The start creates "
+                + Phrases.partitions(broker.absent().stream().map(Object::toString).toList())
+                + " empty, to be fetched from the leader");
+      }
+    }
+    return all.stream()
+        .findFirst()
+        .map(
+            first ->
+                first
+                    + (all.size() == 1 ? "" : ", and " + (all.size() - 1) + " more")
+                    + ": see --verbose.");
+  }
+
+  private static String inShort(Dropout intended, boolean isOfServedLog) {
+    String records = offsets(intended) + " of " + intended.partition();
+    if (intended.location() == Location.DELETE_DIRECTORY) {
+      return "The start erases " + intended.partition() + " (marked for deletion)";
+    }
+    if (intended.location() == Location.DELETED_SEGMENTS) {
+      return "The start erases expired " + records;
+    }
+    return isOfServedLog
+        ? "Retention could delete " + records
+        : "The start sets " + intended.partition() + " aside (no longer assigned)";
+  }
+
+  private static String offsets(Dropout dropout) {
+    OffsetRange offsets = dropout.offsets();
+    return offsets.count() == 1
+        ? "offset " + offsets.first()
+        : "offsets " + offsets.first() + " to " + offsets.last();
+  }
+
+  private static String line(Dropout dropout) {
+    return offsets(dropout) + " of " + dropout.directory().getFileName() + ": " + dropout.why();
   }
 
   private List<String> startup(StartReport.StartedBroker broker) {
@@ -288,6 +335,19 @@ public final class StartRenderer {
       errors("Errors in its replicas", broker.replicaErrors(), page);
       List<String> changes = changes(broker.logs());
       list("What the start changes", changes, changes.size(), page);
+      for (boolean isIntended : List.of(false, true)) {
+        list(
+            "Records that are not served after the start" + (isIntended ? ", as intended" : ""),
+            broker.dropouts().stream()
+                .filter(dropout -> dropout.isIntended() == isIntended)
+                .map(StartRenderer::line)
+                .toList(),
+            page);
+      }
+      list(
+          "Assigned partitions without a directory, which the broker creates empty",
+          broker.absent().stream().map(Object::toString).toList(),
+          page);
     }
     errors("Errors on the other brokers", report.otherErrors(), page);
     quorum(report.quorum(), page);

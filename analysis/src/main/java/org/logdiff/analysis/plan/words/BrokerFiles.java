@@ -29,6 +29,21 @@ final class BrokerFiles {
     return toBackup("mv", "moved", files);
   }
 
+  /**
+   * Renames the files of deleted segments back, and overwrites nothing.
+   *
+   * @param logs the {@code .log.deleted} files, relative to the log dir
+   */
+  static Command undelete(String partition, List<String> logs) {
+    return Command.of("(cd " + LOG_DIR + "/" + Shell.word(partition) + " &&", "for file in")
+        .and(
+            logs.stream()
+                .map(log -> log.substring(log.lastIndexOf('/') + 1).replace(".log.", ".*."))
+                .toList())
+        .and("; do")
+        .and("mv -n \"$file\" \"${file%.deleted}\" || exit; done)");
+  }
+
   /** Each partition gets a folder of its own, as the names of their files repeat. */
   private static List<Command> toBackup(String program, String folder, List<String> files) {
     Map<String, List<String>> byPartition = new LinkedHashMap<>();

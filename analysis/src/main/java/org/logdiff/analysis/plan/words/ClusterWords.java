@@ -166,6 +166,11 @@ record ClusterWords(Subject subject) {
                     + ", and consumers get what is wrong there.")
         .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
         .say(
+            subject.findings().stream()
+                    .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
+                ? "Some of its records are not accounted for, and a start may make their loss final."
+                : "")
+        .say(
             onlyHere.isEmpty()
                 ? ""
                 : "Its start destroys records of " + onlyHere + " that the leader does not have.")

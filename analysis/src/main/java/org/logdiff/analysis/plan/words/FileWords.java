@@ -119,22 +119,7 @@ record FileWords(Subject subject) {
                   "If this is a copy, see first whether the broker's own file is intact. If the records are of an earlier topic of that name, do nothing.")
               .say(WRITE_TOPIC_ID)
               .risk("Do not only delete the file: the directory would be taken for stray.");
-      case RESTORE_MISSING_FILES ->
-          stopped(
-                  "Restore the lost records of "
-                      + subject.partitions()
-                      + " on "
-                      + broker
-                      + ", or let another replica lead first")
-              .say(
-                  "Put the directory or its missing files back, if they were moved away or are in a backup. If they are in another log dir, give that one to logdiff too.")
-              .say(
-                  "Otherwise start the brokers that have these records first, and this one only when one of them is the leader.",
-                  KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
-              .say(
-                  "If a partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.")
-              .say("If no replica has the records, they are lost: tell the topic's consumers.")
-              .build();
+      case RESTORE_MISSING_FILES -> restoreMissingFiles();
       case MOVE_CLEAN_SHUTDOWN_FILE ->
           move(
                   "If the records cannot be put back, make " + broker + " leave the ELR",
@@ -149,10 +134,21 @@ record FileWords(Subject subject) {
                       + " Move the directory in use out of the log dir, and give this one its name. "
                       + WRITE_TOPIC_ID)
               .build();
+      case SAVE_DELETED_SEGMENTS ->
+          new AdviceBuilder(
+                  "Save the .log.deleted files of " + subject.partitions() + " on " + broker)
+              .say(
+                  "Copy the "
+                      + subject.one("directory", "directories")
+                      + " before the broker starts. A running broker erases these files within a minute (file.delete.delay.ms). logdiff export --with-deleted reads the records from the copy.",
+                  BrokerFiles.copy(subject.directories()))
+              .build();
+      case RESTORE_DELETED_SEGMENTS -> restoreDeletedSegments();
       case SAVE_DISCARDED_DIRECTORIES ->
           new AdviceBuilder("If the deletion was not meant, save the directories on " + broker)
               .say(
-                  "Copy the directories that the finding lists out of the log dir before the broker starts. If the deletion was meant, only start it.")
+                  "Copy the directories that the finding lists out of the log dir before the broker starts. If the deletion was meant, only start it.",
+                  BrokerFiles.copy(subject.files()))
               .build();
       case RECREATE_TOPICS ->
           new AdviceBuilder("If the topics on " + broker + " are still wanted, create them again")
@@ -210,6 +206,53 @@ record FileWords(Subject subject) {
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
     };
+  }
+
+  private boolean mayHaveOtherReplicas() {
+    return subject.targets().stream().anyMatch(target -> !target.assessment().hasOneReplica());
+  }
+
+  private Advice restoreMissingFiles() {
+    AdviceBuilder advice =
+        stopped(
+                "Restore the lost records of "
+                    + subject.partitions()
+                    + " on "
+                    + subject.broker()
+                    + (mayHaveOtherReplicas() ? ", or let another replica lead first" : ""))
+            .say(
+                "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.");
+    if (mayHaveOtherReplicas()) {
+      advice
+          .say(
+              "Otherwise start the brokers that have these records first, and this one only when one of them is the leader.",
+              KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
+          .say(
+              "If a partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.");
+    }
+    return advice
+        .say("If no replica has the records, they are lost: tell the topic's consumers.")
+        .build();
+  }
+
+  private Advice restoreDeletedSegments() {
+    return stopped(
+            "Unless the deletion was intended, put the deleted segments of "
+                + subject.partitions()
+                + " on "
+                + subject.broker()
+                + " back")
+        .say(
+            "Take the suffix .deleted off their files.",
+            subject.targets().stream()
+                .map(target -> BrokerFiles.undelete(target.partition(), target.files()))
+                .toList())
+        .say(
+            "If log-start-offset-checkpoint has a line for the partition, set it to the first restored offset.")
+        .risk(
+            mayHaveOtherReplicas()
+                ? "A follower takes the leader's log start offset, and deletes the segments again. With several replicas, stop all of them and restore each, or produce the exported records again."
+                : null);
   }
 
   private AdviceBuilder stopped(String title) {

@@ -24,6 +24,35 @@ record NoteWords(Subject subject) {
               "Start " + broker + " with the Kafka release that has run last",
               "An older release cannot read newer metadata. Before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
               "After raising it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
+      case MIGRATE_FIRST ->
+          note(
+              "Keep " + broker + " in ZooKeeper mode on Kafka 3.9, and migrate the cluster first",
+              "Setting process.roles or installing Kafka 4 migrates nothing. Put back the properties file with zookeeper.connect, run Kafka 3.9 or older, and follow \"ZooKeeper to KRaft Migration\" in Kafka's documentation. Do not format the log dirs.",
+              "If the controllers have migrated the metadata already, give their log dirs to logdiff start with --beside. If the broker has a metadata.log.dir, give that directory too.");
+      case RAISE_RETENTION ->
+          new AdviceBuilder(
+                  "If the records of "
+                      + partitions
+                      + " are still wanted, raise the retention before "
+                      + broker
+                      + " checks it")
+              .say(
+                  "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller. This shows what is set now.",
+                  KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))
+              .say(
+                  "If no other node runs, put log.initial.task.delay.ms=3600000 (Kafka 3.8 or later) into the broker's properties for this one start. That leaves an hour to change the settings before the first retention check.")
+              .say("If the deletion is intended, give the finding's fingerprint to --known.")
+              .build();
+      case FIND_MISSING_SEGMENTS ->
+          note(
+              "Find the missing segments of " + partitions + " on " + broker,
+              "If this is a copy, see whether the broker has the files, and copy them too. If they were moved away or are in a backup, put them back while the broker is stopped.",
+              "Otherwise compare the replicas with logdiff DIR DIR..., and follow that plan: a follower does not fetch a gap again. If there is no other replica, the records are lost: tell the topic's consumers, and give the finding's fingerprint to --known.");
+      case CHECK_STRAY_DIRECTORIES ->
+          note(
+              "Check whether the stray directories on " + broker + " are still needed",
+              "The start leaves them as they are. See with kafka-topics.sh --describe whether their topics were deleted on purpose, or have their records on other brokers. If so, move the directories out of the log dir, or give the finding's fingerprint to --known.",
+              "If not, they may hold the last copy: logdiff export reads their records.");
       case COPY_WHEN_STOPPED ->
           note(
               "If " + broker + " was copied while it ran, or only in part, copy it again",

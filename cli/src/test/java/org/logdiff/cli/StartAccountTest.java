@@ -1,0 +1,214 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** {@code start} is green only if every record is served afterwards, or drops out as intended. */
+class StartAccountTest {
+  @TempDir Path folder;
+
+  private Sample copy(String name) throws IOException {
+    return Samples.named(name).copyTo(folder.resolve("copy"));
+  }
+
+  private static String answer(Object... words) throws IOException {
+    return JsonRun.of(words).path("answer").asText();
+  }
+
+  private static List<Path> files(Path directory, String... prefixes) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> Stream.of(prefixes).anyMatch(file.getFileName().toString()::startsWith))
+          .toList();
+    }
+  }
+
+  private static String base(long offset) {
+    return "%020d".formatted(offset);
+  }
+
+  /** As when its disk goes: the checkpoints no longer name it either. */
+  private void dropWithDisk(Path logDir, String topic, int partition) throws IOException {
+    Files.move(
+        logDir.resolve(topic + "-" + partition),
+        Files.createTempDirectory(folder, "disk").resolve("partition"));
+    for (Path checkpoint : files(logDir, "re", "log-start", "cleaner")) {
+      List<String> lines = new ArrayList<>(Files.readAllLines(checkpoint));
+      lines.removeIf(line -> line.startsWith(topic + " " + partition + " "));
+      lines.set(1, Integer.toString(lines.size() - 2));
+      Files.write(checkpoint, lines);
+    }
+  }
+
+  private void carryOut(JsonNode answer, String action, Path logDir) throws Exception {
+    JsonNode step =
+        answer.path("plan").findParents("instructions").stream()
+            .filter(each -> each.path("type").asText().equals(action))
+            .findFirst()
+            .orElseThrow();
+    for (JsonNode commands : step.findValues("commands")) {
+      for (JsonNode command : commands) {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.asText()).inheritIO();
+        shell.environment().put("BROKER_LOG_DIR", logDir.toString());
+        shell.environment().put("BACKUP_DIR", folder.toString());
+        assertEquals(0, shell.start().waitFor(), command::asText);
+      }
+    }
+  }
+
+  @Test
+  void deletedSegmentsAreNamedAndThePlanPutsThemBack() throws Exception {
+    Path logDir = copy("not-compacted").broker("kafka1");
+    for (Path file : files(logDir.resolve("foo-0"), base(0), base(6), base(16), base(26))) {
+      Files.move(file, file.resolveSibling(file.getFileName() + ".deleted"));
+    }
+    Files.writeString(logDir.resolve("foo-0/leader-epoch-checkpoint"), "0\n2\n0 36\n3 40\n");
+    String keep = "--config=retention.ms=-1";
+    for (Path given : List.of(logDir, SlimRuns.collect(List.of(logDir), folder, keep).get(0))) {
+      JsonNode started = JsonRun.of("start", given, keep);
+      assertEquals("undetermined", started.path("answer").asText());
+      assertEquals("deleted-segments", started.at("/brokers/0/dropouts/0/location").asText());
+      assertEquals(35, started.at("/brokers/0/dropouts/0/lastOffset").asLong());
+    }
+    JsonNode started = JsonRun.of("start", logDir, keep);
+    String fingerprint = started.at("/brokers/0/findings/0/fingerprint").asText();
+    Path known = Files.writeString(folder.resolve("known"), fingerprint + "\n");
+    assertEquals("safe", answer("start", logDir, keep, "--known", known));
+
+    carryOut(started, "save-deleted-segments", logDir);
+    carryOut(started, "restore-deleted-segments", logDir);
+    JsonNode restored = JsonRun.of("start", logDir, keep);
+    assertEquals("safe", restored.path("answer").asText());
+    assertEquals(0, restored.at("/brokers/0/dropouts").size());
+  }
+
+  @Test
+  void whatRetentionDeletesIsNamedAsIntended() throws IOException {
+    JsonNode started =
+        JsonRun.of(
+            "start",
+            Samples.named("not-compacted").broker("kafka1"),
+            "--at",
+            "2031-01-01T00:00:00Z");
+    assertEquals("safe", started.path("answer").asText());
+    assertEquals(List.of("true", "true"), started.findValuesAsText("intended"));
+  }
+
+  @Test
+  void aMissingSegmentIsNotGreenAndAMissingFirstOneWouldSpread() throws IOException {
+    Path logDir = copy("not-compacted").broker("kafka1");
+    for (Path file : files(logDir.resolve("foo-0"), base(16))) {
+      Files.delete(file);
+    }
+    assertEquals(
+        List.of("unaccounted-records"), JsonRun.of("start", logDir).findValuesAsText("id"));
+    for (Path file : files(logDir.resolve("foo-0"), base(0))) {
+      Files.delete(file);
+    }
+    assertEquals("not-safe", answer("start", logDir));
+  }
+
+  /** The broker that was stopped last is the only eligible leader. */
+  @Test
+  void aPartitionThatLeftNoTraceIsFoundInTheMetadata() throws IOException {
+    Sample sample = copy("healthy");
+    List<String> answers = new ArrayList<>();
+    for (Path broker : sample.brokers()) {
+      dropWithDisk(broker, "bar", 0);
+      JsonNode started = JsonRun.of("start", broker);
+      assertEquals("[\"bar-0\"]", started.at("/brokers/0/absentPartitions").toString());
+      answers.add(started.path("answer").asText());
+      Path salt = Files.writeString(folder.resolve("salt"), "0123456789abcdef0123456789abcdef\n");
+      String redacted = JsonRun.of("start", broker, "--redact", salt, "--redact-topics").toString();
+      assertTrue(redacted.contains("absentPartitions"));
+      assertFalse(redacted.contains("bar"), redacted);
+    }
+    answers.sort(null);
+    assertEquals(List.of("not-safe", "safe", "safe"), answers);
+  }
+
+  @Test
+  void aLogDirThatThePropertiesNameAndThatWasNotGivenLeavesItOpen() throws IOException {
+    Sample sample = copy("healthy");
+    Path properties = Files.writeString(folder.resolve("server.properties"), "log.dirs=/a,/b\n");
+    for (Path broker : sample.brokers()) {
+      dropWithDisk(broker, "bar", 0);
+      assertEquals("undetermined", answer("start", broker, "--config", properties));
+    }
+  }
+
+  @Test
+  void theLogDirOfAZooKeeperBrokerMustNotStartInKRaftMode() throws IOException {
+    Path logDir = Samples.named("lost-tombstone-and-abort-zookeeper").broker("kafka1");
+    Path properties =
+        Files.writeString(folder.resolve("server.properties"), "process.roles=broker,controller\n");
+    assertEquals("safe", answer("start", logDir, "--release", "3.9"));
+    assertEquals("not-safe", answer("start", logDir, "--release", "4.0"));
+    assertEquals("not-safe", answer("start", logDir, "--config", properties));
+  }
+
+  @Test
+  void aMigratedBrokerKeepsVersion0AndStarts() throws IOException {
+    Path logDir = copy("healthy").broker("kafka1");
+    toVersion0(logDir);
+    assertEquals("safe", answer("start", logDir, "--release", "4.4"));
+  }
+
+  @Test
+  void straysAreReportedUnderVersion0Too() throws IOException {
+    Path source = Path.of("samples", "quorums", "4.4", "all-stray", "kafka1");
+    Path logDir = folder.resolve("kafka1");
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, logDir.resolve(source.relativize(file).toString()));
+      }
+    }
+    toVersion0(logDir);
+    assertEquals(
+        List.of("stray-holds-records"), JsonRun.of("start", logDir).findValuesAsText("id"));
+  }
+
+  private static void toVersion0(Path logDir) throws IOException {
+    Path meta = logDir.resolve("meta.properties");
+    Files.writeString(
+        meta,
+        Files.readString(meta).replace("version=1", "version=0").replace("node.id", "broker.id"));
+  }
+
+  @Test
+  void logDirsOfOneNodeAreOneBrokerHoweverTheyAreGiven() throws IOException {
+    Path sample = Path.of("samples", "starts", "abandoned-future");
+    Path first = sample.resolve("kafka2");
+    Path second = sample.resolve("kafka2-disk2");
+    for (String command : List.of("start", "check")) {
+      List<String> joined =
+          JsonRun.of(command, first + "," + second).findValuesAsText("fingerprint");
+      assertFalse(joined.isEmpty());
+      assertEquals(joined, JsonRun.of(command, first, second).findValuesAsText("fingerprint"));
+    }
+    assertEquals(
+        JsonRun.of("start", first + "," + second).path("brokers"),
+        JsonRun.of("start", first, "--beside", second).path("brokers"));
+  }
+
+  @Test
+  void twoCopiesOfOneLogDirAreRefused() throws IOException {
+    JsonNode started =
+        JsonRun.of(
+            "start", Samples.named("healthy").broker("kafka1"), copy("healthy").broker("kafka1"));
+    assertTrue(started.at("/failures/0").asText().endsWith("give each broker once"));
+  }
+}
