@@ -1,7 +1,7 @@
 package org.logdiff.cli;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -9,15 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.RescueWords;
+import org.logdiff.analysis.plan.words.ExportWords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.rescue.Export;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.ExportRequest;
+import org.logdiff.analysis.rescue.TopicExport;
+import org.logdiff.analysis.rescue.TopicExportReport;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
@@ -27,9 +31,10 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.json.JsonDocument;
 import org.logdiff.cli.json.RescueJson;
 import org.logdiff.cli.key.KeyArgument;
+import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OffsetSpan;
-import org.logdiff.cli.option.OnePartitionOptions;
+import org.logdiff.cli.option.PartitionNames;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.option.TimeSpan;
@@ -38,24 +43,26 @@ import org.logdiff.cli.record.JsonForm;
 import org.logdiff.cli.record.KcatForm;
 import org.logdiff.cli.record.RecordForm;
 import org.logdiff.cli.record.RecordFormat;
-import org.logdiff.cli.record.RecordWriter;
-import org.logdiff.cli.text.RescueRenderer;
+import org.logdiff.cli.text.ExportRenderer;
 import org.logdiff.format.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the records of one replica. */
+/** Writes the records of one replica, or of whole topics. */
 @Command(
     name = "export",
     sortOptions = false,
     description = {
-      "Writes a partition's records as a consumer would get them, with no broker.",
-      "It goes on behind damage, and says what it has skipped."
+      "Writes the records of a partition or of whole topics, with no broker.",
+      "It reads as a consumer would, continues after damage, and says what it left out."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "logdiff export DIR [--partition T-P] [OPTION]...",
+    customSynopsis = {
+      "logdiff export DIR [--partition T-P] [OPTION]...",
+      "       logdiff export DIR... --topic GLOB [OPTION]..."
+    },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -63,11 +70,12 @@ import picocli.CommandLine.Parameters;
       "0:All records that were asked for are written.",
       "1:Records were skipped: damaged, missing, or refused by the form.",
       "2:The export could not be made.",
-      "3:An open transaction holds records back, or files were not read."
+      "3:Records may be missing: they are in tiered storage, in deleted segments, on another broker, or behind an open transaction."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  logdiff export /mnt/kafka1 -p foo-0 --out foo-0.jsonl",
+      "  logdiff export /mnt/kafka1 /mnt/kafka2 --topic foo --as kcat --out foo/",
       "  logdiff export /mnt/kafka1 -p foo-0 --not-on /mnt/kafka2 --as kcat --out lost"
     })
 final class ExportCommand extends ConsoleCommand {
@@ -77,10 +85,29 @@ final class ExportCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      description = "A broker's log dir, a partition directory of any name, or one segment.")
-  private String directory;
+      arity = "1..*",
+      description =
+          "A broker's log dir, a partition directory of any name, or one segment. With several brokers, each partition is read from its best replica.")
+  private List<String> directories;
 
-  @Mixin private OnePartitionOptions partition;
+  @Option(
+      names = {"-p", "--partition"},
+      paramLabel = "T-P",
+      description =
+          "The partition: foo-0, foo:0, or 0 with --topic foo. May be repeated. Needed unless DIR holds only one or --topic is given.")
+  private List<String> partitions = new ArrayList<>();
+
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "GLOB",
+      description = "All partitions of this topic; * and ? are wildcards. May be repeated.")
+  private List<String> topics = new ArrayList<>();
+
+  @Option(
+      names = "--with-deleted",
+      description =
+          "Also records that the broker has deleted but not yet erased: those in .log.deleted files, and those below the log start offset.")
+  private boolean withDeleted;
 
   @Option(
       names = "--isolation",
@@ -115,6 +142,12 @@ final class ExportCommand extends ConsoleCommand {
           "Only this key: text, 0x and hex digits, a report's sha256:..., or /REGEX/. May be repeated.")
   private List<String> keys = new ArrayList<>();
 
+  @Option(
+      names = "--producer",
+      paramLabel = "ID",
+      description = "Only records of this producer id.")
+  private Long producerId;
+
   @Option(names = "--latest", description = "Only the latest value of each key.")
   private boolean isLatestOnly;
 
@@ -142,16 +175,17 @@ final class ExportCommand extends ConsoleCommand {
       names = "--out",
       paramLabel = "FILE",
       defaultValue = "-",
-      description = "Where the records go. Default: standard output.")
+      description =
+          "Where the records go: a file, or with a trailing / a directory that gets a file for each partition. Default: standard output.")
   private String out;
 
+  @Mixin private ConfigOption config;
   @Mixin private FormOptions report;
   @Mixin private ThreadsOption threads;
   @Mixin private ReadingOptions reading;
 
-  private RecordWriter writer;
-  private boolean isRead = true;
-  private ExportReport exported;
+  private final List<String> failures = new ArrayList<>();
+  private ExportTarget target;
 
   ExportCommand(Console console) {
     super(console);
@@ -159,20 +193,36 @@ final class ExportCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    ExportRequest request = request();
+    PartitionSelection selection = PartitionNames.read(partitions, topics, spec.commandLine());
+    boolean isOne =
+        directories.size() == 1
+            && selection.topicGlobs().isEmpty()
+            && selection.partitions().size() <= 1;
+    ExportRequest request = request(selection, isOne);
     List<List<Path>> all = new ArrayList<>(request.notOn());
-    all.add(request.directories());
-    String objection = hasFile() ? OutputFile.at(out).objection(EvidenceGuard.of(all)) : null;
+    all.addAll(brokers(directories));
+    // kcat and the console producer read one partition's records from a file.
+    boolean isDirectory =
+        hasFile()
+            && (out.endsWith("/") || (!isOne && (isForProducer() || new File(out).isDirectory())));
+    target =
+        new ExportTarget(
+            console,
+            out,
+            isDirectory ? extension() : null,
+            this::form,
+            threads.threads(spec.commandLine()));
+    String objection = target.objection(EvidenceGuard.of(all));
     objection = objection == null ? report.objection(all) : objection;
     if (objection != null) {
       return refuse(objection);
     }
-    List<String> failures = new ArrayList<>();
-    int mostThreads = threads.threads(spec.commandLine());
-    try (ProgressLine progress = console.progress();
-        Export export = Export.open(request, progress, failures).orElse(null)) {
-      if (export != null) {
-        write(export, mostThreads);
+    Optional<TopicExport> topicExport = Optional.empty();
+    try (ProgressLine progress = console.progress()) {
+      if (isOne) {
+        exportOne(request, progress);
+      } else {
+        topicExport = Optional.of(exportAll(selection, request, progress));
       }
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
@@ -180,56 +230,97 @@ final class ExportCommand extends ConsoleCommand {
       failures.add("cannot write " + out + ": " + OutputFile.reason(e.getCause()));
     }
     failures.forEach(console::complain);
-    return failures.isEmpty() ? tell().code() : ExitStatus.NOT_DONE.code();
+    boolean hasReport =
+        isOne ? failures.isEmpty() : topicExport.isPresent() && !target.results().isEmpty();
+    return (hasReport ? tell(topicExport) : ExitStatus.CLEAN)
+        .and(failures.isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .code();
+  }
+
+  private void exportOne(ExportRequest request, Progress progress) throws IOException {
+    try (Export export = Export.open(request, progress, failures).orElse(null)) {
+      if (export != null) {
+        target.write(writer -> writer.write(export));
+      }
+    }
+  }
+
+  /** A partition that cannot be opened does not keep the others from being exported. */
+  private TopicExport exportAll(
+      PartitionSelection selection, ExportRequest request, Progress progress) throws IOException {
+    TopicExport all = TopicExport.of(brokers(directories), selection, request, progress, failures);
+    if (failures.isEmpty()) {
+      target.write(
+          writer -> {
+            for (TopicPartition partition : all.partitions()) {
+              List<String> own = new ArrayList<>();
+              try (Export export = target.isRead() ? all.open(partition, own).orElse(null) : null) {
+                if (export != null) {
+                  writer.write(export);
+                }
+              }
+              own.forEach(why -> failures.add(partition + " is NOT exported: " + why));
+            }
+          });
+    }
+    return all;
   }
 
   private boolean hasFile() {
     return !out.equals("-");
   }
 
-  private void write(Export export, int mostThreads) throws IOException {
-    if (hasFile()) {
-      OutputFile.at(out).write(file -> write(export, mostThreads, file.bytes(), () -> true));
-    } else {
-      write(export, mostThreads, console.lines().bytes(), console::wantsResults);
-      isRead = console.wantsResults();
-    }
+  private boolean isForProducer() {
+    return form != null && !form.equals(JSON);
   }
 
-  private void write(Export export, int mostThreads, OutputStream to, BooleanSupplier isWanted)
-      throws IOException {
-    writer = new RecordWriter(() -> form(export.partition()), to, isWanted);
-    exported = export.run(writer, mostThreads);
+  private String extension() {
+    return KCAT.equals(form) ? ".kcat" : isForProducer() || format != null ? ".txt" : ".jsonl";
   }
 
-  private ExitStatus tell() {
-    RescueWords.ExportedFile file =
-        new RescueWords.ExportedFile(
-            hasFile() ? Path.of(out) : null,
-            exported.partition(),
-            writer.readerSettings(),
-            exported.records(),
-            writer.largestRecordBytes());
+  private ExitStatus tell(Optional<TopicExport> topicExport) {
+    List<ExportTarget.Result> results = target.results();
+    List<ExportReport> reports = results.stream().map(ExportTarget.Result::report).toList();
     List<Advice> steps =
-        exported.records() == 0 || form == null || form.equals(JSON)
-            ? List.of()
-            : List.of(
-                form.equals(KCAT) ? RescueWords.kcat(file) : RescueWords.consoleProducer(file));
+        ExportWords.of(
+            results.stream().map(ExportTarget.Result::file).toList(),
+            !isForProducer()
+                ? ExportWords.Producer.NONE
+                : form.equals(KCAT)
+                    ? ExportWords.Producer.KCAT
+                    : ExportWords.Producer.CONSOLE_PRODUCER);
+    Optional<TopicExportReport> whole =
+        topicExport.map(
+            all -> new TopicExportReport(reports, all.absentPartitions(), all.notes(), failures));
     Paint paint = hasFile() ? report.paint(console) : new Paint(false);
     boolean isTold =
-        !isRead
+        !target.isRead()
             || report.write(
                 console,
-                json -> JsonDocument.write(RescueJson.of(exported, steps, tool()), json),
+                json ->
+                    JsonDocument.write(
+                        whole.isPresent()
+                            ? RescueJson.of(whole.get(), steps, tool())
+                            : RescueJson.of(reports.get(0), steps, tool()),
+                        json),
                 text -> {
                   // The records alone go to standard output.
                   Writer to = hasFile() ? text : console.err();
                   text.flush();
-                  new RescueRenderer(to, paint, console.printable()).render(exported, steps);
+                  ExportRenderer renderer =
+                      new ExportRenderer(to, paint, console.printable(), isForProducer());
+                  if (whole.isPresent()) {
+                    renderer.render(whole.get(), steps);
+                  } else {
+                    renderer.render(reports.get(0), steps);
+                  }
                   to.flush();
                 });
-    return (exported.hasLoss() ? ExitStatus.ERROR_FOUND : ExitStatus.CLEAN)
-        .and(exported.isOpen() ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
+    boolean isOpen = whole.map(TopicExportReport::isOpen).orElseGet(() -> reports.get(0).isOpen());
+    return (reports.stream().anyMatch(ExportReport::hasLoss)
+            ? ExitStatus.ERROR_FOUND
+            : ExitStatus.CLEAN)
+        .and(isOpen ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
@@ -251,7 +342,13 @@ final class ExportCommand extends ConsoleCommand {
     };
   }
 
-  private ExportRequest request() {
+  private ExportRequest request(PartitionSelection selection, boolean isOne) {
+    if (!isOne && selection.takesAll()) {
+      throw problem("with several directories, name what to export with --topic or --partition");
+    }
+    if (!isOne && isForProducer() && !hasFile()) {
+      throw problem("--as " + form + " writes a file for each partition; add --out DIR/");
+    }
     if (form != null && format != null) {
       throw problem("--as and --format exclude each other");
     }
@@ -265,8 +362,8 @@ final class ExportCommand extends ConsoleCommand {
       throw problem("the records and --json cannot both go to " + out + "; give another --out");
     }
     return new ExportRequest(
-        paths(directory),
-        partition.given(spec.commandLine()),
+        paths(directories.get(0)),
+        selection.partitions().stream().findFirst(),
         Stream.of(IsolationLevel.values())
             .filter(level -> level.id().equals(isolation))
             .findFirst()
@@ -278,7 +375,10 @@ final class ExportCommand extends ConsoleCommand {
         time.toMs(),
         keys.stream().map(this::keyFilter).toList(),
         isLatestOnly,
-        brokers(notOn));
+        brokers(notOn),
+        producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId),
+        withDeleted,
+        config.given(spec.commandLine()));
   }
 
   private KeyFilter keyFilter(String key) {

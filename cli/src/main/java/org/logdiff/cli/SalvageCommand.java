@@ -27,7 +27,7 @@ import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
-import org.logdiff.cli.text.RescueRenderer;
+import org.logdiff.cli.text.SalvageRenderer;
 import org.logdiff.format.KafkaUuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "0:NEW is written, and nothing is lost.",
       "1:NEW is written, but offsets are lost or its check has found an error.",
       "2:Nothing is written; the message says why.",
-      "3:NEW is written, but some files were not read."
+      "3:NEW is written, but it may lack records; the report says which."
     },
     footerHeading = "%nExamples:%n",
     footer = "  logdiff salvage /mnt/kafka1 -p foo-0 --out salvaged/foo-0 --beside /mnt/kafka2")
@@ -79,6 +79,12 @@ final class SalvageCommand extends ConsoleCommand {
       paramLabel = "DIR",
       description = "The other brokers that have the partition. Their replicas fill holes.")
   private List<String> beside = new ArrayList<>();
+
+  @Option(
+      names = "--with-deleted",
+      description =
+          "Also bring back the records that retention or DeleteRecords has deleted and the broker has not yet erased, as in .log.deleted files.")
+  private boolean withDeleted;
 
   @Option(
       names = "--topic-id",
@@ -130,13 +136,14 @@ final class SalvageCommand extends ConsoleCommand {
 
   private ExitStatus tell(SalvageReport report) {
     List<Advice> steps = RescueWords.of(report.replacement());
+    List<Advice> withoutDowntime = RescueWords.withoutDowntime(report.replacement());
     boolean isTold =
         form.write(
             console,
-            json -> JsonDocument.write(RescueJson.of(report, steps, tool()), json),
+            json -> JsonDocument.write(RescueJson.of(report, withoutDowntime, steps, tool()), json),
             text ->
-                new RescueRenderer(text, form.paint(console), console.printable())
-                    .render(report, steps));
+                new SalvageRenderer(text, form.paint(console), console.printable())
+                    .render(report, withoutDowntime, steps));
     boolean isFaulty =
         report.hasLoss()
             || !report.errors().isEmpty()
@@ -172,6 +179,7 @@ final class SalvageCommand extends ConsoleCommand {
         brokers(beside),
         id,
         stated,
+        withDeleted,
         config.given(spec.commandLine()),
         System.currentTimeMillis());
   }

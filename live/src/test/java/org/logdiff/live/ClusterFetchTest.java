@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
@@ -390,7 +392,10 @@ class ClusterFetchTest {
               Long.MAX_VALUE,
               List.of(),
               false,
-              List.of());
+              List.of(),
+              OptionalLong.empty(),
+              false,
+              GivenConfig.NONE);
       try (Export export = Export.open(request, Progress.NONE, new ArrayList<>()).orElseThrow()) {
         ExportReport report =
             export.run(

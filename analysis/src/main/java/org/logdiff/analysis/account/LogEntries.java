@@ -185,7 +185,15 @@ final class LogEntries {
               + (remote == Availability.ABSENT
                   ? ""
                   : ", so files are missing unless the topic uses tiered storage"));
-    } else if (epochsFrom != firstOffset() && entries.isEmpty()) {
+    } else if (entries.isEmpty()) {
+      addHeadWithoutTrace(epochsFrom == firstOffset());
+    }
+  }
+
+  /** Offsets before the first segment that only other replicas or the cleanup policy show. */
+  private void addHeadWithoutTrace(boolean areEpochsTrimmed) {
+    boolean isUnexplained = CompactedLogStart.isUnexplained(replica, evidence.config());
+    if (isUnexplained || !areEpochsTrimmed) {
       others.stream()
           .filter(other -> other.logStartOffset() < firstOffset())
           .min((a, b) -> Long.compare(a.logStartOffset(), b.logStartOffset()))
@@ -198,6 +206,13 @@ final class LogEntries {
                       Reason.PERHAPS_MISSING,
                       other.name()
                           + " has them, and nothing shows that retention has removed them here"));
+    }
+    if (isUnexplained && !areEpochsTrimmed && others.isEmpty() && listing.isPresent()) {
+      addMissing(
+          0,
+          firstOffset(),
+          Reason.PERHAPS_MISSING,
+          "compaction never removes the first segment, so files are missing unless the topic has had retention too (give its settings with --config)");
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.account.CompactedLogStart;
 import org.logdiff.analysis.cluster.Witnesses;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
@@ -318,6 +319,7 @@ public final class PartitionJob {
             new NotExamined(source.name(), source.directory().toString(), Unreadable.why(e), true));
       }
     }
+    notes.addAll(CompactedLogStart.notes(replicas, configuration));
   }
 
   /** As with a partition that only one broker holds at all. */

@@ -86,6 +86,26 @@ public record Replica(
         fetched);
   }
 
+  /** The same replica, read from other segments or from another offset. */
+  public Replica with(List<Segment> otherSegments, long otherLogStartOffset) {
+    return new Replica(
+        name,
+        directory,
+        nodeId,
+        otherSegments,
+        otherLogStartOffset,
+        logEndOffset,
+        highWatermark,
+        cleanedTo,
+        inventory,
+        leaderEpochs,
+        snapshots,
+        abortedTransactions,
+        deletedLogs,
+        lastStop,
+        fetched);
+  }
+
   /** Where the log starts if remote storage has offsets below the local start. */
   public OptionalLong remoteStartOffset() {
     return inventory.has(EvidenceKind.REMOTE_SEGMENTS)

@@ -59,7 +59,8 @@ public final class ReplicaOpener {
 
   /**
    * As above, but with nothing on the heap that grows with the log: without the entries of the
-   * transaction indexes, and with only the open transactions of each producer snapshot.
+   * transaction indexes, and with only the open transactions of each producer snapshot. The notes
+   * do not name absent segments, which the caller takes from the account of the partition.
    */
   public static Optional<Replica> openLean(
       ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
@@ -161,7 +162,10 @@ public final class ReplicaOpener {
       List<String> failures)
       throws IOException {
     notes.addAll(atStart.notes(source.name()));
+    List<NotExamined> ofAbsentSegments = isLean ? new ArrayList<>() : notes;
     noteLeftovers(source, directory, notes);
+    noteOrphanedIndexes(source, directory, ofAbsentSegments);
+    GivenFiles.note(source.name(), directory, notes);
     SmallFiles files = new SmallFiles(source.name(), notes, failures);
     LogDir logDir = source.logDir();
     long firstOffset = segments.get(0).baseOffset();
@@ -175,7 +179,7 @@ public final class ReplicaOpener {
           segments,
           logEnd,
           isLean ? List.of() : abortedTransactions(atStart, files),
-          notes);
+          ofAbsentSegments);
     }
     long logStart = logStart(source, firstOffset, logEnd, notes);
     LeaderEpochs epochs = leaderEpochs(directory, files);
@@ -183,7 +187,7 @@ public final class ReplicaOpener {
     // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
       boolean isDeleting = logDir.isInUse() && !directory.leftoverSegments().isEmpty();
-      earlier.ifPresent(offsets -> notes.add(offsets.note(source.name(), isDeleting)));
+      earlier.ifPresent(offsets -> ofAbsentSegments.add(offsets.note(source.name(), isDeleting)));
     }
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
     Inventory inventory =
@@ -299,6 +303,10 @@ public final class ReplicaOpener {
                 false));
       }
     }
+  }
+
+  private static void noteOrphanedIndexes(
+      ReplicaSource source, PartitionDirectory directory, List<NotExamined> notes) {
     for (long base : SegmentOpener.orphanedBaseOffsets(directory)) {
       notes.add(
           open(
@@ -307,7 +315,6 @@ public final class ReplicaOpener {
               "missing; only indexes of that segment are there. If this is a copy, see whether the"
                   + " original has the file, and copy it too"));
     }
-    GivenFiles.note(source.name(), directory, notes);
   }
 
   private static LeaderEpochs leaderEpochs(PartitionDirectory directory, SmallFiles files) {

@@ -43,6 +43,7 @@ final class DirectoryWriter {
   private final Draft draft;
   private final Replica replica;
   private final boolean resetsEpochs;
+  private final SalvageOutput output;
   private final CleanedOutput files;
   private final long nowMs;
   private final int indexIntervalBytes;
@@ -51,6 +52,13 @@ final class DirectoryWriter {
   private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>(16, 0.75f, true);
   private final NavigableSet<Long> openFirstOffsets = new TreeSet<>();
   private final List<LeaderEpochs.Entry> epochs = new ArrayList<>();
+
+  /** Aborted transactions that began in tiered storage, until their ABORT is reached. */
+  private final Deque<AbortedTxn> tieredAborts = new ArrayDeque<>();
+
+  private final boolean isTiered;
+  private long startOffset;
+  private long snapshotOffset;
   private SegmentWriter segment;
   private long segmentBaseOffset;
   private boolean fitsCheckpoint = true;
@@ -66,23 +74,31 @@ final class DirectoryWriter {
   long filledRecords;
   long resetEpochs;
   long endOffset;
+  long logBytes;
 
   /**
    * @param resetsEpochs whether it is for a topic that was created again, whose epochs begin at 0
    * @param nowMs the files' time, by which retention goes where records have no timestamps
    */
-  DirectoryWriter(Draft draft, boolean resetsEpochs, CleanedOutput files, long nowMs) {
+  DirectoryWriter(Draft draft, boolean resetsEpochs, SalvageOutput output, long nowMs)
+      throws IOException {
     this.draft = draft;
     this.resetsEpochs = resetsEpochs;
-    this.files = files;
+    this.output = output;
+    files = output.segments();
     this.nowMs = nowMs;
     replica = draft.given.replica();
+    isTiered = !resetsEpochs && draft.given.extent().mayContinueInTieredStorage();
     indexIntervalBytes = (int) draft.given.config().longValue(ConfigKey.INDEX_INTERVAL_BYTES);
     producerExpirationMs = draft.given.config().longValue(ConfigKey.PRODUCER_ID_EXPIRATION_MS);
   }
 
-  void write(SalvageOutput output, Optional<KafkaUuid> topicId) throws IOException {
-    roll(replica.segments().get(0).baseOffset());
+  void write(Optional<KafkaUuid> topicId) throws IOException {
+    if (isTiered) {
+      draft.given.aborts().begunEarlier().forEach(this::beginTiered);
+    }
+    startOffset = startOffset();
+    roll(startOffset);
     endOffset = segmentBaseOffset;
     Deque<RestoredMarker> markers = new ArrayDeque<>(draft.markers.restored().values());
     Piece.Source log = draft.walk();
@@ -102,13 +118,52 @@ final class DirectoryWriter {
     }
     endLog();
     output.write(LeaderEpochCheckpoint.FILE_NAME, StateFiles.leaderEpochs(leaderEpochs()));
-    // Without a snapshot, a broker that was shut down cleanly takes no transaction for open
-    // (UnifiedLog.rebuildProducerState).
-    output.write(
-        LogFileName.of(LogFileName.Kind.PRODUCER_SNAPSHOT, endOffset).toString(),
-        ProducerSnapshot.encode(producers.values()));
+    writeSnapshot(endOffset);
     if (topicId.isPresent()) {
       output.write(PartitionMetadata.FILE_NAME, StateFiles.partitionMetadata(topicId.get()));
+    }
+  }
+
+  /** Below the first segment if a donor has filled the missing segments before it. */
+  private long startOffset() {
+    long firstBase = replica.segments().get(0).baseOffset();
+    long start = replica.logStartOffset();
+    return Math.min(
+        firstBase, draft.lost.intersects(start, start) ? draft.lost.last(0) + 1 : start);
+  }
+
+  /**
+   * A broker writes one for each segment that it rolls, and one at the log end. It cannot upload a
+   * segment to tiered storage without the snapshot at that segment's end ({@code
+   * RemoteLogManager.RLMCopyTask.copyLogSegment}), and without the last one it takes no transaction
+   * for open after a clean shutdown ({@code UnifiedLog.rebuildProducerState}); Kafka 4.4.0.
+   */
+  private void writeSnapshot(long offset) throws IOException {
+    if (offset > snapshotOffset) {
+      output.write(
+          LogFileName.of(LogFileName.Kind.PRODUCER_SNAPSHOT, offset).toString(),
+          ProducerSnapshot.encode(producers.values()));
+      snapshotOffset = offset;
+    }
+  }
+
+  /** Without the entry of its ABORT, consumers would get its records from tiered storage. */
+  private void beginTiered(AbortedTxn aborted) {
+    long id = aborted.producerId();
+    tieredAborts.add(aborted);
+    openFirstOffsets.add(aborted.firstOffset());
+    producers.put(
+        id, new ProducerEntry(id, (short) 0, -1, -1, 0, nowMs, -1, aborted.firstOffset()));
+  }
+
+  /** Keeps the entries of those whose ABORT was lost below an offset. */
+  private void endTiered(long offset) throws IOException {
+    while (!tieredAborts.isEmpty() && tieredAborts.peek().lastOffset() < offset) {
+      AbortedTxn aborted = tieredAborts.poll();
+      if (openFirstOffsets.remove(aborted.firstOffset())) {
+        producers.remove(aborted.producerId());
+        segment.append(aborted);
+      }
     }
   }
 
@@ -174,8 +229,9 @@ final class DirectoryWriter {
    */
   private void append(Batch batch, Integer rightEpoch) throws IOException {
     RecordBatchHeader header = batch.header;
+    endTiered(header.baseOffset());
     long oldBase = replica.segments().get(replica.segmentOf(header.baseOffset())).baseOffset();
-    if (oldBase > segmentBaseOffset && oldBase >= endOffset) {
+    if (oldBase > segmentBaseOffset && oldBase >= endOffset && oldBase <= header.baseOffset()) {
       roll(oldBase);
     }
     if (!segment.fits(header.sizeBytes(), header.lastOffset())) {
@@ -198,6 +254,7 @@ final class DirectoryWriter {
     }
     segment.append(array, at, header.sizeBytes(), header.lastOffset(), header.maxTimestamp());
     endOffset = header.nextOffset();
+    logBytes += header.sizeBytes();
     if (header.hasProducerId()) {
       noteProducer(batch);
     }
@@ -206,6 +263,9 @@ final class DirectoryWriter {
   private void roll(long baseOffset) throws IOException {
     if (segment != null) {
       endSegment();
+    }
+    if (segment != null || isTiered) {
+      writeSnapshot(baseOffset);
     }
     files.begin(baseOffset);
     segment = new SegmentWriter(files::write, baseOffset, indexIntervalBytes);
@@ -230,14 +290,35 @@ final class DirectoryWriter {
   }
 
   /**
-   * The old checkpoint knows epochs whose first batches are compacted away, or in remote storage.
+   * The old checkpoint knows epochs whose first batches are compacted away, or in tiered storage.
+   * The batches know those of deleted segments, which the broker has trimmed from the checkpoint.
    */
   private List<LeaderEpochs.Entry> leaderEpochs() {
-    return resetsEpochs || !fitsCheckpoint
-        ? epochs
-        : replica.leaderEpochs().entries().stream()
-            .filter(entry -> entry.startOffset() <= endOffset)
-            .toList();
+    if (resetsEpochs) {
+      return epochs;
+    }
+    long storedFrom =
+        draft.given.extent().readsDeletedRecords()
+            ? replica.leaderEpochs().firstStartOffset().orElse(0)
+            : 0;
+    long storedTo = fitsCheckpoint ? endOffset + 1 : isTiered ? startOffset : 0;
+    List<LeaderEpochs.Entry> all = new ArrayList<>();
+    epochs.stream().filter(entry -> entry.startOffset() < storedFrom).forEach(all::add);
+    replica.leaderEpochs().entries().stream()
+        .filter(entry -> entry.startOffset() < storedTo)
+        .forEach(all::add);
+    if (!fitsCheckpoint) {
+      all.addAll(epochs);
+    }
+    List<LeaderEpochs.Entry> merged = new ArrayList<>();
+    for (LeaderEpochs.Entry entry : all) {
+      long from = isTiered ? entry.startOffset() : Math.max(startOffset, entry.startOffset());
+      if (merged.isEmpty() || merged.get(merged.size() - 1).epoch() < entry.epoch()) {
+        merged.removeIf(earlier -> earlier.startOffset() >= from);
+        merged.add(new LeaderEpochs.Entry(entry.epoch(), from));
+      }
+    }
+    return merged;
   }
 
   /** Source: {@code ProducerAppendInfo}, {@code ProducerStateManager.lastStableOffset}, 4.4.0. */

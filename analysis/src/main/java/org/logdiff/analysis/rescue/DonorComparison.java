@@ -10,8 +10,10 @@ import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
@@ -43,9 +45,11 @@ final class DonorComparison {
     this.reports = reports;
   }
 
-  static DonorComparison of(SalvageRequest request, TopicPartition partition, Progress progress) {
-    List<List<Path>> all = new ArrayList<>(request.beside());
-    all.add(0, request.directories());
+  /**
+   * @param all for each replica, its broker's log dirs or its own directory
+   */
+  static DonorComparison of(
+      List<List<Path>> all, TopicPartition partition, GivenConfig config, Progress progress) {
     return new DonorComparison(
         Comparison.run(
                 new ComparisonRequest(
@@ -55,7 +59,7 @@ final class DonorComparison {
                         1,
                         MEMORY_BYTES,
                         LISTED_FINDINGS)
-                    .with(request.config(), false),
+                    .with(config, false),
                 progress)
             .partitions());
   }
@@ -65,21 +69,38 @@ final class DonorComparison {
     return reports.stream().anyMatch(report -> report.replicas().size() > 2);
   }
 
-  /** Why nothing is to be taken from it; also if it is open which replica has a loss. */
-  Optional<String> objectionTo(OtherReplica donor) throws IOException {
+  /** Why nothing is to be taken from a replica; also if it is open which replica has a loss. */
+  Optional<String> objectionTo(GivenReplica donor) throws IOException {
+    return findingsOn(donor).stream()
+        .filter(finding -> LOSSES.contains(finding.kind()))
+        .findFirst()
+        .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
+  }
+
+  /**
+   * The offsets that look like compaction on a replica alone, and that the others show to be
+   * missing.
+   */
+  List<OffsetRange> missingOn(GivenReplica replica) throws IOException {
+    return findingsOn(replica).stream()
+        .filter(
+            finding -> finding.kind() == FindingKind.MISSING_SEGMENT && finding.replica() != null)
+        .flatMap(finding -> finding.candidateOffsets().stream())
+        .toList();
+  }
+
+  private List<Finding> findingsOn(GivenReplica given) throws IOException {
+    List<Finding> findings = new ArrayList<>();
     for (PartitionReport report : reports) {
       for (ReplicaSummary replica : report.replicas()) {
-        if (!ReadOnlyFile.isSame(replica.directory(), donor.given().replica().directory())) {
-          continue;
-        }
-        for (Finding finding : report.findings()) {
-          if (LOSSES.contains(finding.kind())
-              && (finding.replica() == null || finding.replica().equals(replica.name()))) {
-            return Optional.of("the comparison of the replicas finds " + finding.kind().id());
-          }
+        if (ReadOnlyFile.isSame(replica.directory(), given.replica().directory())) {
+          report.findings().stream()
+              .filter(
+                  finding -> finding.replica() == null || finding.replica().equals(replica.name()))
+              .forEach(findings::add);
         }
       }
     }
-    return Optional.empty();
+    return findings;
   }
 }

@@ -2,14 +2,19 @@ package org.logdiff.analysis.rescue;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.account.Reason;
+import org.logdiff.analysis.plan.Origin;
+import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
@@ -32,6 +37,7 @@ public final class Export implements Closeable {
   private final boolean isCommitted;
   private final long firstOffset;
 
+  private List<Path> alternatives = List.of();
   private Outcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
   private LatestRecords latestCommitted;
@@ -66,25 +72,45 @@ public final class Export implements Closeable {
         GivenReplica.open(
             request.directories(),
             request.partition(),
-            GivenConfig.NONE,
+            request.config(),
+            request.deleted(),
             progress,
             notes,
             failures);
-    if (given.isEmpty()) {
-      return Optional.empty();
-    }
+    return given.isEmpty() ? Optional.empty() : of(request, given.get(), notes, progress, failures);
+  }
+
+  /** Of a replica that is opened already; the export closes it. */
+  static Optional<Export> of(
+      ExportRequest request,
+      GivenReplica given,
+      List<NotExamined> notes,
+      Progress progress,
+      List<String> failures)
+      throws IOException {
     List<OtherReplica> others =
         OtherReplica.open(
-            given.get(), request.notOn(), GivenConfig.NONE, progress, notes, failures);
+            given,
+            request.notOn(),
+            request.config(),
+            LogExtent.Deleted.NONE,
+            progress,
+            notes,
+            failures);
     if (failures.isEmpty() && others.isEmpty() && !request.notOn().isEmpty()) {
       failures.add("--not-on names only the replica itself; give the other brokers' directories");
     }
-    Export export = new Export(request, given.get(), others, notes);
+    Export export = new Export(request, given, others, notes);
     if (!failures.isEmpty()) {
       export.close();
       return Optional.empty();
     }
     return Optional.of(export);
+  }
+
+  /** Other replicas of the partition, to be named if this one turns out to be damaged. */
+  void nameAlternatives(List<Path> directories) {
+    alternatives = directories;
   }
 
   /** Empty if neither a directory's name nor the request tells it. */
@@ -209,6 +235,9 @@ public final class Export implements Closeable {
 
     @Override
     public boolean takes(RecordBatchHeader header) throws IOException {
+      if (request.producerId().orElse(header.producerId()) != header.producerId()) {
+        return false;
+      }
       Outcome outcome =
           isCommitted && header.isTransactional() ? outcomes().of(header) : Outcome.COMMITTED;
       if (outcome == Outcome.ABORTED) {
@@ -252,12 +281,20 @@ public final class Export implements Closeable {
               true));
     }
     notes.addAll(pass.walk().doubts(false));
+    if (!pass.holes().isEmpty() && !alternatives.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              Words.and(alternatives.stream().map(Path::toString).toList()),
+              "may have the skipped offsets. Export another replica, or fill the holes with logdiff salvage --beside",
+              false));
+    }
     if (outcomes != null && isCommitted) {
       outcomes.missingEvidence().ifPresent(notes::add);
     }
     // A broker deletes the segments below the log start, but not a part of one.
     if (pass.writtenOffsets()
-        .filter(all -> given.replica().segmentOf(all.first()) == 0)
+        .filter(all -> !request.withDeleted() && given.replica().segmentOf(all.first()) == 0)
         .isPresent()) {
       UnknownEvidence.note(
               given.replica(),
@@ -281,7 +318,36 @@ public final class Export implements Closeable {
         deletedKeys,
         keyless,
         compactedElsewhere,
+        omissions(),
+        aboveHighWatermark(pass),
+        origin(),
         notes);
+  }
+
+  /** An empty export is never complete while files beside it hold records of the partition. */
+  private List<Omission> omissions() {
+    boolean isLogEmpty = given.replica().logStartOffset() >= given.replica().logEndOffset();
+    return given.extent().leftOut().stream()
+        .filter(
+            entry ->
+                entry.offsets().first() <= request.lastOffset()
+                    && entry.offsets().last() >= request.firstOffset())
+        .map(entry -> new Omission(entry, entry.status() == Reason.Status.DISCARDED && !isLogEmpty))
+        .toList();
+  }
+
+  private Optional<OffsetRange> aboveHighWatermark(ExportPass pass) {
+    long highWatermark = given.replica().highWatermark().orElse(Long.MAX_VALUE);
+    return pass.writtenOffsets()
+        .filter(written -> written.last() >= highWatermark)
+        .map(written -> new OffsetRange(Math.max(written.first(), highWatermark), written.last()));
+  }
+
+  private Origin origin() {
+    return given.origin(
+        given.partition().isEmpty()
+            ? Replacement.Topic.SAME
+            : Destination.of(given, Optional.empty()).topic());
   }
 
   private boolean concerns(UnendedTransaction transaction) {

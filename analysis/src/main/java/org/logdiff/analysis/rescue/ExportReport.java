@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.IsolationLevel;
@@ -22,6 +23,9 @@ import org.logdiff.format.TopicPartition;
  * @param keylessRecords left out of the latest values
  * @param compactedElsewhere records written that another replica lacks within the history that it
  *     shares, so that its cleaner may have removed them as deleted or aborted
+ * @param omissions offsets among those asked for that are not in the segments that were read
+ * @param aboveHighWatermark offsets written that the stored high watermark does not show to be
+ *     committed
  */
 public record ExportReport(
     Optional<TopicPartition> partition,
@@ -37,6 +41,9 @@ public record ExportReport(
     long deletedKeys,
     long keylessRecords,
     long compactedElsewhere,
+    List<Omission> omissions,
+    Optional<OffsetRange> aboveHighWatermark,
+    Origin origin,
     List<NotExamined> notExamined) {
 
   /** Whether records that were asked for could not be read, or not be written. */
@@ -48,6 +55,8 @@ public record ExportReport(
 
   /** Whether records may be missing for another reason. */
   public boolean isOpen() {
-    return !unended.isEmpty() || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return !unended.isEmpty()
+        || !omissions.stream().allMatch(Omission::isIntended)
+        || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
   }
 }

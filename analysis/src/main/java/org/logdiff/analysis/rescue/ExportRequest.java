@@ -3,6 +3,8 @@ package org.logdiff.analysis.rescue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.transaction.IsolationLevel;
 
@@ -17,6 +19,8 @@ import org.logdiff.analysis.transaction.IsolationLevel;
  * @param keys of which one must match; empty for all records
  * @param isLatestOnly whether only the latest of each key is wanted, of the records selected
  * @param notOn other replicas; records that one of them has are left out
+ * @param producerId the only producer whose records are wanted; empty for all
+ * @param withDeleted whether records are read too that the broker has deleted but not yet erased
  */
 public record ExportRequest(
     List<Path> directories,
@@ -29,11 +33,18 @@ public record ExportRequest(
     long toMs,
     List<KeyFilter> keys,
     boolean isLatestOnly,
-    List<List<Path>> notOn) {
+    List<List<Path>> notOn,
+    OptionalLong producerId,
+    boolean withDeleted,
+    GivenConfig config) {
 
   public ExportRequest {
     directories = List.copyOf(directories);
     keys = List.copyOf(keys);
     notOn = List.copyOf(notOn);
+  }
+
+  LogExtent.Deleted deleted() {
+    return withDeleted ? LogExtent.Deleted.EXPIRED_AND_TRUNCATED : LogExtent.Deleted.NONE;
   }
 }

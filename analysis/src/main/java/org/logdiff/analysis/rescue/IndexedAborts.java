@@ -1,6 +1,7 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,6 +19,7 @@ import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
 
 /**
  * What a replica's transaction indexes say, also those whose segment is missing. They have no
@@ -33,18 +35,27 @@ final class IndexedAborts {
   private final ProducerRanges ranges = new ProducerRanges();
   private final Set<Long> whole = new HashSet<>();
 
+  private final List<AbortedTxn> begunEarlier = new ArrayList<>();
+  private long firstSegmentOffset;
+
   /** Zeros read as an ABORT at offset 0, which can end nothing. */
   private long lastOffset;
 
   /** Without any. */
   IndexedAborts() {}
 
-  IndexedAborts(Replica replica, PartitionDirectory directory, List<NotExamined> notes)
+  IndexedAborts(
+      Replica replica,
+      PartitionDirectory directory,
+      List<SegmentFiles> deleted,
+      List<NotExamined> notes)
       throws IOException {
+    firstSegmentOffset = replica.segments().get(0).baseOffset();
     NavigableMap<Long, Optional<LogFile>> files = new TreeMap<>();
     SegmentsAtStart.of(directory)
         .segments()
         .forEach(segment -> files.put(segment.baseOffset(), segment.transactionIndex()));
+    deleted.forEach(segment -> files.put(segment.baseOffset(), segment.transactionIndex()));
     for (LogFile orphan : directory.orphanIndexes()) {
       if (orphan.name().kind() == LogFileName.Kind.TRANSACTION_INDEX) {
         files.putIfAbsent(orphan.name().offset().orElseThrow(), Optional.of(orphan));
@@ -87,6 +98,9 @@ final class IndexedAborts {
             lastOffset = entry.lastOffset();
             ranges.add(entry.producerId(), entry.firstOffset(), lastOffset);
             ranges.add(ANY_PRODUCER, lastOffset, lastOffset);
+            if (entry.firstOffset() < firstSegmentOffset && firstSegmentOffset <= lastOffset) {
+              begunEarlier.add(entry);
+            }
             taken++;
           }
         }
@@ -100,6 +114,11 @@ final class IndexedAborts {
    */
   Optional<OffsetRange> next(long producerId, long offset) {
     return ranges.reaching(producerId, offset + 1);
+  }
+
+  /** The aborted transactions that began before the first segment, in the order of their ABORTs. */
+  List<AbortedTxn> begunEarlier() {
+    return begunEarlier;
   }
 
   boolean hasMarkerAt(long offset) {

@@ -7,8 +7,6 @@ import java.util.Optional;
 import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.Damage;
 import org.logdiff.format.FormatLimits;
 import org.logdiff.format.batch.Compression;
@@ -22,7 +20,6 @@ import org.logdiff.format.batch.SpanKind;
  * as one {@link Hole}. Offsets that compaction can have removed are no hole.
  */
 final class LogWalk implements Piece.Source {
-  private static final int NAMED_GAPS = 3;
   private static final long PROGRESS_BYTES = 8 << 20;
 
   private final GivenReplica given;
@@ -30,7 +27,6 @@ final class LogWalk implements Piece.Source {
   private final boolean decodesRecords;
   private final SegmentCursor spans = new SegmentCursor();
   private final RecordCursor records = new RecordCursor();
-  private final List<OffsetRange> gapsBetweenSegments = new ArrayList<>();
   private int segment = -1;
   private boolean isOpen;
   private long dueOffset;
@@ -60,6 +56,21 @@ final class LogWalk implements Piece.Source {
     this.decodesRecords = decodesRecords;
     segments = given.replica().segments();
     dueOffset = segments.get(0).baseOffset();
+    long start = given.replica().logStartOffset();
+    if (start < dueOffset) {
+      String why = given.extent().missingIn(start, dueOffset - 1).orElseThrow().why();
+      pending =
+          new Hole(
+              Hole.Kind.MISSING,
+              start,
+              dueOffset - 1,
+              true,
+              true,
+              segments.get(0).log().path(),
+              0,
+              0,
+              why);
+    }
   }
 
   /** Leaves out the segments before that of an offset, unless it has reached them. */
@@ -88,7 +99,6 @@ final class LogWalk implements Piece.Source {
    */
   List<NotExamined> doubts(boolean needsEnd) {
     List<NotExamined> doubts = new ArrayList<>();
-    doubtAboutGaps().ifPresent(doubts::add);
     if (zerosAtEndBytes > 0 && !given.isStoredEndExact()) {
       doubts.add(
           new NotExamined(
@@ -101,24 +111,6 @@ final class LogWalk implements Piece.Source {
               needsEnd));
     }
     return doubts;
-  }
-
-  /** If nothing says whether compaction or a lost segment made them. */
-  private Optional<NotExamined> doubtAboutGaps() {
-    if (gapsBetweenSegments.isEmpty()
-        || given.replica().cleanedTo().isPresent()
-        || given.config().isCompacted()) {
-      return Optional.empty();
-    }
-    List<String> gaps =
-        gapsBetweenSegments.stream().map(gap -> gap.first() + "-" + gap.last()).toList();
-    return Optional.of(
-        new NotExamined(
-            null,
-            "offsets " + Words.some(gaps, NAMED_GAPS),
-            "no segment has them. That is normal in a compacted topic; in any other, segments are"
-                + " missing",
-            false));
   }
 
   @Override
@@ -163,17 +155,34 @@ final class LogWalk implements Piece.Source {
 
   private void gapBefore(Segment next) {
     if (trouble != null) {
+      given.extent().explainByDamage(next.baseOffset() - 1);
       trouble.mayHoldMarker |=
           !given.mayBeCompacted()
               && (trouble.spans > 1
                   || trouble.first.claimedEnd(dueOffset).orElse(-1) != next.baseOffset());
-    } else if (given.mayBeCompacted()) {
-      gapsBetweenSegments.add(new OffsetRange(dueOffset, next.baseOffset() - 1));
-    } else {
-      Segment before = segments.get(segment - 1);
-      begin(Hole.Kind.MISSING, before, before.sizeBytes(), "no segment has them");
-      trouble.mayHoldMarker = true;
+      return;
     }
+    Segment before = segments.get(segment - 1);
+    whyMissing(before, next.baseOffset() - 1)
+        .ifPresent(
+            why -> {
+              begin(Hole.Kind.MISSING, before, before.sizeBytes(), why);
+              trouble.mayHoldMarker = true;
+            });
+  }
+
+  /** The account judges the gaps between live segments; beside a deleted one, the settings do. */
+  private Optional<String> whyMissing(Segment before, long lastOffset) {
+    LogExtent extent = given.extent();
+    boolean isBesideDeleted = extent.isDeleted(before) || extent.isDeleted(segments.get(segment));
+    return extent
+        .missingIn(dueOffset, lastOffset)
+        .map(LogExtent.Missing::why)
+        .or(
+            () ->
+                isBesideDeleted && !given.config().isCompacted()
+                    ? Optional.of("no segment has them any more")
+                    : Optional.empty());
   }
 
   private boolean isSound() throws IOException {
@@ -283,7 +292,11 @@ final class LogWalk implements Piece.Source {
       if (stored <= dueOffset) {
         return null;
       }
-      begin(Hole.Kind.MISSING, last, last.sizeBytes(), "the broker's other files say it had them");
+      begin(
+          Hole.Kind.MISSING,
+          last,
+          last.sizeBytes(),
+          "the log ends before the offset that its checkpoints or producer snapshots name");
       trouble.mayHoldMarker = true;
     }
     long claimed = trouble.spans == 1 ? trouble.first.claimedEnd(dueOffset).orElse(-1) : -1;

@@ -32,6 +32,7 @@ final class OtherReplica implements Closeable {
       GivenReplica own,
       List<List<Path>> brokers,
       GivenConfig config,
+      LogExtent.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,
       List<String> failures)
@@ -41,7 +42,13 @@ final class OtherReplica implements Closeable {
       List<String> refusals = new ArrayList<>();
       Optional<GivenReplica> other =
           GivenReplica.open(
-              paths, own.partition().map(Object::toString), config, progress, notes, refusals);
+              paths,
+              own.partition().map(Object::toString),
+              config,
+              deleted,
+              progress,
+              notes,
+              refusals);
       String prefix = paths.get(0).toString();
       refusals.forEach(why -> failures.add(why.startsWith(prefix) ? why : prefix + ": " + why));
       if (other.isEmpty()) {

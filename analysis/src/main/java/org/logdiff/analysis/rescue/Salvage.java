@@ -8,12 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.account.Location;
+import org.logdiff.analysis.account.Reason;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.words.RescueWords;
 import org.logdiff.analysis.report.NotExamined;
@@ -21,8 +26,9 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.start.ReplacementStart;
-import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /** Writes a new partition directory with all that can be saved of a replica, and checks it. */
 public final class Salvage {
@@ -71,6 +77,7 @@ public final class Salvage {
             request.directories(),
             request.partition(),
             request.config(),
+            request.deleted(),
             progress,
             notes,
             failures);
@@ -85,10 +92,23 @@ public final class Salvage {
         failures.add(
             "the metadata log cannot be salvaged, since a node cannot replay it across a hole;"
                 + " logdiff start says how to get it back from the other voters");
+      } else if (isOneOfSeveralSegments(given)) {
+        failures.add(
+            given.name()
+                + " is one of several segments, and a directory made of it alone would lack the others;"
+                + " give the partition directory, with --with-deleted for its .log.deleted files."
+                + " logdiff export reads a single segment");
       } else {
         others.addAll(
             OtherReplica.open(
-                given, request.beside(), request.config(), progress, notes, failures));
+                given,
+                request.beside(),
+                request.config(),
+                request.deleted(),
+                progress,
+                notes,
+                failures));
+        given.extent().consider(others.stream().map(other -> other.given().extent()).toList());
       }
       return failures.isEmpty()
           ? new Salvage(request, given, others, notes).write(output, progress, failures)
@@ -100,6 +120,15 @@ public final class Salvage {
     }
   }
 
+  private static boolean isOneOfSeveralSegments(GivenReplica given) throws IOException {
+    Path path = given.replica().directory().toAbsolutePath();
+    return !ReadOnlyFile.describe(path).isDirectory()
+        && PartitionDirectory.list(path.getParent())
+            .filter(files -> files.name().isPresent())
+            .filter(files -> files.segments().size() + files.leftoverSegments().size() > 1)
+            .isPresent();
+  }
+
   private Optional<SalvageReport> write(
       SalvageOutput output, Progress progress, List<String> failures) throws IOException {
     Draft draft = filled(progress);
@@ -108,8 +137,8 @@ public final class Salvage {
       return Optional.empty();
     }
     DirectoryWriter writer =
-        new DirectoryWriter(draft, destination.isNewTopic(), output.segments(), request.nowMs());
-    writer.write(output, destination.topicId());
+        new DirectoryWriter(draft, destination.isNewTopic(), output, request.nowMs());
+    writer.write(destination.topicId());
     Path written = output.complete(partition);
     ReplacementStart start =
         ReplacementStart.of(
@@ -132,15 +161,15 @@ public final class Salvage {
 
   /** With each other replica in turn, as long as something is lost. */
   private Draft filled(Progress progress) throws IOException {
+    if (!others.isEmpty() && given.mayBeCompacted()) {
+      compare(progress);
+    }
     Draft best = draft(List.of());
     boolean isEndUnknown = best.hasUnknownEnd();
-    if (!best.lost.isEmpty() && !others.isEmpty() && given.mayBeCompacted()) {
-      comparison = DonorComparison.of(request, partition, progress);
-      for (OtherReplica other : others) {
-        comparison.objectionTo(other).ifPresent(why -> differences.put(other, why));
-      }
+    if (best.lost.isEmpty()) {
+      noteDisagreement();
+    } else {
       differences.forEach((other, why) -> unused.put(other.name(), why));
-      best = witnesses.removeAll(differences.keySet()) ? draft(List.of()) : best;
     }
     for (OtherReplica other : witnesses) {
       if (best.lost.isEmpty()) {
@@ -173,6 +202,39 @@ public final class Salvage {
     return best;
   }
 
+  /** In a compacted log, only the comparison can tell a missing segment or a missed tombstone. */
+  private void compare(Progress progress) throws IOException {
+    List<List<Path>> all = new ArrayList<>(request.beside());
+    all.add(0, request.directories());
+    comparison = DonorComparison.of(all, partition, request.config(), progress);
+    for (OffsetRange offsets : comparison.missingOn(given)) {
+      given
+          .extent()
+          .addMissing(
+              new LogExtent.Missing(offsets, "the other replicas show that a segment is missing"));
+    }
+    for (OtherReplica other : others) {
+      comparison.objectionTo(other.given()).ifPresent(why -> differences.put(other, why));
+    }
+    witnesses.removeAll(differences.keySet());
+  }
+
+  /** A loss that leaves no hole may be a segment that is gone without a trace. */
+  private void noteDisagreement() throws IOException {
+    comparison
+        .objectionTo(given)
+        .or(() -> differences.values().stream().findFirst())
+        .ifPresent(
+            why ->
+                notes.add(
+                    new NotExamined(
+                        null,
+                        "whether this replica has the right records",
+                        why
+                            + ", which salvage does not repair. Compare the replicas with logdiff, and follow its plan",
+                        true)));
+  }
+
   /** Whether it is only as right as the one replica that has filled it. */
   private boolean restsOnDonor(Draft draft) {
     return draft.isFilled && given.mayBeCompacted() && !comparison.hasWitness();
@@ -194,6 +256,15 @@ public final class Salvage {
 
   private List<String> refusals(Draft draft) {
     List<String> refusals = new ArrayList<>();
+    if (given.replica().sizeBytes() == 0 && !draft.isFilled) {
+      given.extent().leftOut().stream()
+          .filter(
+              entry ->
+                  !entry.segments().isEmpty()
+                      || !entry.directory().equals(given.replica().directory()))
+          .findFirst()
+          .ifPresent(entry -> refusals.add(onlyElsewhere(entry)));
+    }
     for (Hole hole : draft.holes) {
       if (hole.kind() == Hole.Kind.NOT_READ) {
         refusals.add(
@@ -213,6 +284,33 @@ public final class Salvage {
               unknown.get(0).firstOffset(), unknown.size(), destination.isNewTopic()));
     }
     return refusals;
+  }
+
+  private String onlyElsewhere(Entry entry) {
+    return "nothing was written, since the log of %s has no records, but %s. %s, and do not start the broker before that"
+        .formatted(
+            partition,
+            entry,
+            entry.reason() == Reason.TRUNCATED
+                ? "To get them, run logdiff export --with-deleted"
+                : entry.location() == Location.DELETED_SEGMENTS
+                    ? "To get them back, add --with-deleted"
+                    : "To get them back, give " + entry.directory());
+  }
+
+  /** The same topic keeps its tiered segments, and a follower fetches what it lacks at its end. */
+  private List<Omission> omissions() {
+    return given.extent().leftOut().stream()
+        .filter(entry -> entry.location() != Location.LIVE_SEGMENTS) // they are copied all the same
+        .map(
+            entry ->
+                new Omission(
+                    entry,
+                    entry.location() == Location.TIERED_STORAGE
+                            || entry.reason() == Reason.NOT_FETCHED
+                        ? !destination.isNewTopic()
+                        : entry.status() == Reason.Status.DISCARDED))
+        .toList();
   }
 
   private static List<UnendedTransaction> unended(Draft draft, Outcome outcome) {
@@ -270,6 +368,7 @@ public final class Salvage {
         writer.keptRecords,
         writer.kept.toList(),
         holes,
+        omissions(),
         given.mayBeCompacted(),
         draft.outcomes.hasTransactions(),
         filled,
@@ -284,7 +383,7 @@ public final class Salvage {
         unused,
         start,
         errors,
-        replacement(draft, start),
+        replacement(draft, writer, start),
         notes);
   }
 
@@ -320,13 +419,19 @@ public final class Salvage {
   }
 
   /** What lacks offsets or has markers of its own is a new log, which all replicas must share. */
-  private Replacement replacement(Draft draft, ReplacementStart start) throws IOException {
+  private Replacement replacement(Draft draft, DirectoryWriter writer, ReplacementStart start)
+      throws IOException {
+    // A follower takes over the log start offset of its leader, and deletes what lies below it.
+    boolean restoresDeleted = given.extent().readsDeletedRecords();
     boolean isForAll =
-        !destination.isNewTopic() && (!draft.lost.isEmpty() || !draft.markers.restored().isEmpty());
+        !destination.isNewTopic()
+            && (!draft.lost.isEmpty() || !draft.markers.restored().isEmpty() || restoresDeleted);
     List<Replacement.Broker> brokers = new ArrayList<>();
     boolean replacesItself = !destination.isNewTopic() && !given.isSetAside();
     brokers.add(
-        new Replacement.Broker(given.name(), replacesItself ? given.replica().sizeBytes() : 0));
+        new Replacement.Broker(
+            given.logDirs().isEmpty() ? "its broker" : given.name(),
+            replacesItself ? given.extent().stored().sizeBytes() : 0));
     List<String> objections = new ArrayList<>();
     if (start.hazards().stream().anyMatch(Salvage::isFatal)) {
       objections.add("A broker would not load all of it.");
@@ -334,7 +439,8 @@ public final class Salvage {
     for (OtherReplica other : others) {
       Optional<Long> extra = extraOffset(draft, other);
       if (isForAll) {
-        brokers.add(new Replacement.Broker(other.name(), other.given().replica().sizeBytes()));
+        brokers.add(
+            new Replacement.Broker(other.name(), other.given().extent().stored().sizeBytes()));
         if (extra.isPresent()) {
           objections.add(
               other.name() + " has a batch at offset " + extra.get() + " that it lacks.");
@@ -347,25 +453,59 @@ public final class Salvage {
                 other.name(),
                 "its batch at offset " + extra.get(),
                 "the new directory lacks it; that replica may be the better one to salvage",
-                false));
+                true));
       }
     }
-    Optional<TopicHistory> history = given.topicHistory();
     return new Replacement(
         partition,
         request.out().toAbsolutePath().normalize(),
-        destination.topic(),
+        writer.logBytes,
+        given.origin(destination.topic()),
         destination.topicId().isPresent(),
-        given.isSetAside(),
         brokers,
         isForAll || restsOnDonor(draft) ? nodesNotGiven() : Optional.of(List.of()),
         objections,
         !destination.isNewTopic()
             && given.mayBeCompacted()
-            && (draft.isFilled || brokers.size() > 1),
-        start.expired().isPresent(),
-        history.map(Salvage::assignment).orElse(List.of()),
-        history.map(Salvage::settings).orElse(Map.of()));
+            && (draft.isFilled || brokers.size() > 1 || restoresDeleted),
+        start.expired().isPresent()
+            || (restoresDeleted && !given.config().value(ConfigKey.RETENTION_MS).isKnown()),
+        omissions().stream()
+            .filter(omission -> !omission.isIntended())
+            .map(Omission::entry)
+            .filter(
+                entry ->
+                    entry.location() == Location.DELETED_SEGMENTS
+                        && entry.reason() != Reason.TRUNCATED)
+            .map(Entry::offsets)
+            .findFirst(),
+        exportArguments());
+  }
+
+  /** No coordinator ends the open transactions of a deleted topic, so the export goes past them. */
+  private List<String> exportArguments() {
+    List<String> arguments = new ArrayList<>();
+    if (destination.topic() == Replacement.Topic.DELETED && !given.logDirs().isEmpty()) {
+      Stream.concat(Stream.of(given), others.stream().map(OtherReplica::given))
+          .flatMap(each -> each.logDirs().stream())
+          .forEach(logDir -> arguments.add(logDir.toAbsolutePath().normalize().toString()));
+      arguments.addAll(List.of("--topic", partition.topic()));
+    } else {
+      arguments.add(given.replica().directory().toAbsolutePath().normalize().toString());
+      arguments.addAll(List.of("-p", partition.toString()));
+    }
+    OptionalLong lastDeleted = given.extent().lastDeletedOffset();
+    if (lastDeleted.isPresent()) {
+      arguments.add("--with-deleted");
+    }
+    if (destination.isNewTopic() || given.isSetAside()) {
+      arguments.add("--skip-open");
+    } else if (lastDeleted.isPresent()) {
+      arguments.addAll(List.of("--offsets", ".." + lastDeleted.getAsLong()));
+    } else {
+      return List.of();
+    }
+    return partition.topic().startsWith("__") ? List.of() : arguments;
   }
 
   /** The first batch with a record that another replica has and the draft lacks by no cleaning. */
@@ -392,16 +532,5 @@ public final class Salvage {
     given.nodeId().ifPresent(nodes::remove);
     others.forEach(other -> other.given().nodeId().ifPresent(nodes::remove));
     return Optional.of(nodes);
-  }
-
-  private static List<List<Integer>> assignment(TopicHistory topic) {
-    return new TreeMap<>(topic.partitions())
-        .values().stream().map(history -> history.last().replicas()).toList();
-  }
-
-  private static Map<String, String> settings(TopicHistory topic) {
-    Map<String, String> settings = new TreeMap<>();
-    topic.config().forEach((name, setting) -> settings.put(name, setting.value().orElseThrow()));
-    return settings;
   }
 }

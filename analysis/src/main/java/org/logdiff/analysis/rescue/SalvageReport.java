@@ -15,6 +15,7 @@ import org.logdiff.format.KafkaUuid;
  *
  * @param kept from the first offset to the last, without those that are lost or filled
  * @param holes what is cut out and not made good
+ * @param omissions what is left out although no damage is in the way
  * @param filled offsets by the replica that they are from
  * @param repairedMarkers offsets of those that their own checksum has put right
  * @param repairedEpochs base offsets of batches whose damaged leader epoch was put right
@@ -31,6 +32,7 @@ public record SalvageReport(
     long keptRecords,
     List<OffsetRange> kept,
     List<Hole> holes,
+    List<Omission> omissions,
     boolean mayBeCompacted,
     boolean hasTransactions,
     Map<String, List<OffsetRange>> filled,
@@ -48,7 +50,8 @@ public record SalvageReport(
 
   /** Whether records may be missing although no hole shows it. */
   public boolean isOpen() {
-    return notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return !omissions.stream().allMatch(Omission::isIntended)
+        || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
   }
 
   public boolean hasLoss() {

@@ -16,6 +16,7 @@ import org.logdiff.format.KafkaUuid;
  * @param beside other brokers, whose replicas may fill holes
  * @param topicId of the topic that the new directory is for; empty for the one that there is
  * @param outcomes what the operator knows, by the first offset of a transaction
+ * @param withDeleted whether records are kept too that the broker has deleted but not yet erased
  */
 public record SalvageRequest(
     List<Path> directories,
@@ -24,6 +25,7 @@ public record SalvageRequest(
     List<List<Path>> beside,
     Optional<KafkaUuid> topicId,
     Map<Long, Outcome> outcomes,
+    boolean withDeleted,
     GivenConfig config,
     long nowMs) {
 
@@ -31,5 +33,9 @@ public record SalvageRequest(
     directories = List.copyOf(directories);
     beside = List.copyOf(beside);
     outcomes = Map.copyOf(outcomes);
+  }
+
+  LogExtent.Deleted deleted() {
+    return withDeleted ? LogExtent.Deleted.EXPIRED : LogExtent.Deleted.NONE;
   }
 }

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -392,7 +393,10 @@ class SalvageOracleTest {
         Long.MAX_VALUE,
         List.of(),
         isLatestOnly,
-        List.of());
+        List.of(),
+        OptionalLong.empty(),
+        false,
+        GivenConfig.NONE);
   }
 
   private static Set<Long> exported(ExportRequest request) throws IOException {
@@ -419,6 +423,7 @@ class SalvageOracleTest {
             beside,
             Optional.empty(),
             Map.of(),
+            false,
             GivenConfig.NONE,
             0),
         new Written(Files.createDirectory(out)),

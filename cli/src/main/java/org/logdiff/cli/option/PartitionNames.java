@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
  * Partitions as Kafka's tools spell them: {@code foo-0}, {@code foo:0}, {@code foo:0,1}, or {@code
  * --topic foo --partition 0}. No topic has a colon or a comma in its name.
  */
-final class PartitionNames {
+public final class PartitionNames {
   private static final Pattern DASHED = Pattern.compile("[^:,]+-[0-9]+");
   private static final Pattern NUMBERS = Pattern.compile("[0-9]{1,9}(,[0-9]{1,9})*");
 
@@ -23,7 +23,7 @@ final class PartitionNames {
   /**
    * @throws ParameterException if the words name no partitions
    */
-  static PartitionSelection read(
+  public static PartitionSelection read(
       List<String> partitionWords, List<String> topicWords, CommandLine command) {
     List<String> words = new ArrayList<>(partitionWords);
     List<String> topics = new ArrayList<>();

@@ -88,11 +88,15 @@ final class PlanSection {
 
   /** Steps that belong to no plan, in full. */
   void render(List<Advice> steps) throws IOException {
+    render("What to do", steps);
+  }
+
+  void render(String heading, List<Advice> steps) throws IOException {
     if (steps.isEmpty()) {
       return;
     }
     page.blank();
-    page.heading(INDENT, Style.STRONG, "What to do");
+    page.heading(INDENT, Style.STRONG, heading);
     variables(PlanWords.variables(steps));
     int number = 1;
     for (Advice step : steps) {

@@ -38,6 +38,8 @@ public enum PublishedSchema {
   RECORD("logdiff-record-1.schema.json"),
   /** What {@code export} reports. */
   EXPORT("logdiff-export-1.schema.json"),
+  /** What {@code export} reports of several partitions. */
+  TOPIC_EXPORT("logdiff-topic-export-1.schema.json"),
   /** What {@code salvage} reports. */
   SALVAGE("logdiff-salvage-1.schema.json");
 
@@ -58,7 +60,7 @@ public enum PublishedSchema {
   }
 
   private String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   String fileName() {

@@ -306,6 +306,30 @@ class PublishedSchemaTest {
   }
 
   @Test
+  void whatExportWritesOfWholeTopicsFollowsItsSchema() throws IOException {
+    JsonNode report =
+        MAPPER.readTree(
+            run(
+                "export",
+                "samples/usage/kafka1",
+                "-t",
+                "*",
+                "--as",
+                "kcat",
+                "--out",
+                temporary + "/all",
+                "--json",
+                "-"));
+    assertEquals(
+        List.of("tiered-storage"),
+        report.findValuesAsText("location").stream()
+            .filter(where -> where.startsWith("tiered"))
+            .distinct()
+            .toList());
+    assertEquals(List.of(), closed(PublishedSchema.TOPIC_EXPORT).validate(report));
+  }
+
+  @Test
   void rowsOfAFleetFollowTheirSchema() throws IOException {
     Samples.named("lost-tombstone").copyTo(temporary.resolve("fleet"));
     Files.createDirectory(temporary.resolve("fleet/empty"));

@@ -1,25 +1,23 @@
 package org.logdiff.analysis.plan.words;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.logdiff.analysis.obstacle.Figures;
 import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.format.TopicPartition;
 
-/** How to write exported records again, and how to put a salvaged directory in place. */
+/** How the records of a salvaged directory get back into the cluster. */
 public final class RescueWords {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
-  /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
-  private static final int MOST_SENT_ONE_BY_ONE = 50_000;
-
-  /** What both producers take by default, less room for a batch's header. */
-  private static final int USUAL_RECORD_BYTES = 990_000;
+  /**
+   * The name of the copy until it is complete. If one is left behind, a broker deletes it; under a
+   * name that is no partition's it would keep the broker from starting.
+   */
+  private static final String INCOMPLETE = "incomplete-0." + "0".repeat(32) + "-delete";
 
   private final Replacement replacement;
   private final String name;
@@ -29,85 +27,6 @@ public final class RescueWords {
     this.replacement = replacement;
     name = replacement.partition().toString();
     topic = replacement.partition().topic();
-  }
-
-  /**
-   * A file of records.
-   *
-   * @param file null if they went to standard output
-   * @param partition empty if it is not known
-   * @param settings of the program that reads it, as its options take them
-   */
-  public record ExportedFile(
-      Path file,
-      Optional<TopicPartition> partition,
-      List<String> settings,
-      long records,
-      int largestRecordBytes) {}
-
-  /** For the form that {@code kafka-console-producer.sh} reads. */
-  public static Advice consoleProducer(ExportedFile exported) {
-    Command command = TOOLS.consoleProducer().and("--topic " + topicOf(exported));
-    boolean waits = exported.records() <= MOST_SENT_ONE_BY_ONE;
-    command = waits ? command.and("--sync --timeout 0") : command;
-    if (exported.largestRecordBytes() > USUAL_RECORD_BYTES) {
-      command = command.and("--producer-property max.request.size=" + requestBytes(exported));
-    }
-    for (String setting : exported.settings()) {
-      command = command.and("--property " + Shell.word(setting));
-    }
-    return produce(
-        exported,
-        command.and("<" + fileOf(exported)),
-        "The records get new offsets and timestamps, and the producer chooses the partition: by the"
-            + " key, or any for a record without one."
-            + (waits ? "" : " It prints an error for a record that fails, but exits with 0."));
-  }
-
-  /** For the form that {@code kcat -P} reads. */
-  public static Advice kcat(ExportedFile exported) {
-    Command command =
-        Command.of("kcat -P", "-b \"$BOOTSTRAP_SERVER\"", "${KCAT_CONFIG:+-F \"$KCAT_CONFIG\"}")
-            .and("-t " + topicOf(exported))
-            .and(exported.partition().map(named -> "-p " + named.partition()).stream().toList())
-            .and("-X enable.idempotence=true");
-    if (exported.largestRecordBytes() > USUAL_RECORD_BYTES) {
-      command = command.and("-X message.max.bytes=" + requestBytes(exported));
-    }
-    return produce(
-        exported,
-        command
-            .and(exported.settings().stream().map(Shell::word).toList())
-            .and("<" + fileOf(exported)),
-        "It needs kcat 1.7 or later. The records get new offsets and timestamps"
-            + (exported.partition().isPresent()
-                ? ", and keep their partition."
-                : ", and kcat chooses the partition."));
-  }
-
-  private static long requestBytes(ExportedFile exported) {
-    return 2L * exported.largestRecordBytes();
-  }
-
-  private static String topicOf(ExportedFile exported) {
-    return exported.partition().map(named -> Shell.word(named.topic())).orElse("\"${TOPIC:?}\"");
-  }
-
-  private static String fileOf(ExportedFile exported) {
-    return exported.file() == null ? "\"${FILE:?}\"" : Shell.path(exported.file());
-  }
-
-  private static Advice produce(ExportedFile exported, Command command, String losses) {
-    if (exported.partition().filter(named -> named.topic().startsWith("__")).isPresent()) {
-      return new AdviceBuilder("Do not produce these records")
-          .say("Only Kafka's own coordinators may write to its internal topics.")
-          .build();
-    }
-    return new AdviceBuilder("Produce the records that are still wanted")
-        .say(losses, command)
-        .risk(
-            "They come after all that the topic has now, so they override newer values of their"
-                + " keys, and consumers that have had them get them again.");
   }
 
   /** What to do about transactions for which nothing is salvaged. */
@@ -123,7 +42,27 @@ public final class RescueWords {
             count > 1 ? ", and likewise for the other " + (count - 1) : "");
   }
 
-  /** The steps, in order. */
+  /** The way that stops no broker; empty if there is none. */
+  public static List<Advice> withoutDowntime(Replacement replacement) {
+    if (replacement.export().isEmpty()) {
+      return List.of();
+    }
+    String out = replacement.partition().topic() + "-export/";
+    return List.of(
+        new AdviceBuilder("Export the records, and follow the steps that the export prints")
+            .say(
+                (replacement.topic() == Replacement.Topic.DELETED
+                        ? "Those steps create the topic again, and produce"
+                        : "Those steps produce")
+                    + " the records, which get new offsets and timestamps. Export before a stopped"
+                    + " broker is started. If the records have headers, use --as console-producer.",
+                Command.of("logdiff export")
+                    .and(replacement.export().stream().map(Shell::word).toList())
+                    .and("--as kcat", "--out " + Shell.path(out)))
+            .build());
+  }
+
+  /** The steps that put the directory in place, in order. */
   public static List<Advice> of(Replacement replacement) {
     return new RescueWords(replacement).steps();
   }
@@ -139,25 +78,27 @@ public final class RescueWords {
               .build());
     }
     List<Advice> steps = new ArrayList<>();
+    replacement.deletedLeftOut().map(this::deletedLeftOut).ifPresent(steps::add);
     if (replacement.nodesNotGiven().map(nodes -> !nodes.isEmpty()).orElse(true)) {
       steps.add(otherReplicas());
     }
     if (replacement.topic() == Replacement.Topic.DELETED) {
-      if (replacement.wasSetAside()) {
-        steps.add(saveDeleted());
+      if (replacement.origin().isSetAside()) {
+        steps.add(DeletedTopicWords.save(topic));
       }
-      steps.add(create());
+      steps.add(DeletedTopicWords.create(topic, replacement.origin(), noRetention()));
     } else if (replacement.expires()) {
       steps.add(
           new AdviceBuilder("Turn retention off for " + topic)
               .say(
-                  "Note its settings, then change them while a broker is running.",
+                  "If a broker is running, note the topic's settings, and change them.",
                   TOOLS.describeConfig(List.of(topic)),
                   TOOLS.alterConfig(List.of(topic), noRetention(), List.of()))
               .say(
-                  "If none is running, start none with the old directory. From Kafka 3.9 on,"
-                      + " log.initial.task.delay.ms=3600000 in server.properties gives you an hour"
-                      + " after the last step to do this.")
+                  "If none is running, do not start one with the old directory; the last step turns"
+                      + " retention off. A broker first checks retention 30 seconds after its start."
+                      + " From Kafka 3.9 on, log.initial.task.delay.ms=3600000 in server.properties"
+                      + " makes that an hour.")
               .build());
     }
     steps.add(replace());
@@ -185,70 +126,37 @@ public final class RescueWords {
         .build();
   }
 
-  private Advice saveDeleted() {
-    return new AdviceBuilder("Move what is left of " + topic + " away before any broker starts")
+  private Advice deletedLeftOut(OffsetRange offsets) {
+    return new AdviceBuilder(
+            "Decide first whether offsets %d to %d are still wanted"
+                .formatted(offsets.first(), offsets.last()))
         .say(
-            "A broker removes -delete directories when it starts. Run this on each that had the"
-                + " topic, and salvage its other partitions from there.",
-            Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + backup(topic) + " &&")
-                .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
-                .and("-exec mv {} \"$old\" ';')"))
+            "They are in .log.deleted files, and not in the new directory. If they are wanted, run"
+                + " salvage again with --with-deleted, and follow its steps instead of these.")
         .build();
-  }
-
-  private static String backup(String folder) {
-    return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(folder + ".XXXXXX") + ")\"";
   }
 
   private static Map<String, String> noRetention() {
     return new TreeMap<>(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
   }
 
-  private Advice create() {
-    Map<String, String> settings = new TreeMap<>(replacement.topicConfig());
-    settings.putAll(noRetention());
-    boolean isKnown = !replacement.assignment().isEmpty();
-    Command command =
-        TOOLS
-            .create(topic)
-            .and(
-                isKnown
-                    ? "--replica-assignment "
-                        + replacement.assignment().stream()
-                            .map(
-                                nodes ->
-                                    nodes.stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(":")))
-                            .collect(Collectors.joining(","))
-                    : "--partitions \"${PARTITIONS:?}\"");
-    for (Map.Entry<String, String> setting : settings.entrySet()) {
-      command = command.and("--config " + Shell.word(setting.getKey() + "=" + setting.getValue()));
-    }
-    return new AdviceBuilder("Start the brokers, and create " + topic + " again")
-        .say(
-            "Keep its producers and consumers stopped. "
-                + (isKnown
-                    ? "It gets its old replicas and settings, but no retention for now."
-                    : "Give it as many partitions as it had, and add its settings. It gets no"
-                        + " retention for now."),
-            command)
-        .build();
-  }
-
   private Advice replace() {
     boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
     List<String> brokers = replacement.brokers().stream().map(Replacement.Broker::name).toList();
-    boolean isEmptyThere = isNewTopic || replacement.wasSetAside();
+    boolean isEmptyThere = isNewTopic || replacement.origin().isSetAside();
     AdviceBuilder advice =
         new AdviceBuilder(
             isEmptyThere
                 ? "Stop every broker that has " + name + ", and replace its empty directory"
                 : "Stop " + Words.and(brokers) + ", and replace " + name);
     String how =
-        " as the user that runs Kafka, with the new directory copied to that host. The old one is"
-            + " kept, and nothing is changed if "
+        " as the user that runs Kafka, with the new directory copied to that host. The log dir needs "
+            + Figures.bytes(replacement.logBytes())
+            + " of free space. The old directory is kept, and nothing is changed if the copy fails or "
             + (isEmptyThere ? "it has records." : "its log has changed since it was read.");
+    if (isNewTopic && replacement.origin().assignment().size() != 1) {
+      advice.say("Salvage the topic's other partitions first, so that one stop is enough for all.");
+    }
     if (isEmptyThere) {
       advice.say("Run this on each," + how, swap(0));
     } else {
@@ -259,56 +167,107 @@ public final class RescueWords {
             swap(broker.logBytes()));
       }
     }
+    String where = brokers.size() > 1 ? "on each" : "there";
     if (replacement.resetsCleaner()) {
-      String entry = topic.replace(".", "\\.") + " " + replacement.partition().partition() + " ";
       advice.say(
-          "Make the cleaner begin anew "
-              + (brokers.size() > 1 ? "on each" : "there")
+          "Make the cleaner start over "
+              + where
               + ", or it could remove a tombstone and keep its value.",
-          Command.of("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
-              .and(BrokerFiles.LOG_DIR + "/cleaner-offset-checkpoint"));
+          reset("cleaner-offset-checkpoint"));
     }
-    return advice.build();
+    if (replacement.origin().hasDeletedRecords() && !isNewTopic) {
+      advice.say(
+          "Reset the stored log start offset "
+              + where
+              + ", or the broker deletes the records again.",
+          reset("log-start-offset-checkpoint"));
+    }
+    return advice.risk(downtime(isEmptyThere));
   }
 
+  private Command reset(String checkpoint) {
+    String entry = topic.replace(".", "\\.") + " " + replacement.partition().partition() + " ";
+    return Command.of("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
+        .and(BrokerFiles.LOG_DIR + "/" + checkpoint);
+  }
+
+  /** Null if only one broker of several is stopped. */
+  private String downtime(boolean isEveryReplica) {
+    List<List<Integer>> assignment = replacement.origin().assignment();
+    int number = replacement.partition().partition();
+    List<Integer> nodes = number < assignment.size() ? assignment.get(number) : List.of();
+    if (!isEveryReplica && replacement.brokers().size() == 1 && nodes.size() != 1) {
+      return null;
+    }
+    return "DOWNTIME. This stops every broker that has "
+        + name
+        + (nodes.isEmpty()
+            ? ""
+            : (nodes.size() == 1 ? " (broker " : " (brokers ")
+                + Words.and(nodes.stream().sorted().map(String::valueOf).toList())
+                + ")")
+        + (nodes.size() == 1 ? "" : " at the same time")
+        + ". Partitions of all topics that have no replica on another broker are offline until the"
+        + " last step.";
+  }
+
+  /**
+   * Copies first, so that a full disk leaves the old directory in place. Between two file systems,
+   * mv removes the old directory only after it has copied all of it.
+   *
+   * @param logBytes that the old directory must have
+   */
   private Command swap(long logBytes) {
     String directory = Shell.path(name);
     String metadata = directory + "/partition.metadata";
     String salvaged = Shell.path(replacement.directory());
     Command command =
-        Command.of("(cd " + BrokerFiles.LOG_DIR + " &&")
-            .and(
-                "test \"$(wc -c "
-                    + directory
-                    + "/*.log | awk 'END {print $1}')\" = "
-                    + logBytes
-                    + " &&");
+        Command.of("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
+            .and(hasLogBytes(directory, logBytes));
+    if (replacement.topic() != Replacement.Topic.SAME || replacement.origin().isSetAside()) {
+      // A log whose records have all expired is empty too, but its offsets have been given out.
+      command = command.and("test -f " + directory + "/" + "0".repeat(20) + ".log &&");
+    }
     if (replacement.topic() == Replacement.Topic.CREATED_AGAIN) {
       command = command.and("cmp " + metadata, salvaged + "/partition.metadata &&");
     }
     command =
         command
-            .and("test -d " + salvaged + " &&")
-            .and("old=" + backup(name) + " &&")
-            .and("mv " + directory + " \"$old\" &&")
-            .and("cp -R " + salvaged, directory + " &&");
+            .and("rm -rf \"$new\" &&", "cp -R " + salvaged, "\"$new\" &&")
+            .and(hasLogBytes("\"$new\"", replacement.logBytes()));
     if (replacement.topic() == Replacement.Topic.DELETED) {
-      command = command.and("cp \"$old\"/" + metadata, directory + " &&");
+      command = command.and("cp " + metadata, "\"$new\" &&");
     }
-    return command.and(
-        "sync ||", "{ echo " + Shell.quoted(name + " is NOT replaced") + "; false; })");
+    return command
+        .and("sync &&", "old=" + DeletedTopicWords.newBackup(name) + " &&")
+        .and("mv " + directory + " \"$old\" &&", "mv \"$new\" " + directory + " &&", "sync ||")
+        .and(
+            "{ rm -rf \"$new\";",
+            "echo " + Shell.quoted(name + " is NOT replaced") + "; false; })");
+  }
+
+  private static String hasLogBytes(String directory, long bytes) {
+    return "test \"$(wc -c " + directory + "/*.log | awk 'END {print $1}')\" = " + bytes + " &&";
   }
 
   private Advice start() {
     boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
     boolean hasNoId = !replacement.hasTopicId() && !isNewTopic;
-    return new AdviceBuilder("Check each of these brokers, and start it")
-        .say(
-            hasNoId
-                ? "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
-                    + " this says that the directory becomes a stray."
-                : "Start none before all have the new directory.",
-            Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+    AdviceBuilder advice =
+        new AdviceBuilder("Check each of these brokers, and start it")
+            .say(
+                hasNoId
+                    ? "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
+                        + " this says that the directory becomes a stray."
+                    : "Once all have the new directory, check each, and do what the answer says first.",
+                Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+            .say("Start the brokers.");
+    if (replacement.expires() && replacement.topic() != Replacement.Topic.DELETED) {
+      advice.say(
+          "If retention is not turned off yet, do that at once.",
+          TOOLS.alterConfig(List.of(topic), noRetention(), List.of()));
+    }
+    return advice
         .say(
             (isNewTopic
                     ? "If the topic was deleted, its consumer groups lost their offsets, and begin by"

@@ -1,0 +1,19 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where exported or salvaged records are from, as far as that decides how they get back.
+ *
+ * @param isSetAside whether they are from a directory that a broker has renamed
+ * @param hasDeletedRecords whether retention or DeleteRecords had removed some of them
+ * @param assignment the replicas that the topic had, by partition; empty if they are unknown
+ * @param topicConfig the topic's own settings
+ */
+public record Origin(
+    Replacement.Topic topic,
+    boolean isSetAside,
+    boolean hasDeletedRecords,
+    List<List<Integer>> assignment,
+    Map<String, String> topicConfig) {}

@@ -1,0 +1,67 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.plan.Origin;
+
+/** The steps that both ways of getting a deleted topic back have in common. */
+final class DeletedTopicWords {
+  private DeletedTopicWords() {}
+
+  static Advice save(String topic) {
+    return new AdviceBuilder("Move the -delete directories of " + topic + " out of the log dirs")
+        .say(
+            "A broker erases them when it starts, or a minute after the deletion if it is running."
+                + " Run this in each log dir that still has some. logdiff export and logdiff salvage"
+                + " read them from their new place too.",
+            Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + newBackup(topic) + " &&")
+                .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
+                .and("-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +)"))
+        .build();
+  }
+
+  /** A shell expression that makes a new directory for a backup, and gives its path. */
+  static String newBackup(String name) {
+    return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(name + ".XXXXXX") + ")\"";
+  }
+
+  /**
+   * @param overrides settings that it gets in place of its own
+   */
+  static Advice create(String topic, Origin origin, Map<String, String> overrides) {
+    Map<String, String> settings = new TreeMap<>(origin.topicConfig());
+    settings.putAll(overrides);
+    boolean isKnown = !origin.assignment().isEmpty();
+    Command command =
+        KafkaTools.WITH_VARIABLES
+            .create(topic)
+            .and(
+                isKnown
+                    ? "--replica-assignment "
+                        + origin.assignment().stream()
+                            .map(
+                                nodes ->
+                                    nodes.stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(":")))
+                            .collect(Collectors.joining(","))
+                    : "--partitions \"${PARTITIONS:?}\"");
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      command = command.and("--config " + Shell.word(setting.getKey() + "=" + setting.getValue()));
+    }
+    return new AdviceBuilder("Create " + topic + " again")
+        .say(
+            "Check each broker that is stopped, and do what the answer says first.",
+            Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+        .say("Start the brokers that are stopped.")
+        .say(
+            "Keep the topic's producers and consumers stopped, and create it. "
+                + (isKnown
+                    ? "It gets its old replicas and settings."
+                    : "Give it as many partitions as it had, and add its settings.")
+                + (overrides.isEmpty() ? "" : " Retention is turned off for now."),
+            command)
+        .build();
+  }
+}

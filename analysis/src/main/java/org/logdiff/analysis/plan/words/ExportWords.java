@@ -1,0 +1,201 @@
+package org.logdiff.analysis.plan.words;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.logdiff.analysis.plan.Origin;
+import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.format.TopicPartition;
+
+/** How exported records get back into their topics. No broker has to be stopped for that. */
+public final class ExportWords {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+
+  /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
+  private static final int MOST_SENT_ONE_BY_ONE = 50_000;
+
+  /** What both producers take by default, less room for a batch's header. */
+  private static final int USUAL_RECORD_BYTES = 990_000;
+
+  /** The program that can produce a file. */
+  public enum Producer {
+    KCAT,
+    CONSOLE_PRODUCER,
+    /** The file is JSON, or has a format of the user's. */
+    NONE
+  }
+
+  /**
+   * A file with the records of one partition.
+   *
+   * @param file null if they went to standard output
+   * @param partition empty if it is not known
+   * @param settings of the program that reads it, as its options take them
+   * @param isComplete whether that program's form could carry all records
+   */
+  public record ExportedFile(
+      Path file,
+      Optional<TopicPartition> partition,
+      Origin origin,
+      List<String> settings,
+      long records,
+      int largestRecordBytes,
+      boolean isComplete) {
+    String topic() {
+      return partition.map(TopicPartition::topic).orElse("");
+    }
+  }
+
+  private ExportWords() {}
+
+  /** The steps, in order. */
+  public static List<Advice> of(List<ExportedFile> all, Producer producer) {
+    Map<String, Origin> topics = new TreeMap<>();
+    all.forEach(file -> topics.putIfAbsent(file.topic(), file.origin()));
+    List<Advice> steps = new ArrayList<>();
+    topics.forEach(
+        (topic, origin) -> {
+          if (origin.topic() == Replacement.Topic.DELETED && origin.isSetAside()) {
+            steps.add(DeletedTopicWords.save(topic));
+          }
+        });
+    if (producer == Producer.NONE || all.stream().allMatch(file -> file.records() == 0)) {
+      return steps;
+    }
+    if (all.stream().anyMatch(file -> file.topic().startsWith("__"))) {
+      return List.of(
+          new AdviceBuilder("Do not produce these records")
+              .say("Only Kafka's own coordinators may write to its internal topics.")
+              .build());
+    }
+    if (!all.stream().allMatch(ExportedFile::isComplete)) {
+      steps.add(incomplete());
+    }
+    topics.forEach(
+        (topic, origin) -> {
+          if (origin.topic() == Replacement.Topic.DELETED) {
+            steps.add(DeletedTopicWords.create(topic, origin, Map.of()));
+          } else if (origin.hasDeletedRecords() && !topic.isEmpty()) {
+            steps.add(retention(topic));
+          }
+        });
+    steps.add(produce(all.stream().filter(file -> file.records() > 0).toList(), producer));
+    return steps;
+  }
+
+  private static Advice incomplete() {
+    return new AdviceBuilder("Go on only if you can do without the refused records")
+        .say(
+            "This form could not carry all records. The JSON export has them all, and a producer of"
+                + " your own can send it (docs/export.md has one). logdiff salvage keeps"
+                + " them too, but its way stops every broker that has the partition.")
+        .build();
+  }
+
+  private static Advice retention(String topic) {
+    return new AdviceBuilder(
+            "Make sure that the retention settings of " + topic + " are right again")
+        .say(
+            "If retention.ms or retention.bytes is still too low, the records are deleted a second"
+                + " time.",
+            TOOLS.describeConfig(List.of(topic)))
+        .build();
+  }
+
+  private static Advice produce(List<ExportedFile> files, Producer producer) {
+    Map<List<Object>, List<ExportedFile>> alike = new LinkedHashMap<>();
+    for (ExportedFile file : files) {
+      alike
+          .computeIfAbsent(List.of(file.topic(), file.settings()), key -> new ArrayList<>())
+          .add(file);
+    }
+    boolean waits = files.stream().mapToLong(ExportedFile::records).sum() <= MOST_SENT_ONE_BY_ONE;
+    List<Command> commands =
+        alike.values().stream()
+            .map(
+                some ->
+                    forEach(
+                        some,
+                        producer == Producer.KCAT ? kcat(some) : consoleProducer(some, waits)))
+            .toList();
+    String effect =
+        producer == Producer.KCAT
+            ? "It needs kcat 1.7 or later. The records get new offsets and timestamps"
+                + (files.get(0).partition().isPresent()
+                    ? ", and keep their partition."
+                    : ", and kcat chooses the partition.")
+            : "The records get new offsets and timestamps, and the producer chooses the partition:"
+                + " by the key, or any for a record without one."
+                + (waits ? "" : " It prints an error for a record that fails, but exits with 0.");
+    return new AdviceBuilder("Produce the records that are still wanted")
+        .say(effect, commands)
+        .risk(
+            files.stream().allMatch(file -> file.origin().topic() == Replacement.Topic.DELETED)
+                ? "The consumer groups lost their offsets with the topic. They begin by"
+                    + " auto.offset.reset, and may process records a second time."
+                : "They come after all that the topic has now, so they override newer values of"
+                    + " their keys, and consumers that have had them get them again.");
+  }
+
+  /** The files of one topic are named after their partitions, so a loop can name them all. */
+  private static Command forEach(List<ExportedFile> files, Command producer) {
+    ExportedFile first = files.get(0);
+    if (files.size() == 1) {
+      return producer.and(
+          "<" + (first.file() == null ? "\"${FILE:?}\"" : Shell.path(first.file())));
+    }
+    String name = first.file().getFileName().toString();
+    String path =
+        Shell.path(first.file().resolveSibling(first.topic() + "-"))
+            + "\"$partition\""
+            + name.substring(name.lastIndexOf('.'));
+    return Command.of("(for partition in")
+        .and(files.stream().map(ExportWords::numberOf).toList())
+        .and("; do")
+        .and(producer.parts())
+        .and("<" + path, "|| exit; done)");
+  }
+
+  private static Command consoleProducer(List<ExportedFile> files, boolean waits) {
+    Command command = TOOLS.consoleProducer().and("--topic " + topicOf(files.get(0)));
+    command = waits ? command.and("--sync --timeout 0") : command;
+    return command
+        .and(ifLarge(files, "--producer-property max.request.size="))
+        .and(
+            files.get(0).settings().stream()
+                .map(each -> "--property " + Shell.word(each))
+                .toList());
+  }
+
+  private static Command kcat(List<ExportedFile> files) {
+    ExportedFile first = files.get(0);
+    return Command.of("kcat -P", "-b \"$BOOTSTRAP_SERVER\"", "${KCAT_CONFIG:+-F \"$KCAT_CONFIG\"}")
+        .and("-t " + topicOf(first))
+        .and(
+            first
+                .partition()
+                .map(named -> "-p " + (files.size() == 1 ? numberOf(first) : "\"$partition\""))
+                .stream()
+                .toList())
+        .and("-X enable.idempotence=true")
+        .and(ifLarge(files, "-X message.max.bytes="))
+        .and(first.settings().stream().map(Shell::word).toList());
+  }
+
+  private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {
+    int largest = files.stream().mapToInt(ExportedFile::largestRecordBytes).max().orElse(0);
+    return largest > USUAL_RECORD_BYTES ? List.of(limitOption + 2L * largest) : List.of();
+  }
+
+  private static String numberOf(ExportedFile file) {
+    return Integer.toString(file.partition().orElseThrow().partition());
+  }
+
+  private static String topicOf(ExportedFile file) {
+    return file.partition().isPresent() ? Shell.word(file.topic()) : "\"${TOPIC:?}\"";
+  }
+}

@@ -1,0 +1,201 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.logdiff.analysis.account.BrokerAccount;
+import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.account.Location;
+import org.logdiff.analysis.account.PartitionAccount;
+import org.logdiff.analysis.account.Reason;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.SegmentExtent;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * Divides the account of a partition into three: the segments that are read, the missing offsets
+ * that are holes in that log, and the entries that are left out.
+ */
+final class LogExtent {
+
+  /** Which of the records are read that the broker has deleted, but not yet erased. */
+  enum Deleted {
+    NONE,
+    /** Those that retention or DeleteRecords has removed. */
+    EXPIRED,
+    /** Also those that the broker has truncated, which may be of another leader's history. */
+    EXPIRED_AND_TRUNCATED
+  }
+
+  /** Offsets that a segment should hold. */
+  record Missing(OffsetRange offsets, String why) {}
+
+  private final BrokerAccount broker;
+  private final TopicPartition partition;
+  private final Replica stored;
+  private final Deleted deleted;
+  private final List<SegmentFiles> deletedSegments = new ArrayList<>();
+  private final List<Segment> segments;
+  private final List<Missing> missing = new ArrayList<>();
+  private final Set<Long> damagedEnds = new HashSet<>();
+  private PartitionAccount account;
+  private Replica replica;
+
+  LogExtent(BrokerAccount broker, TopicPartition partition, Replica stored, Deleted deleted)
+      throws IOException {
+    this.broker = broker;
+    this.partition = partition;
+    this.stored = stored;
+    this.deleted = deleted;
+    segments = new ArrayList<>(stored.segments());
+    account = broker.of(partition, stored, List.of());
+    for (Entry entry : account.entries()) {
+      for (SegmentFiles files : isRead(entry) ? entry.segments() : List.<SegmentFiles>of()) {
+        open(files);
+      }
+    }
+    segments.sort(Comparator.comparingLong(Segment::baseOffset));
+    settle();
+  }
+
+  private void open(SegmentFiles files) throws IOException {
+    Optional<ReadOnlyFile> log = files.log().open();
+    if (log.isEmpty()) {
+      throw new IOException(
+          files.log().path()
+              + " has just been erased by a running broker; copy the partition directory at once, or stop the broker");
+    }
+    segments.add(
+        new Segment(files.baseOffset(), log.get(), Optional.empty(), SegmentExtent.UNKNOWN));
+    deletedSegments.add(files);
+  }
+
+  /** Draws up the account again, with what the replicas of other brokers show. */
+  void consider(List<LogExtent> others) throws IOException {
+    if (!others.isEmpty()) {
+      account = broker.of(partition, stored, others.stream().map(LogExtent::stored).toList());
+      settle();
+    }
+  }
+
+  /** Takes offsets between two segments for missing, on evidence that the account does not have. */
+  void addMissing(Missing offsets) {
+    missing.add(offsets);
+  }
+
+  /** The account goes by whole batches, so it takes damage at the end of a segment for a gap. */
+  void explainByDamage(long lastOffsetOfGap) {
+    damagedEnds.add(lastOffsetOfGap);
+  }
+
+  private void settle() {
+    missing.clear();
+    account.entries().stream()
+        .filter(LogExtent::isHole)
+        .forEach(entry -> missing.add(new Missing(entry.offsets(), entry.why())));
+    long start = deleted == Deleted.NONE ? stored.logStartOffset() : segments.get(0).baseOffset();
+    start = Math.min(start, missing.isEmpty() ? start : missing.get(0).offsets().first());
+    replica = stored.with(segments, start);
+  }
+
+  private boolean isRead(Entry entry) {
+    return switch (entry.location()) {
+      case LIVE_SEGMENTS -> entry.reason() == Reason.IN_LOG || deleted != Deleted.NONE;
+      case DELETED_SEGMENTS ->
+          entry.reason() == Reason.TRUNCATED
+              ? deleted == Deleted.EXPIRED_AND_TRUNCATED
+              : entry.reason() != Reason.SUPERSEDED && deleted != Deleted.NONE;
+      default -> false;
+    };
+  }
+
+  /** Whatever the reason why a replica lacks offsets, they can be filled if another has them. */
+  private static boolean isHole(Entry entry) {
+    return entry.reason() == Reason.MISSING
+        || (entry.reason() == Reason.PERHAPS_MISSING && entry.location() == Location.OTHER_REPLICA);
+  }
+
+  /** The replica as its broker would load it. */
+  Replica stored() {
+    return stored;
+  }
+
+  /**
+   * The log as it is read: with the deleted segments that are wanted, and starting where it should.
+   * Its log start offset is below its first segment if the segments before that are missing.
+   */
+  Replica replica() {
+    return replica;
+  }
+
+  /** The {@code .deleted} segments that are read. */
+  List<SegmentFiles> deletedSegments() {
+    return deletedSegments;
+  }
+
+  /** Whether records are read that the broker no longer serves. */
+  boolean readsDeletedRecords() {
+    return lastDeletedOffset().isPresent();
+  }
+
+  OptionalLong lastDeletedOffset() {
+    return account.entries().stream()
+        .filter(entry -> isRead(entry) && entry.reason() != Reason.IN_LOG)
+        .mapToLong(entry -> entry.offsets().last())
+        .max();
+  }
+
+  boolean isDeleted(Segment segment) {
+    return deletedSegments.stream()
+        .anyMatch(files -> files.log().path().equals(segment.log().path()));
+  }
+
+  /** The first reason for which some of these offsets are a hole. */
+  Optional<Missing> missingIn(long first, long last) {
+    return missing.stream()
+        .filter(each -> each.offsets().first() <= last && first <= each.offsets().last())
+        .findFirst();
+  }
+
+  /** The offset up to which the end of the log is missing; 0 if it is not. */
+  long missingEndOffset() {
+    return account.entries().stream()
+        .filter(entry -> entry.reason() == Reason.END_MISSING)
+        .mapToLong(entry -> entry.offsets().last() + 1)
+        .max()
+        .orElse(0);
+  }
+
+  /** Whether the offsets before the first segment are in tiered storage, or may be. */
+  boolean mayContinueInTieredStorage() {
+    long first = segments.get(0).baseOffset();
+    return leftOut().stream()
+        .filter(entry -> entry.offsets().first() < first)
+        .anyMatch(
+            entry ->
+                entry.location() == Location.TIERED_STORAGE
+                    || entry.reason() == Reason.PERHAPS_MISSING);
+  }
+
+  /** The entries that are neither read nor holes, without mere copies of other entries. */
+  List<Entry> leftOut() {
+    return account.entries().stream()
+        .filter(entry -> !isRead(entry) && !isHole(entry))
+        .filter(
+            entry ->
+                entry.location() != Location.NOWHERE
+                    || !damagedEnds.contains(entry.offsets().last()))
+        .filter(
+            entry -> entry.reason() != Reason.SUPERSEDED && entry.reason() != Reason.END_MISSING)
+        .toList();
+  }
+}

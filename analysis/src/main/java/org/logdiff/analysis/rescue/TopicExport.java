@@ -1,0 +1,153 @@
+package org.logdiff.analysis.rescue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.format.TopicPartition;
+
+/** Exports several partitions, each from the best replica that the given brokers have. */
+public final class TopicExport {
+  /** The replica of the latest leader epoch has the cluster's history, and the longest has most. */
+  private static final Comparator<GivenReplica> BEST_FIRST =
+      Comparator.<GivenReplica>comparingInt(
+              given -> given.replica().leaderEpochs().latest().orElse(-1))
+          .thenComparingLong(given -> given.replica().logEndOffset())
+          .reversed()
+          .thenComparing(given -> given.extent().missingIn(0, Long.MAX_VALUE).isPresent())
+          .thenComparingLong(given -> given.replica().segments().get(0).baseOffset());
+
+  private final ExportRequest request;
+  private final TopicReplicas replicas;
+  private final Progress progress;
+
+  /**
+   * A partition of a selected topic that none of the given directories has.
+   *
+   * @param replicas the brokers that the metadata names for it; empty if they are unknown
+   */
+  public record AbsentPartition(TopicPartition partition, List<Integer> replicas) {}
+
+  private TopicExport(ExportRequest request, TopicReplicas replicas, Progress progress) {
+    this.request = request;
+    this.replicas = replicas;
+    this.progress = progress;
+  }
+
+  /**
+   * Finds the partitions.
+   *
+   * @param directories for each broker, its log dirs or partition directories
+   * @param request what to take of each partition; its own directories and partition do not count
+   * @param failures takes why nothing can be exported
+   * @throws IOException if a directory cannot be listed
+   */
+  public static TopicExport of(
+      List<List<Path>> directories,
+      PartitionSelection selection,
+      ExportRequest request,
+      Progress progress,
+      List<String> failures)
+      throws IOException {
+    return new TopicExport(
+        request, new TopicReplicas(directories, selection, request.config(), failures), progress);
+  }
+
+  public List<TopicPartition> partitions() {
+    return List.copyOf(replicas.byPartition().keySet());
+  }
+
+  public List<AbsentPartition> absentPartitions() {
+    return replicas.absent();
+  }
+
+  /** What was not examined, apart from what the export of each partition says. */
+  public List<NotExamined> notes() {
+    return replicas.notes();
+  }
+
+  /**
+   * Opens one of {@link #partitions}.
+   *
+   * @param failures takes why it cannot be exported
+   * @throws IOException if the medium fails
+   */
+  public Optional<Export> open(TopicPartition partition, List<String> failures) throws IOException {
+    SortedMap<TopicPartition, List<FoundReplica>> all = replicas.byPartition();
+    List<Opened> opened = new ArrayList<>();
+    List<String> unreadable = new ArrayList<>();
+    Opened best = null;
+    try {
+      for (FoundReplica found : all.get(partition)) {
+        List<NotExamined> notes = new ArrayList<>();
+        GivenReplica.open(found, replicas.cluster(), request.deleted(), progress, notes, unreadable)
+            .ifPresent(given -> opened.add(new Opened(given, notes)));
+      }
+      if (opened.isEmpty()) {
+        failures.addAll(unreadable);
+        return Optional.empty();
+      }
+      opened.sort(Comparator.comparing(Opened::given, BEST_FIRST));
+      best = withoutKnownLoss(partition, opened);
+      for (String why : unreadable) {
+        best.notes().add(new NotExamined(null, "another replica, which may have more", why, true));
+      }
+      List<GivenReplica> others = new ArrayList<>(opened.stream().map(Opened::given).toList());
+      others.remove(best.given());
+      best.given().extent().consider(others.stream().map(GivenReplica::extent).toList());
+      Optional<Export> export = Export.of(request, best.given(), best.notes(), progress, failures);
+      export.ifPresent(
+          each ->
+              each.nameAlternatives(
+                  others.stream().map(other -> other.replica().directory()).toList()));
+      return export;
+    } finally {
+      opened.remove(best);
+      for (Opened other : opened) {
+        other.given().close();
+      }
+    }
+  }
+
+  private record Opened(GivenReplica given, List<NotExamined> notes) {}
+
+  /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */
+  private Opened withoutKnownLoss(TopicPartition partition, List<Opened> bestFirst)
+      throws IOException {
+    Opened first = bestFirst.get(0);
+    if (bestFirst.size() == 1 || !first.given().mayBeCompacted()) {
+      return first;
+    }
+    DonorComparison comparison =
+        DonorComparison.of(
+            bestFirst.stream().map(each -> List.of(each.given().replica().directory())).toList(),
+            partition,
+            request.config(),
+            progress);
+    List<String> objections = new ArrayList<>();
+    for (Opened each : bestFirst) {
+      Optional<String> objection = comparison.objectionTo(each.given());
+      if (objection.isEmpty() && comparison.missingOn(each.given()).isEmpty()) {
+        return each;
+      }
+      objection.filter(why -> !objections.contains(why)).ifPresent(objections::add);
+    }
+    first
+        .notes()
+        .add(
+            new NotExamined(
+                null,
+                "which replica has the right records",
+                (objections.isEmpty() ? "each lacks a segment" : Words.and(objections))
+                    + ". Compare the replicas with logdiff before you produce the records",
+                true));
+    return first;
+  }
+}

@@ -1,0 +1,350 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** Export and salvage end with status 0 only if every record of the partition is accounted for. */
+class RecordsAccountedForTest {
+  private static final String FOO = "foo-0";
+
+  @TempDir Path temporary;
+  private Path out;
+  private int runs;
+
+  /** A log dir whose foo-0 has offsets 0 to 29, in segments of ten. */
+  private Path logDir() throws IOException {
+    Path logDir = Files.createDirectories(temporary.resolve("cluster/kafka1"));
+    Files.writeString(logDir.resolve("meta.properties"), "version=0\nbroker.id=1\n");
+    Files.writeString(logDir.resolve("log-start-offset-checkpoint"), "0\n0\n");
+    Path replica = Files.createDirectory(logDir.resolve(FOO));
+    for (long base = 0; base < 30; base += 10) {
+      SimpleRecord[] records = new SimpleRecord[10];
+      Arrays.fill(records, new SimpleRecord(System.currentTimeMillis(), new byte[] {'v'}));
+      Files.write(
+          file(replica, base, ".log"),
+          Utils.toArray(MemoryRecords.withRecords(base, Compression.NONE, 0, records).buffer()));
+    }
+    Files.writeString(
+        replica.resolve("partition.metadata"), "version: 0\ntopic_id: d0qhth5BTCiYb1kfZt6KVw");
+    epochsFrom(logDir, 0);
+    return logDir;
+  }
+
+  private static Path file(Path replica, long base, String suffix) {
+    return replica.resolve("%020d".formatted(base) + suffix);
+  }
+
+  private static void epochsFrom(Path logDir, long offset) throws IOException {
+    Files.writeString(
+        logDir.resolve(FOO).resolve("leader-epoch-checkpoint"), "0\n1\n0 " + offset + "\n");
+  }
+
+  /** As retention leaves it, before the broker erases the files. */
+  private Path afterRetention(long logStart) throws IOException {
+    Path logDir = logDir();
+    Path replica = logDir.resolve(FOO);
+    for (long base = 0; base < logStart; base += 10) {
+      Files.move(file(replica, base, ".log"), file(replica, base, ".log.deleted"));
+    }
+    if (logStart == 30) {
+      Files.createFile(file(replica, 30, ".log"));
+    }
+    epochsFrom(logDir, logStart);
+    return logDir;
+  }
+
+  @Test
+  void deletedSegmentsAreNamedAndExportedOnRequest() throws IOException {
+    Path logDir = afterRetention(30);
+    says(
+        export(3, logDir),
+        "offsets 0 to 29 are in 3 .log.deleted files",
+        "--with-deleted --offsets 0..29");
+    export(0, logDir, "--with-deleted");
+    assertEquals(30, Files.readAllLines(out).size());
+  }
+
+  @Test
+  void deletedSegmentsAreSalvagedOnRequestAndNoEmptyLogIsOffered() throws IOException {
+    Path logDir = afterRetention(30);
+    says(salvage(2, logDir), "add --with-deleted");
+    says(salvage(2, file(logDir.resolve(FOO), 0, ".log.deleted")), "one of several segments");
+    String report = salvage(0, logDir, "--with-deleted");
+    says(
+        report,
+        "30 records salvaged. No records were lost.",
+        "log-start-offset-checkpoint",
+        "Turn retention off");
+    assertTrue(report.indexOf("without downtime") < report.indexOf("Stop "), report);
+    assertEquals(
+        List.of("0", "1", "0 0"), Files.readAllLines(out.resolve("leader-epoch-checkpoint")));
+    export(0, out);
+    assertEquals(30, Files.readAllLines(out).size());
+  }
+
+  @Test
+  void salvageAsksAboutDeletedSegmentsBeforeAnyOtherStep() throws IOException {
+    says(
+        salvage(3, afterRetention(20)), "1. Decide first whether offsets 0 to 19 are still wanted");
+  }
+
+  @Test
+  void ordinaryRetentionIsNamedAndIsNoFault() throws IOException {
+    says(export(0, afterRetention(10)), "Left out: offsets 0 to 9 are in 1 .log.deleted file");
+  }
+
+  @Test
+  void aDeletedSegmentThatIsErasedAlreadyIsAHole() throws IOException {
+    Path logDir = afterRetention(30);
+    Files.delete(file(logDir.resolve(FOO), 10, ".log.deleted"));
+    says(export(1, logDir, "--with-deleted"), "Skipped offsets 10-19");
+  }
+
+  @Test
+  void recordsBelowTheLogStartComeBackOnlyOnRequest() throws IOException {
+    Path logDir = logDir();
+    Files.writeString(logDir.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 5\n");
+    epochsFrom(logDir, 5);
+    says(export(0, logDir), "25 records", "offsets 0 to 4");
+    says(export(0, logDir, "--with-deleted"), "30 records");
+  }
+
+  @Test
+  void aTruncatedTailIsExportedButNeverSalvaged() throws IOException {
+    Path logDir = logDir();
+    Files.move(
+        file(logDir.resolve(FOO), 20, ".log"), file(logDir.resolve(FOO), 20, ".log.deleted"));
+    says(export(3, logDir), "truncated");
+    says(export(0, logDir, "--with-deleted"), "30 records");
+    says(salvage(3, logDir, "--with-deleted"), "20 records salvaged");
+  }
+
+  private Path tiered() throws IOException {
+    Path logDir = logDir();
+    Files.delete(file(logDir.resolve(FOO), 0, ".log"));
+    Files.writeString(logDir.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 0\n");
+    return logDir;
+  }
+
+  @Test
+  void anExportWithoutTheTieredOffsetsIsIncomplete() throws IOException {
+    Path logDir = tiered();
+    says(export(3, logDir), "INCOMPLETE", "offsets 0 to 9 are only in tiered storage");
+    export(0, logDir, "--offsets", "10..");
+    says(salvage(3, logDir, "--topic-id", "c0qhth5BTCiYb1kfZt6KVw"), "LEFT OUT: offsets 0 to 9");
+  }
+
+  @Test
+  void aSalvagedTieredLogKeepsWhatUploadsAndRemoteReadsNeed() throws IOException {
+    Path replica = tiered().resolve(FOO);
+    Files.write(
+        file(replica, 30, ".log"),
+        Utils.toArray(
+            MemoryRecords.withEndTransactionMarker(
+                    30, 1, 0, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0))
+                .buffer()));
+    // Producer 7 wrote at offset 3, which is in tiered storage.
+    byte[] aborted =
+        ByteBuffer.allocate(34)
+            .putShort((short) 0)
+            .putLong(7)
+            .putLong(3)
+            .putLong(30)
+            .putLong(31)
+            .array();
+    Files.write(file(replica, 30, ".txnindex"), aborted);
+    salvage(0, replica.getParent());
+    for (long base : new long[] {10, 20, 30, 31}) {
+      assertTrue(Files.exists(file(out, base, ".snapshot")), "snapshot " + base);
+    }
+    for (Path name :
+        List.of(Path.of("leader-epoch-checkpoint"), file(out, 30, ".txnindex").getFileName())) {
+      assertEquals(-1, Files.mismatch(replica.resolve(name), out.resolve(name)), name::toString);
+    }
+  }
+
+  @Test
+  void aLoneDirectoryWithAGapNeedsItsCleanupPolicy() throws IOException {
+    Path alone =
+        Files.move(
+            logDir().resolve(FOO), Files.createDirectory(temporary.resolve("alone")).resolve(FOO));
+    Files.delete(file(alone, 10, ".log"));
+    says(export(3, alone), "offsets 10 to 19", "--config");
+    says(salvage(3, alone), "may be MISSING");
+    says(export(1, alone, "--config", "cleanup.policy=delete"), "Skipped offsets 10-19");
+    says(salvage(1, alone, "--config", "cleanup.policy=delete"), "Lost offsets 10-19");
+    export(0, alone, "--config", "cleanup.policy=compact");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"healthy, foo-0, 1", "healthy-message-formats, magic1-gzip-0, 3"})
+  void aMissingFirstSegmentIsFilledFromTheOtherReplicas(
+      String name, String partition, int statusAlone) throws IOException {
+    Sample sample = Samples.named(name).copyTo(temporary.resolve("copy"));
+    Path logDir = sample.broker("kafka1");
+    String latest = latest(logDir, partition);
+    for (String suffix : List.of(".log", ".index", ".timeindex")) {
+      Files.delete(file(logDir.resolve(partition), 0, suffix));
+    }
+    String[] others = {sample.broker("kafka2").toString(), sample.broker("kafka3").toString()};
+    says(run(3, logDir.toString(), others[0], others[1], "-p", partition), "undetermined");
+    export(statusAlone, logDir, "-p", partition);
+    salvage(statusAlone, logDir, "-p", partition);
+    says(salvage(0, logDir, "-p", partition, "--beside", others[0], others[1]), "Filled offsets");
+    assertTrue(Files.exists(file(out, 0, ".log")));
+    assertEquals(latest, latest(out, partition));
+  }
+
+  @Test
+  void aMissingMiddleSegmentOfACompactedLogIsNoSuccess() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(temporary.resolve("copy"));
+    Path logDir = sample.broker("kafka2");
+    String latest = latest(logDir, FOO);
+    for (String suffix : List.of(".log", ".index", ".timeindex", ".txnindex", ".snapshot")) {
+      Files.delete(file(logDir.resolve(FOO), 592, suffix));
+    }
+    says(
+        salvage(
+            0,
+            logDir,
+            "--beside",
+            sample.broker("kafka1").toString(),
+            sample.broker("kafka3").toString()),
+        "Filled offsets");
+    assertEquals(latest, latest(out, FOO));
+  }
+
+  @Test
+  void recordsAboveTheHighWatermarkAreNamed() {
+    says(
+        export(0, Samples.named("diverged-tail").broker("kafka1")),
+        "perhaps never committed: offsets 2-3",
+        "--offsets ..1");
+  }
+
+  @Test
+  void onlyOneProducersRecordsAreExportedOnRequest() throws IOException {
+    Path logDir = Samples.named("hanging-on-all").broker("kafka1");
+    export(0, logDir, "--isolation", "read_uncommitted", "--producer", "0", "-f", "%o ");
+    assertEquals("6 7 ", Files.readString(out));
+  }
+
+  @Test
+  void aCopyThatFailsLeavesTheOldDirectoryInPlace() throws Exception {
+    Path logDir = logDir();
+    String swap = swap(logDir);
+    Path tools = Files.createDirectory(temporary.resolve("tools"));
+    Path fullDisk = tools.resolve("cp");
+    Files.writeString(
+        fullDisk, "#!/bin/sh\nmkdir \"$3\" && head -c 9 \"$2\"/*0.log >\"$3\"/0.log\nexit 1\n");
+    assertTrue(fullDisk.toFile().setExecutable(true));
+    List<String> before = names(logDir);
+    assertEquals(1, shell(swap, logDir, tools + ":" + System.getenv("PATH")));
+    assertEquals(before, names(logDir));
+
+    assertEquals(0, shell(swap, logDir, System.getenv("PATH")));
+    assertEquals(names(out), names(logDir.resolve(FOO)));
+  }
+
+  @Test
+  void anIncompleteTransferReplacesNothing() throws Exception {
+    Path logDir = logDir();
+    String swap = swap(logDir);
+    Files.delete(file(out, 10, ".log"));
+    List<String> before = names(logDir);
+    assertEquals(1, shell(swap, logDir, System.getenv("PATH")));
+    assertEquals(before, names(logDir));
+  }
+
+  private String swap(Path logDir) throws IOException {
+    JsonNode report = new ObjectMapper().readTree(salvage(0, logDir, "--json", "-"));
+    return report.get("steps").get(0).get("instructions").get(0).get("commands").get(0).asText();
+  }
+
+  private int shell(String command, Path logDir, String path) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "BROKER_LOG_DIR",
+                logDir.toString(),
+                "BACKUP_DIR",
+                temporary.toString(),
+                "PATH",
+                path));
+    return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+  }
+
+  private static List<String> names(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.map(file -> directory.relativize(file).toString()).sorted().toList();
+    }
+  }
+
+  private static String latest(Path directory, String partition) {
+    TestConsole console = TestConsole.pipe();
+    Program.run(
+        console.console, "export", directory.toString(), "-p", partition, "--latest", "-f", "%o ");
+    assertFalse(console.out().isEmpty(), console::err);
+    return console.out();
+  }
+
+  private String export(int status, Path directory, String... options) {
+    out = temporary.resolve("records" + runs++);
+    return rescue("export", status, directory, options);
+  }
+
+  private String salvage(int status, Path directory, String... options) {
+    out =
+        temporary
+            .resolve("salvaged" + runs++)
+            .resolve(options.length > 1 && options[0].equals("-p") ? options[1] : FOO);
+    return rescue("salvage", status, directory, options);
+  }
+
+  private String rescue(String command, int status, Path directory, String... options) {
+    List<String> words =
+        new ArrayList<>(List.of(command, directory.toString(), "--out", out.toString()));
+    words.addAll(List.of(options).contains("-p") ? List.of() : List.of("-p", FOO));
+    words.addAll(List.of(options));
+    return run(status, words.toArray(String[]::new));
+  }
+
+  private static String run(int status, String... words) {
+    TestConsole console = TestConsole.pipe();
+    assertEquals(status, Program.run(console.console, words), () -> console.out() + console.err());
+    return console.out() + console.err();
+  }
+
+  private static void says(String text, String... phrases) {
+    for (String phrase : phrases) {
+      assertTrue(text.contains(phrase), () -> phrase + " is not in " + text);
+    }
+  }
+}
