@@ -18,7 +18,8 @@ import org.logdiff.format.internal.TransactionStatus;
  * entry and those that it has not reached yet; so entries can be missing before the first one that
  * is left, and, if a broker was away meanwhile, between two: each offset without a readable record
  * may hide one. And unless two intact copies of the log end together, or a later epoch is seen,
- * more may have followed.
+ * more may have followed. Copies that end together prove nothing about data that is newer than they
+ * are: they may all have been taken before the partition was.
  *
  * <table>
  * <caption>When it is a proof</caption>
@@ -275,7 +276,13 @@ final class OutcomeJudge {
 
   /** Whether transactions of the data's epoch may follow the last entry. */
   private boolean mayGoOn() {
-    return !history.isEndKnown() && !isEpochOver();
+    return (!history.isEndKnown() || isOlderThanData()) && !isEpochOver();
+  }
+
+  /** Whether the data can have been written after the coordinator's log was copied. */
+  private boolean isOlderThanData() {
+    return lastTimestampMs > history.entries().get(history.entries().size() - 1).lastUpdateMs()
+        && lastTimestampMs > history.currentAsOfMs() - TransactionCoordinatorLog.DELIVERY_MS;
   }
 
   /** Whether a later epoch is seen, or the next producer id: then the data's epoch was over. */

@@ -14,6 +14,7 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param byDataEpoch numbers of the transactions whose data can have an epoch, ascending
  * @param readable offsets of that partition at which some broker has a record that was read
  * @param isEndKnown whether that partition is known not to go on after the entries
+ * @param currentAsOfMs up to when all records of that partition are known; -1 if unknown
  * @param isConsistent whether the entries follow each other as a coordinator writes them
  */
 record ProducerHistory(
@@ -23,6 +24,7 @@ record ProducerHistory(
     Map<Short, List<Integer>> byDataEpoch,
     ReadableOffsets readable,
     boolean isEndKnown,
+    long currentAsOfMs,
     boolean isConsistent) {
   ProducerHistory {
     entries = List.copyOf(entries);
@@ -40,6 +42,7 @@ record ProducerHistory(
         builder.byDataEpoch,
         log.readable(),
         !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
+        log.currentAsOfMs(),
         builder.isConsistent);
   }
 
@@ -52,7 +55,7 @@ record ProducerHistory(
   ProducerHistory inconsistent(ProducerHistory other) {
     List<CoordinatorEntry> all = new ArrayList<>(entries);
     all.addAll(other.entries);
-    return new ProducerHistory(producerId, all, List.of(), Map.of(), readable, false, false);
+    return new ProducerHistory(producerId, all, List.of(), Map.of(), readable, false, -1, false);
   }
 
   /** Gathers entries that belong to one transaction. */

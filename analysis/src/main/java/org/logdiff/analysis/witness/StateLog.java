@@ -16,8 +16,10 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param entries by offset
  * @param readable offsets at which some copy has a record that was read
  * @param whole the log dirs whose copies were read without trouble and go as far as any
+ * @param currentAsOfMs up to when all records of the partition are known; -1 if unknown
  */
-record StateLog(List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Path> whole) {
+record StateLog(
+    List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Path> whole, long currentAsOfMs) {
   StateLog {
     entries = List.copyOf(entries);
   }
@@ -40,7 +42,10 @@ record StateLog(List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Pa
       ranges.addAll(copy.readable().within(0, end - 1, Integer.MAX_VALUE));
     }
     return new StateLog(
-        List.copyOf(merged.values()), ReadableOffsets.of(ranges), whole(copies, authority));
+        List.copyOf(merged.values()),
+        ReadableOffsets.of(ranges),
+        whole(copies, authority),
+        copies.stream().mapToLong(StateLogCopy::currentAsOfMs).max().orElse(-1));
   }
 
   /**

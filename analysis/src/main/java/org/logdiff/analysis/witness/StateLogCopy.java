@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.fetched.FetchedReplica;
@@ -33,6 +34,7 @@ final class StateLogCopy implements RecordVisitor {
   private final TopicPartition partition;
   private final Path logDir;
   private final LongPredicate isAskedFor;
+  private final Consumer<TransactionLogRecord.State> observer;
   private final int entryLimit;
   private final List<NotExamined> notes;
   private final OffsetRanges readable = OffsetRanges.firstOf(RANGE_LIMIT);
@@ -40,17 +42,20 @@ final class StateLogCopy implements RecordVisitor {
   private OptionalLong highWatermark = OptionalLong.empty();
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
   private long logEndOffset;
+  private long currentAsOfMs = -1;
   private int noted;
 
   private StateLogCopy(
       TopicPartition partition,
       Path logDir,
       LongPredicate isAskedFor,
+      Consumer<TransactionLogRecord.State> observer,
       int entryLimit,
       List<NotExamined> notes) {
     this.partition = partition;
     this.logDir = logDir;
     this.isAskedFor = isAskedFor;
+    this.observer = observer;
     this.entryLimit = entryLimit;
     this.notes = notes;
   }
@@ -65,9 +70,11 @@ final class StateLogCopy implements RecordVisitor {
       LogDirectory logDir,
       PartitionDirectory directory,
       LongPredicate isAskedFor,
+      Consumer<TransactionLogRecord.State> observer,
       int entryLimit,
       List<NotExamined> notes) {
-    StateLogCopy copy = new StateLogCopy(partition, logDir.path(), isAskedFor, entryLimit, notes);
+    StateLogCopy copy =
+        new StateLogCopy(partition, logDir.path(), isAskedFor, observer, entryLimit, notes);
     try {
       copy.highWatermark =
           logDir
@@ -75,14 +82,18 @@ final class StateLogCopy implements RecordVisitor {
               .value()
               .map(checkpoint -> checkpoint.offset(partition))
               .orElse(OptionalLong.empty());
-      FetchedReplica.in(directory)
-          .ifPresent(fetched -> copy.highWatermark = OptionalLong.of(fetched.highWatermark()));
+      FetchedReplica.in(directory).ifPresent(copy::fetched);
       new RecordWalk(copy).walk(directory.segments());
       copy.lineage = new LogLineage(epochs(directory), copy.logEndOffset);
     } catch (IOException e) {
       copy.note(directory.path().toString(), "cannot be read: " + e.getMessage());
     }
     return copy;
+  }
+
+  private void fetched(FetchedReplica fetched) {
+    highWatermark = OptionalLong.of(fetched.highWatermark());
+    currentAsOfMs = fetched.wasInIsr() ? fetched.readFromMs() : -1;
   }
 
   static LeaderEpochs epochs(PartitionDirectory directory) throws IOException {
@@ -105,6 +116,7 @@ final class StateLogCopy implements RecordVisitor {
   @Override
   public void batch(SegmentCursor batch) {
     logEndOffset = Math.max(logEndOffset, batch.nextOffset());
+    currentAsOfMs = Math.max(currentAsOfMs, batch.maxTimestamp());
     if (batch.isControl()) {
       readable.add(batch.baseOffset(), batch.lastOffset());
     }
@@ -122,6 +134,9 @@ final class StateLogCopy implements RecordVisitor {
                 record.valueLength())
             .value()
             .orElse(null);
+    if (decoded instanceof TransactionLogRecord.State state) {
+      observer.accept(state);
+    }
     if (decoded instanceof TransactionLogRecord.State state && concerns(state)) {
       if (entries.size() == entryLimit) {
         note(at(batch), "more than " + entryLimit + " entries; this one was skipped");
@@ -179,6 +194,11 @@ final class StateLogCopy implements RecordVisitor {
   /** Whether every byte of the copy was understood. */
   boolean isIntact() {
     return noted == 0;
+  }
+
+  /** Up to when the copy has all that the coordinator wrote; -1 if that is not known. */
+  long currentAsOfMs() {
+    return isIntact() ? currentAsOfMs : -1;
   }
 
   /** The offsets at which a record was read, or that belong to a control batch. */

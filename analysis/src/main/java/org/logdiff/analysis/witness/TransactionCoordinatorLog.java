@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -28,14 +31,22 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 public final class TransactionCoordinatorLog {
   public static final String TOPIC = "__transaction_state";
 
+  /** A record is appended this soon after its creation: the default of delivery.timeout.ms. */
+  public static final long DELIVERY_MS = 120_000;
+
   /** Entries kept of all producer ids together, per copy of a partition: some 300 bytes each. */
   private static final int ENTRY_LIMIT = 200_000;
 
   private final Map<Long, ProducerHistory> histories;
+  private final Map<Integer, Long> currentAsOfMs;
   private final List<NotExamined> notes;
 
-  private TransactionCoordinatorLog(Map<Long, ProducerHistory> histories, List<NotExamined> notes) {
+  private TransactionCoordinatorLog(
+      Map<Long, ProducerHistory> histories,
+      Map<Integer, Long> currentAsOfMs,
+      List<NotExamined> notes) {
     this.histories = histories;
+    this.currentAsOfMs = Map.copyOf(currentAsOfMs);
     this.notes = List.copyOf(notes);
   }
 
@@ -44,12 +55,24 @@ public final class TransactionCoordinatorLog {
    * of these only.
    */
   public static TransactionCoordinatorLog read(List<Path> logDirs, LongPredicate isAskedFor) {
+    return read(logDirs, isAskedFor, state -> {});
+  }
+
+  /**
+   * The same, for a caller that wants a summary of all other producers from the same pass.
+   *
+   * @param observer gets every state, one copy of a partition after the other
+   */
+  public static TransactionCoordinatorLog read(
+      List<Path> logDirs, LongPredicate isAskedFor, Consumer<TransactionLogRecord.State> observer) {
+    Map<Integer, Long> currentAsOfMs = new HashMap<>();
     List<NotExamined> notes = new ArrayList<>();
     Map<Long, ProducerHistory> histories = new HashMap<>();
     Map<TopicPartition, List<LogDirectory>> holders = holders(logDirs, notes);
     holders.forEach(
         (partition, dirs) -> {
-          StateLog log = read(partition, dirs, isAskedFor, notes);
+          StateLog log = read(partition, dirs, isAskedFor, observer, notes);
+          currentAsOfMs.put(partition.partition(), log.currentAsOfMs());
           byProducer(log, isAskedFor)
               .forEach(
                   (producerId, entries) ->
@@ -58,7 +81,7 @@ public final class TransactionCoordinatorLog {
                           ProducerHistory.of(producerId, entries, log),
                           ProducerHistory::inconsistent));
         });
-    return new TransactionCoordinatorLog(histories, notes);
+    return new TransactionCoordinatorLog(histories, currentAsOfMs, notes);
   }
 
   /** Which log dirs hold which partition of the topic. */
@@ -93,6 +116,7 @@ public final class TransactionCoordinatorLog {
       TopicPartition partition,
       List<LogDirectory> logDirs,
       LongPredicate isAskedFor,
+      Consumer<TransactionLogRecord.State> observer,
       List<NotExamined> notes) {
     List<StateLogCopy> copies = new ArrayList<>();
     for (LogDirectory logDir : logDirs) {
@@ -102,7 +126,8 @@ public final class TransactionCoordinatorLog {
         directory.ifPresent(
             found ->
                 copies.add(
-                    StateLogCopy.read(partition, logDir, found, isAskedFor, ENTRY_LIMIT, notes)));
+                    StateLogCopy.read(
+                        partition, logDir, found, isAskedFor, observer, ENTRY_LIMIT, notes)));
       } catch (IOException e) {
         notes.add(cannotRead(path, e));
       }
@@ -135,6 +160,29 @@ public final class TransactionCoordinatorLog {
   /** What was not read, and why. */
   public List<NotExamined> notes() {
     return notes;
+  }
+
+  /**
+   * Up to when all entries about a producer id are known, by the coordinator's clock or by the time
+   * of a fetch; -1 if that is unknown or no entry is left.
+   */
+  public long currentAsOfMs(long producerId) {
+    ProducerHistory history = histories.get(producerId);
+    return history == null ? -1 : history.currentAsOfMs();
+  }
+
+  /**
+   * The time of the newest record in the whole topic; -1 if one of its partitions is missing or
+   * damaged.
+   *
+   * @param partitions how many the topic has
+   */
+  public long wholeTopicAsOfMs(int partitions) {
+    return notes.isEmpty()
+            && currentAsOfMs.size() == partitions
+            && IntStream.range(0, partitions).allMatch(currentAsOfMs::containsKey)
+        ? currentAsOfMs.values().stream().mapToLong(Long::longValue).max().orElse(-1)
+        : -1;
   }
 
   /** Whether nothing at all is known of the producer ids that were asked for. */

@@ -199,7 +199,10 @@ final class Coordinator {
         producerId,
         entries,
         new StateLog(
-            entries, readable, isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of()));
+            entries,
+            readable,
+            isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of(),
+            left.stream().mapToLong(Written::timestampMs).max().orElse(-1)));
   }
 
   private static CoordinatorEntry entry(Written record) {

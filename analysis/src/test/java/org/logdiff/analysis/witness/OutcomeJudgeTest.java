@@ -79,6 +79,13 @@ class OutcomeJudgeTest {
   }
 
   @Test
+  void copiesThatEndTogetherProveNothingAboutNewerData() {
+    ProducerHistory history = whole(older().begin("foo-0").after(500).abort());
+    assertOutcome(false, Basis.ONLY_TRANSACTION, ask(history, 0, 200, 300));
+    assertEquals(Optional.empty(), ask(history, 0, 700, 800));
+  }
+
+  @Test
   void underProtocol2EachTransactionHasAnEpochOfItsOwn() {
     ProducerHistory history =
         whole(protocol2().begin("foo-0").after(5).abort().begin("foo-0").after(5).commit());
