@@ -85,8 +85,10 @@ public final class Impacts {
       if (RestoreImpacts.isChangelog(partition.topic())) {
         impacts.add(RestoreImpacts.ofChangelog(loss));
       } else {
-        ConnectTopic.of(partition.replicas().get(loss.replica()), !isSlim)
+        Replica replica = partition.replicas().get(loss.replica());
+        ConnectTopic.of(replica, !isSlim)
             .ifPresent(topic -> impacts.add(RestoreImpacts.ofConnect(loss, topic)));
+        SchemaRegistryTopic.impactOf(loss, partition.topic(), replica).ifPresent(impacts::add);
       }
     }
     return impacts;

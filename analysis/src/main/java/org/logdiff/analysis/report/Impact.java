@@ -3,8 +3,8 @@ package org.logdiff.analysis.report;
 import java.util.List;
 
 /**
- * What a replica's losses do to a coordinator, to Kafka Streams or to Kafka Connect while that
- * replica is the leader.
+ * What a replica's losses do to a coordinator, to Kafka Streams, to Kafka Connect or to a Schema
+ * Registry while that replica is the leader.
  *
  * @param isLeader whether the cluster's metadata shows the replica as the leader at its end
  * @param fingerprints of the findings that it comes from
@@ -31,7 +31,8 @@ public record Impact(
     GROUP_DIFFERS,
     TRANSACTIONAL_ID_DIFFERS,
     STREAMS_RESTORE,
-    CONNECT_RESTORE
+    CONNECT_RESTORE,
+    SCHEMA_REGISTRY_RESTORE
   }
 
   public Impact {

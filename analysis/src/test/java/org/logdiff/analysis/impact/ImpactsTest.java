@@ -191,13 +191,16 @@ class ImpactsTest {
         "cfg; connector-src; commit-src; {}; config topic",
         "st; status-task-src-0; status-connector-src; {}; status topic",
         "off; [\"src\",{\"file\":\"a\"}]; [\"src\",null]; {}; offset topic",
+        "_schemas; a; b; 1; gets permanently deleted schema versions or removed settings back",
+        "registry; {\"keytype\":\"SCHEMA\",\"subject\":\"a\",\"version\":1,\"magic\":1}; {\"keytype\":\"NOOP\",\"magic\":0}; {}; topic of a Schema Registry",
+        "keys; {\"keytype\":\"RSA\"}; {\"keytype\":\"NOOP\",\"magic\":0}; {};",
         // Users' topics that look a little like Connect's.
         "connect-configs; task-a-1; connector-b; {};",
         "builds; commit-a; commit-b; plain text;",
         "connect-status; status-task-src-0; order-7; {};",
         "changelog-of-app; a; b; 1;"
       })
-  void streamsAndConnectAreRecognised(
+  void streamsConnectAndSchemaRegistryAreRecognised(
       String topic, String deleted, String other, String value, String words) throws IOException {
     plain(On.LATE, deleted.getBytes(UTF_8), value.getBytes(UTF_8));
     plain(On.SOUND, deleted.getBytes(UTF_8), null);
