@@ -1,16 +1,16 @@
 package org.logdiff.analysis;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import org.logdiff.analysis.align.BatchLocator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.Replica;
@@ -19,21 +19,22 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.request.ReplicaChoice;
 import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.transaction.health.Fates;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
-import org.logdiff.analysis.transaction.listing.Outcome;
-import org.logdiff.analysis.transaction.listing.Remark;
 import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.SiblingStatement;
-import org.logdiff.analysis.transaction.listing.Standstill;
+import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.transaction.survey.OtherBrokers;
+import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.CoordinatorOutcome;
-import org.logdiff.analysis.witness.MarkerTime;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
@@ -41,23 +42,37 @@ public final class TransactionListing {
   private static final int PASSES = 2;
 
   private final TransactionsRequest request;
+  private final OtherBrokers others;
   private final Progress progress;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
   private Optional<String> partition = Optional.empty();
   private Optional<ReplicaTransactions> found = Optional.empty();
-  private List<CoordinatorStatement> coordinator = List.of();
+  private final List<CoordinatorStatement> coordinator = new ArrayList<>();
   private Optional<SiblingStatement> sibling = Optional.empty();
   private Placement placement = Placement.UNKNOWN;
+  private Fates fates = Fates.NONE;
 
-  private TransactionListing(TransactionsRequest request, Progress progress) {
+  private TransactionListing(TransactionsRequest request, OtherBrokers others, Progress progress) {
+    this.others = others;
     this.request = request;
     this.progress = progress;
   }
 
   /** Lists what the request names. Bad input is in the report's failures, never an exception. */
   public static TransactionsReport run(TransactionsRequest request, Progress progress) {
-    TransactionListing listing = new TransactionListing(request, progress);
+    return run(request, OtherBrokers.NONE, progress);
+  }
+
+  /**
+   * The same with the coordinators' logs of further brokers.
+   *
+   * @hidden takes a type that is not exported
+   */
+  @SuppressWarnings("exports")
+  public static TransactionsReport run(
+      TransactionsRequest request, OtherBrokers others, Progress progress) {
+    TransactionListing listing = new TransactionListing(request, others, progress);
     ReplicaChoice.of(request.directories(), request.partition(), listing.notes, listing.failures)
         .ifPresent(listing::list);
     return listing.report();
@@ -66,32 +81,20 @@ public final class TransactionListing {
   private void list(ReplicaChoice choice) {
     partition = Optional.of(choice.source().partition().toString());
     try {
+      long readAtMs = System.currentTimeMillis();
       Optional<Replica> opened = ReplicaOpener.open(choice.source(), notes, failures);
       if (opened.isEmpty()) {
         return;
       }
       try (Replica replica = opened.get()) {
+        TransactionPass pass = new TransactionPass(replica);
         found =
             Optional.of(
                 ReplicaTransactions.of(
-                    replica, request.filter(), request.listed(), progressOf(replica), notes));
-        coordinator = new ArrayList<>();
-        for (CoordinatorStatement statement :
-            coordinator(choice.source().partition(), choice.logDirs())) {
-          coordinator.add(withLateData(statement, replica));
-        }
-        sibling =
-            found
-                .orElseThrow()
-                .standstill()
-                .flatMap(standstill -> sibling(choice, replica, standstill.transaction()));
-        if (found.orElseThrow().standstill().isPresent()) {
-          TopicPartition held = choice.source().partition();
-          placement =
-              Placement.of(
-                  held,
-                  ClusterMetadataLog.read(choice.logDirs(), Set.of(held.topic())),
-                  GivenConfig.NONE);
+                    replica, request.filter(), request.listed(), progressOf(replica), pass, notes));
+        Totals totals = found.get().totals();
+        if (totals.open() > 0 || (totals.aborted() > 0 && !isOnlyOpen())) {
+          askCoordinator(choice, replica, pass, readAtMs);
         }
       }
     } catch (IOException e) {
@@ -106,40 +109,86 @@ public final class TransactionListing {
         progress.advanced(partition.orElseThrow() + ": reading", done.addAndGet(bytes), total);
   }
 
-  /** Asked only about what is open; a marker of this replica needs no other word. */
-  private List<CoordinatorStatement> coordinator(TopicPartition held, List<Path> logDirs) {
-    Map<Long, ListedTransaction> open = new TreeMap<>();
-    found.orElseThrow().transactions().stream()
-        .filter(transaction -> transaction.outcome() == Outcome.OPEN)
-        .forEach(transaction -> open.put(transaction.producerId(), transaction));
-    found
-        .orElseThrow()
-        .standstill()
-        .ifPresent(s -> open.put(s.transaction().producerId(), s.transaction()));
-    if (open.isEmpty()) {
-      return List.of();
+  private boolean isOnlyOpen() {
+    return request.filter().open() && !request.filter().aborted();
+  }
+
+  private void askCoordinator(
+      ReplicaChoice choice, Replica replica, TransactionPass pass, long readAtMs)
+      throws IOException {
+    TopicPartition held = choice.source().partition();
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(
+            found.orElseThrow().standstill().isPresent() ? choice.logDirs() : List.of(),
+            new HashSet<>(List.of(held.topic(), TransactionCoordinatorLog.TOPIC)));
+    placement = Placement.of(held, metadata, GivenConfig.NONE);
+    ReplicaFacts facts = pass.finish(readAtMs, Outlooks.inSyncUntilMs(placement, replica.nodeId()));
+    Outlooks outlooks =
+        new Outlooks(
+            Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
+            facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet()),
+            metadata,
+            others.statePartitions());
+    List<Outlook> open = new ArrayList<>();
+    for (OpenData data : facts.open()) {
+      Outlooks.Judged judged = outlooks.of(choice.source(), facts, data, open.isEmpty());
+      if (open.isEmpty()) {
+        sibling =
+            judged
+                .sibling()
+                .map(Siblings.Answer::decision)
+                .map(
+                    decision ->
+                        new SiblingStatement(
+                            decision.isCommit(), decision.text(), decision.assumptions()));
+      }
+      if (open.isEmpty() || isListed(data.producerId())) {
+        statement(judged, outlooks.coordinator()).ifPresent(coordinator::add);
+      }
+      open.add(judged.outlook());
     }
-    TransactionCoordinatorLog log = TransactionCoordinatorLog.read(logDirs, open::containsKey);
-    notes.addAll(log.notes());
-    List<CoordinatorStatement> statements = new ArrayList<>();
-    open.forEach(
-        (producerId, transaction) -> {
-          List<CoordinatorEntry> entries = log.of(producerId);
-          ListedTransaction.Data data = transaction.data().orElseThrow();
-          if (!entries.isEmpty()) {
-            statements.add(
+    coordinator.sort(Comparator.comparingLong(CoordinatorStatement::producerId));
+    Set<Long> listedMarkers =
+        found.orElseThrow().transactions().stream()
+            .flatMap(each -> each.end().stream())
+            .map(ListedTransaction.End::offset)
+            .collect(Collectors.toSet());
+    fates =
+        new Fates(
+            open,
+            facts.aborted().stream()
+                .filter(data -> !isOnlyOpen() && isAskedFor(data.producerId()))
+                .map(data -> outlooks.abort(choice.source(), data))
+                .filter(
+                    abort ->
+                        abort.isTimeout() || listedMarkers.contains(abort.data().marker().offset()))
+                .toList());
+    notes.addAll(outlooks.notes());
+  }
+
+  private boolean isAskedFor(long producerId) {
+    return request.filter().producerId().orElse(producerId) == producerId;
+  }
+
+  private boolean isListed(long openProducerId) {
+    return isAskedFor(openProducerId) && (request.filter().open() || !request.filter().aborted());
+  }
+
+  private static Optional<CoordinatorStatement> statement(
+      Outlooks.Judged judged, TransactionCoordinatorLog log) {
+    Outlook outlook = judged.outlook();
+    OpenData data = outlook.data();
+    return log.of(data.producerId()).stream()
+        .reduce((earlier, later) -> later)
+        .map(
+            last ->
                 new CoordinatorStatement(
-                    producerId,
-                    entries.get(entries.size() - 1),
-                    log.outcomeOf(
-                        producerId,
-                        data.lastEpoch(),
-                        data.firstTimestampMs(),
-                        data.lastTimestampMs(),
-                        held)));
-          }
-        });
-    return statements;
+                    data.producerId(),
+                    last,
+                    judged.outcome(),
+                    outlook.reason() == Outlook.Reason.LATE_DATA
+                        ? Optional.of(data.markerBefore().offset())
+                        : Optional.empty()));
   }
 
   private TransactionsReport report() {
@@ -154,66 +203,7 @@ public final class TransactionListing {
         failures,
         notes,
         sibling,
-        placement);
-  }
-
-  /**
-   * The producer's marker before the open data is that of the same transaction if it was written
-   * while the coordinator ended it.
-   */
-  private CoordinatorStatement withLateData(CoordinatorStatement statement, Replica replica)
-      throws IOException {
-    Optional<MarkerTime> ended = statement.outcome().flatMap(CoordinatorOutcome::markerTime);
-    Optional<Remark> marker =
-        found
-            .orElseThrow()
-            .standstill()
-            .map(Standstill::transaction)
-            .filter(open -> open.producerId() == statement.producerId())
-            .stream()
-            .flatMap(open -> open.remarks().stream())
-            .filter(remark -> remark.kind() == Remark.Kind.SAME_EPOCH_AS_MARKER)
-            .findFirst();
-    if (ended.isEmpty() || marker.isEmpty()) {
-      return statement;
-    }
-    return new CoordinatorStatement(
-        statement.producerId(),
-        statement.lastEntry(),
-        statement.outcome(),
-        new BatchLocator()
-            .holding(replica, marker.get().offset())
-            .map(BatchLocator.Located::header)
-            .filter(header -> ended.get().includes(header.maxTimestamp()))
-            .map(RecordBatchHeader::baseOffset));
-  }
-
-  /**
-   * Beside a running broker nearly every transaction has ended by the time its siblings are read.
-   */
-  private Optional<SiblingStatement> sibling(
-      ReplicaChoice choice, Replica replica, ListedTransaction open) {
-    ListedTransaction.Data data = open.data().orElseThrow();
-    boolean mayBeRunning =
-        choice.source().logDir().isInUse()
-            && replica.segmentOf(data.lastOffset()) + 2 >= replica.segments().size();
-    if (mayBeRunning
-        || coordinator.stream()
-            .anyMatch(
-                statement ->
-                    statement.producerId() == open.producerId()
-                        && statement.outcome().isPresent())) {
-      return Optional.empty();
-    }
-    return Siblings.in(choice.logDirs())
-        .ask(
-            choice.source().partition(),
-            open.producerId(),
-            data.lastEpoch(),
-            data.lastTimestampMs())
-        .map(Siblings.Answer::decision)
-        .map(
-            decision ->
-                new SiblingStatement(decision.isCommit(), decision.text(), decision.assumptions()));
+        placement,
+        fates);
   }
 }

@@ -2,17 +2,28 @@ package org.logdiff.analysis;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.transaction.health.AbortCause;
+import org.logdiff.analysis.transaction.health.CoordinatorDigest;
+import org.logdiff.analysis.transaction.health.WholeFates;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 
 /** Lists the transactions of a producer across partitions and replicas. */
@@ -34,9 +45,12 @@ public final class WholeTransactions {
     RequestResolver resolver = new RequestResolver(directories);
     resolver.held();
     List<String> failures = new ArrayList<>(resolver.failures());
+    CoordinatorDigest digest = new CoordinatorDigest();
     TransactionCoordinatorLog coordinator =
         TransactionCoordinatorLog.read(
-            List.copyOf(resolver.logDirs().keySet()), id -> filter.producerId().orElse(id) == id);
+            List.copyOf(resolver.logDirs().keySet()),
+            id -> filter.producerId().orElse(id) == id,
+            digest);
     List<Long> producerIds =
         transactionalId
             .map(coordinator::producerIdsOf)
@@ -56,7 +70,8 @@ public final class WholeTransactions {
               producerId,
               coordinator.of(producerId).stream()
                   .flatMap(entry -> entry.partitions().stream())
-                  .collect(Collectors.toSet()))
+                  .collect(Collectors.toSet()),
+              digest.protocol2From(producerId))
           .ifPresentOrElse(
               all::addAll,
               () ->
@@ -78,16 +93,67 @@ public final class WholeTransactions {
                 i ->
                     i >= all.size() - listed
                         || all.get(i).holdsInPart()
-                        || has(all.get(i), Outcome.OPEN))
+                        || has(all.get(i), Outcome.OPEN)
+                        || causeOf(all.get(i), digest)
+                            .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
+                            .isPresent())
             .mapToObj(all::get)
             .toList();
+    Map<WholeFates.Ended, AbortCause> causes = new HashMap<>();
+    for (WholeTransaction each : shown) {
+      causeOf(each, digest)
+          .ifPresent(
+              cause ->
+                  causes.put(
+                      new WholeFates.Ended(each.producerId(), each.producerEpoch(), each.endedMs()),
+                      cause));
+    }
     return new WholeTransactionsReport(
         shown,
         all.size() - shown.size(),
         failures,
         Stream.of(resolver.notes(), coordinator.notes(), siblings.notes())
             .flatMap(List::stream)
-            .toList());
+            .toList(),
+        new WholeFates(outlooks(directories, shown), causes));
+  }
+
+  private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {
+    return whole.outcome() == Outcome.ABORTED && whole.endedMs() != null
+        ? digest.causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
+        : Optional.empty();
+  }
+
+  /** Surveys the partitions in which a transaction is open. */
+  private static List<WholeFates.Open> outlooks(
+      List<List<Path>> directories, List<WholeTransaction> transactions) {
+    List<String> partitions =
+        transactions.stream()
+            .flatMap(each -> each.parts().stream())
+            .filter(part -> part.outcome() == Outcome.OPEN)
+            .map(WholeTransaction.Part::partition)
+            .distinct()
+            .toList();
+    if (partitions.isEmpty()) {
+      return List.of();
+    }
+    Set<Long> producerIds =
+        transactions.stream().map(WholeTransaction::producerId).collect(Collectors.toSet());
+    SurveyRequest request =
+        new SurveyRequest(
+            directories,
+            new PartitionSelection(partitions, List.of()),
+            new TransactionFilter(true, false, OptionalLong.empty()),
+            0,
+            1,
+            OptionalInt.empty());
+    return TransactionSurvey.run(request, Progress.NONE::advanced).blocked().stream()
+        .flatMap(
+            blocked ->
+                blocked.open().stream()
+                    .filter(outlook -> producerIds.contains(outlook.data().producerId()))
+                    .map(outlook -> new WholeFates.Open(blocked.partition(), outlook)))
+        .toList();
   }
 
   private static boolean has(WholeTransaction transaction, Outcome outcome) {

@@ -2,23 +2,32 @@ package org.logdiff.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.request.ReplicaChoice;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
-import org.logdiff.cli.cluster.FetchedEvidence;
+import org.logdiff.analysis.transaction.survey.OtherBrokers;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+import org.logdiff.cli.cluster.TransactionFetch;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.export.SurveyMetrics;
+import org.logdiff.cli.json.SurveyJson;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.json.TransactionsJson;
 import org.logdiff.cli.json.WholeTransactionsJson;
@@ -26,10 +35,13 @@ import org.logdiff.cli.option.BrokerOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
-import org.logdiff.cli.option.OnePartitionOptions;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.redact.Redaction;
+import org.logdiff.cli.text.SurveyRenderer;
 import org.logdiff.cli.text.TransactionsRenderer;
 import org.logdiff.cli.text.WholeTransactionsRenderer;
 import picocli.CommandLine.Command;
@@ -37,19 +49,22 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the transactions of one replica. */
+/** Shows which transactions block consumers, and the transactions of a replica or a producer. */
 @Command(
     name = "txns",
     sortOptions = false,
     description = {
-      "Shows the transactions of one replica.",
-      "Also what blocks its read_committed consumers. With several directories or a"
-          + " transactional id: one producer's transactions across all partitions."
+      "Shows which transactions block consumers, and whether waiting helps.",
+      "For brokers or a cluster: the blocked partitions, the transactions that timed out, and figures."
+          + " For one partition of one broker: its transactions. For a transactional id or a producer:"
+          + " its transactions across all partitions."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "logdiff txns DIR [--partition T-P] [--open] [OPTION...]",
-      "       logdiff txns DIR DIR... (--transactional-id ID | --producer N)"
+      "logdiff txns DIR... [--topic GLOB] [--open] [OPTION...]",
+      "       logdiff txns --bootstrap-server HOST:PORT [--open] [OPTION...]",
+      "       logdiff txns DIR --partition T-P [OPTION...]",
+      "       logdiff txns DIR... (--transactional-id ID | --producer N)"
     },
     parameterListHeading = "%nDirectory:%n",
     optionListHeading = "%nOptions:%n",
@@ -60,6 +75,8 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {
+      "  logdiff txns --bootstrap-server HOST:9092 --open",
+      "  logdiff txns /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --topic 'orders*'",
       "  logdiff txns /mnt/kafka1 --partition foo-0 --open",
       "  logdiff txns /mnt/kafka1/foo-0 --producer 2000",
       "",
@@ -72,6 +89,7 @@ final class TxnsCommand extends ConsoleCommand {
 
   private static final int ENDED_ON_SCREEN = 5;
   private static final int WHOLE_ON_SCREEN = 3;
+  private static final int SURVEYED_ON_SCREEN = 3;
 
   @Parameters(
       paramLabel = "DIR",
@@ -81,13 +99,16 @@ final class TxnsCommand extends ConsoleCommand {
       })
   private List<String> directories = new ArrayList<>();
 
-  @Mixin private OnePartitionOptions partition;
+  @Mixin private PartitionOptions partitions;
 
   @Mixin private ClusterOptions cluster;
 
   @Mixin private BrokerOption broker;
 
-  @Option(names = "--open", description = "Only transactions that are open.")
+  @Option(
+      names = "--open",
+      description =
+          "Only transactions that are open. From a cluster, only their partitions are fetched.")
   private boolean open;
 
   @Option(
@@ -112,14 +133,23 @@ final class TxnsCommand extends ConsoleCommand {
       paramLabel = "N",
       defaultValue = "100",
       description =
-          "How many ended transactions to list, the last ones; open ones always are. Default: what fits a screen; 100 with --verbose and in JSON.")
+          "How many ended transactions, blocked partitions and rows of figures to list. Default: what fits a screen; 100 with --verbose and in JSON.")
   private int limit;
 
   @Mixin private DetailOptions details;
 
   @Mixin private FormOptions output;
 
+  @Option(
+      names = "--metrics",
+      paramLabel = "FILE",
+      description =
+          "Write the blocked partitions and the figures for Prometheus' textfile collector; - is standard output.")
+  private String metrics;
+
   @Mixin private RedactOptions redact;
+
+  @Mixin private ThreadsOption threads;
 
   @Mixin private ReadingOptions reading;
 
@@ -134,36 +164,138 @@ final class TxnsCommand extends ConsoleCommand {
     if (cluster.isGiven(spec.commandLine()) != directories.isEmpty()) {
       throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
     }
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    TransactionFilter filter = filter();
+    if (metrics != null && transactionalId != null) {
+      throw problem(
+          "--metrics has all transactional ids, and cannot be combined with --transactional-id");
+    }
     if (directories.isEmpty()) {
-      return ofRunningBroker(nodeId, detail);
+      return ofCluster(selection, nodeId, detail);
     }
-    TransactionsRequest request = request(paths(directories.get(0)));
-    if (directories.size() > 1 || transactionalId != null) {
-      return acrossPartitions(request.filter(), detail).code();
+    List<List<Path>> brokers = brokers(directories);
+    if (metrics != null) {
+      return survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
     }
-    return list(request, detail);
+    if (transactionalId != null) {
+      return acrossPartitions(selection, filter, detail).code();
+    }
+    if (brokers.size() == 1 && isOfOneReplica(brokers.get(0), selection)) {
+      return list(request(brokers.get(0), selection), OtherBrokers.NONE, detail);
+    }
+    return producerId != null && selection.takesAll()
+        ? acrossPartitions(selection, filter, detail).code()
+        : survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
   }
 
-  private int ofRunningBroker(OptionalInt nodeId, Detail detail) {
-    Optional<String> name = request(List.of()).partition();
-    if (name.isEmpty() || transactionalId != null) {
+  private boolean namesOnePartition(PartitionSelection selection) {
+    return selection.partitions().size() == 1 && selection.topicGlobs().isEmpty();
+  }
+
+  /**
+   * Whether one partition of one broker is named, or is all that there is beside internal topics.
+   */
+  private boolean isOfOneReplica(List<Path> paths, PartitionSelection selection) {
+    return (namesOnePartition(selection) || selection.takesAll())
+        && !ReplicaChoice.isAmbiguous(paths, !selection.takesAll());
+  }
+
+  private int ofCluster(PartitionSelection selection, OptionalInt nodeId, Detail detail) {
+    if (transactionalId != null) {
       throw problem(
-          "--bootstrap-server needs --partition T-P here; for one producer in all partitions, run logdiff collect and give its directories");
+          "--transactional-id needs directories; run logdiff collect and give its directories");
     }
-    PartitionSelection selection = new PartitionSelection(List.of(name.get()), List.of());
-    try (FetchedEvidence fetched =
-        FetchedEvidence.of(
+    boolean isOfOne = namesOnePartition(selection) && metrics == null;
+    try (TransactionFetch fetch =
+        TransactionFetch.of(
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.planOne(selection, nodeId, cluster.wantsCoordinators()))) {
-      return list(request(List.of(fetched.oneReplicaOfEach().get(0).getParent())), detail);
+            selection,
+            nodeId,
+            open && !aborted && !isOfOne)) {
+      if (isOfOne) {
+        Path logDir = fetch.evidence().orElseThrow().oneReplicaOfEach().get(0).getParent();
+        return list(
+            request(List.of(logDir), selection),
+            new OtherBrokers(fetch.directories(), fetch.statePartitions()),
+            detail);
+      }
+      return survey(
+          fetch.directories().stream().map(List::of).toList(),
+          PartitionSelection.ALL,
+          fetch.statePartitions(),
+          fetch::completed,
+          detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
   }
 
-  private int list(TransactionsRequest request, Detail detail) {
+  /**
+   * @param brokers none if a running cluster has no open transaction
+   */
+  private int survey(
+      List<List<Path>> brokers,
+      PartitionSelection selection,
+      OptionalInt statePartitions,
+      UnaryOperator<SurveyReport> completion,
+      Detail detail) {
+    SurveyRequest request =
+        new SurveyRequest(
+            brokers,
+            selection,
+            filter(),
+            limit,
+            threads.threads(spec.commandLine()),
+            statePartitions);
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    SurveyReport found;
+    try (ProgressLine progress = console.progress()) {
+      found =
+          completion.apply(
+              brokers.isEmpty()
+                  ? SurveyReport.EMPTY
+                  : TransactionSurvey.run(request, progress::advanced));
+    }
+    found.failures().forEach(console::complain);
+    if (found.failures().isEmpty() && found.isIncomplete()) {
+      console.complain("not everything could be examined; what is listed may be incomplete");
+    }
+    Redaction redaction = privacy.redaction(request, found);
+    SurveyReport report = redaction.of(found, SurveyReport.class);
+    ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
+    boolean written =
+        FormOptions.writeTo(
+            metrics,
+            console,
+            out ->
+                SurveyMetrics.write(
+                    report,
+                    MonitoringOptions.runNameOf(metrics),
+                    status.code(),
+                    Instant.now(),
+                    out));
+    console.log().monitored(status.code());
+    written &=
+        output.write(
+            console,
+            json -> SurveyJson.of(report, tool(redaction)).write(json),
+            text ->
+                new SurveyRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, SURVEYED_ON_SCREEN))
+                    .render(report, request.filter(), text));
+    return (written ? status : ExitStatus.NOT_DONE).code();
+  }
+
+  private int list(TransactionsRequest request, OtherBrokers others, Detail detail) {
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
       return refuse(objection);
@@ -171,7 +303,7 @@ final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
-      report = TransactionListing.run(request, progress);
+      report = TransactionListing.run(request, others, progress);
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {
@@ -184,13 +316,10 @@ final class TxnsCommand extends ConsoleCommand {
         .code();
   }
 
-  private ExitStatus acrossPartitions(TransactionFilter filter, Detail detail) {
-    if (transactionalId == null && producerId == null) {
-      throw problem("several directories need --transactional-id ID or --producer N");
-    }
-    if (partition.given(spec.commandLine()).isPresent()) {
-      throw problem(
-          "--partition needs a single DIR, and cannot be combined with --transactional-id");
+  private ExitStatus acrossPartitions(
+      PartitionSelection selection, TransactionFilter filter, Detail detail) {
+    if (!selection.takesAll()) {
+      throw problem("--partition and --topic cannot be combined with --transactional-id");
     }
     List<List<Path>> brokers = brokers(directories);
     String objection = output.objection(brokers);
@@ -241,19 +370,19 @@ final class TxnsCommand extends ConsoleCommand {
         : onScreen;
   }
 
-  private TransactionsRequest request(List<Path> logDirs) {
+  private TransactionsRequest request(List<Path> logDirs, PartitionSelection selection) {
+    return new TransactionsRequest(
+        logDirs, selection.partitions().stream().findFirst(), filter(), limit);
+  }
 
+  private TransactionFilter filter() {
     if (producerId != null && producerId < 0) {
       throw problem("--producer: " + producerId + " is not a producer id; ids begin at 0");
     }
     if (limit < 0 || limit > MOST_LISTED) {
       throw problem("--limit: " + limit + " is not between 0 and " + MOST_LISTED);
     }
-    return new TransactionsRequest(
-        logDirs,
-        partition.given(spec.commandLine()),
-        new TransactionFilter(
-            open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId)),
-        limit);
+    return new TransactionFilter(
+        open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId));
   }
 }

@@ -52,6 +52,9 @@ class AlertRulesTest {
     "start --no-such-option, LogdiffRunHasNoVerdict",
     "usage --no-such-option, LogdiffRunHasNoVerdict",
     "fleet --no-such-option, LogdiffRunHasNoVerdict",
+    "txns --no-such-option, LogdiffRunHasNoVerdict",
+    "txns " + SAMPLES + "hanging-on-all, ''",
+    "txns " + SAMPLES + "stuck-lso-tv2-killed --open, KafkaTransactionIsStuck",
   })
   void aRunBesideAHealthyComparison(String words, String alert) throws Exception {
     assertFiring(alert, 1, metrics(HEALTHY, "healthy") + metrics(words, "nightly"));
@@ -64,6 +67,16 @@ class AlertRulesTest {
         "LogdiffRunHasNoVerdict",
         1,
         metrics(HEALTHY, "orders") + metrics("risk", "orders") + metrics("check", "orders"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-3600, KafkaTransactionTimedOut", "-172800, ''"})
+  void aTransactionThatTimedOutSomeSecondsBeforeTheRun(String seconds, String alert)
+      throws Exception {
+    String txns =
+        metrics("txns " + SAMPLES + "healthy-transactions-tv0", "txns")
+            .replaceAll("(?m)^(logdiff_txns_last_timeout\\S+) .*", "$1 " + seconds);
+    assertFiring(alert, 1, metrics(HEALTHY, "healthy") + txns);
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.cli.json.ToolJson;
 import org.logdiff.cli.json.TransactionsJson;
 
@@ -64,7 +70,86 @@ class TxnsCommandTest {
     assertEquals(0, run(first + "," + second, "--partition", "foo-0"));
     assertTrue(test.out().contains(second.resolve("foo-0").getFileName().toString()), test::out);
     assertEquals(2, run(first + "," + second));
-    assertTrue(test.err().contains("choose one with --partition: bar-0, foo-0"), test::err);
+    assertTrue(test.err().contains("has __transaction_state-0 more than once"), test::err);
+  }
+
+  @Test
+  void aBrokerWithoutAPartition() throws IOException {
+    Path sample = CAPTURED.resolve("healthy-transactions-tv0");
+    JsonNode json = JsonRun.of("txns", sample.toString());
+    assertEquals("logdiff-survey/1", json.get("schema").textValue());
+    assertEquals(3, json.get("brokers").size());
+    assertEquals("timeout", json.at("/aborts/0/cause/id").textValue());
+    assertEquals("slow", json.at("/aborts/0/cause/transactionalId").textValue());
+    assertEquals(
+        json.get("topics"), JsonRun.of("txns", sample + "/kafka1", "--topic", "*").get("topics"));
+    assertEquals(2, run(sample.toString(), "--topic", "fo"));
+    assertTrue(test.err().contains("fo: no such topic"), test::err);
+  }
+
+  /** The survey reads a log once and the listing twice, each with code of its own. */
+  @Test
+  void theSurveyFindsWhatTheListingOfEachReplicaFinds() throws IOException {
+    int blocked = 0;
+    try (Stream<Path> all = Files.find(CAPTURED, 3, (path, attributes) -> path.endsWith("foo-0"))) {
+      for (Path replica : all.toList()) {
+        TransactionsReport listed =
+            TransactionListing.run(
+                TransactionsRequest.builder().broker(replica).build(), Progress.NONE);
+        SurveyReport survey =
+            TransactionSurvey.run(
+                new SurveyRequest(
+                    List.of(List.of(replica)),
+                    PartitionSelection.ALL,
+                    TransactionFilter.ALL,
+                    0,
+                    1,
+                    OptionalInt.empty()),
+                Progress.NONE::advanced);
+        assertEquals(
+            listed.standstill().stream()
+                .map(
+                    each ->
+                        List.of(
+                            listed.replica().orElseThrow().lastStableOffset(),
+                            each.records(),
+                            listed.totals().orElseThrow().open()))
+                .toList(),
+            survey.blocked().stream()
+                .map(
+                    each ->
+                        List.of(
+                            each.lastStableOffset(),
+                            each.waitingRecords(),
+                            (long) each.open().size()))
+                .toList(),
+            replica.toString());
+        blocked += survey.blocked().size();
+      }
+    }
+    assertTrue(blocked >= 8, "only " + blocked);
+  }
+
+  @Test
+  void aRedactedSurveyNamesNoIdGroupOrTopic() throws IOException {
+    Path secret = Files.writeString(temporary.resolve("secret"), "0123456789abcdef0123");
+    for (String sample :
+        List.of("hanging-on-all", "stuck-lso-tv2-killed", "healthy-transactions-tv0")) {
+      for (String form : List.of("--verbose", "--json=-", "--metrics=-")) {
+        assertEquals(
+            0,
+            run(
+                CAPTURED.resolve(sample).toString(),
+                "--redact",
+                secret.toString(),
+                "--redact-topics",
+                form),
+            test::err);
+      }
+    }
+    for (String name : List.of("payments", "slow", "foo", "kafka1", "samples")) {
+      assertFalse(test.out().contains(name), name);
+    }
   }
 
   @Test

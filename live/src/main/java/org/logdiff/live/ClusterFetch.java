@@ -92,13 +92,7 @@ public final class ClusterFetch implements AutoCloseable {
       cluster = brokers.describeAll();
       features = brokers.features();
     } catch (Refusal e) {
-      if (e.kind() == Refusal.Kind.LOGIN_REFUSED) {
-        throw new IOException("the broker " + e.getMessage());
-      }
-      throw new IOException(
-          "no broker has described the cluster: the one "
-              + e.getMessage()
-              + ". Check the address, and security.protocol and the credentials in --command-config");
+      throw undescribed(e);
     }
     cluster.partitions().forEach(partition -> atStart.put(partition.name(), partition));
     List<TopicPartition> partitions = select();
@@ -118,6 +112,16 @@ public final class ClusterFetch implements AutoCloseable {
             .filter(topic -> settings.values().stream().noneMatch(own -> own.containsKey(topic)))
             .toList());
     finish();
+  }
+
+  static IOException undescribed(Refusal e) {
+    if (e.kind() == Refusal.Kind.LOGIN_REFUSED) {
+      return new IOException("the broker " + e.getMessage());
+    }
+    return new IOException(
+        "no broker has described the cluster: the one "
+            + e.getMessage()
+            + ". Check the address, and security.protocol and the credentials in --command-config");
   }
 
   /** One for each broker that something was read from, and one for the controller. */

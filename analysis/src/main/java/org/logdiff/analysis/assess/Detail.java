@@ -27,8 +27,12 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     COMMITTED,
     /** Nothing shows that the open transaction is overdue. */
     MAY_BE_RUNNING,
-    /** The coordinator has the open transaction as Ongoing. */
-    IS_RUNNING,
+    /** The coordinator runs the open transaction, and should have ended it by now. */
+    COORDINATOR_IS_LATE,
+    /** The open transaction is one of two-phase commit, which no coordinator aborts. */
+    HAS_NO_TIMEOUT,
+    /** Only the other replicas show whether the open transaction has a marker. */
+    MARKER_MAY_BE_ELSEWHERE,
     /** The open data was appended after its transaction's marker (KAFKA-12671). */
     DATA_CAME_LATE,
     /** A transaction that has not ended, or not provably, has a later record of the key. */

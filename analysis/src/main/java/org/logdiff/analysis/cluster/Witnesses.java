@@ -168,6 +168,20 @@ public final class Witnesses {
           .map(Witnesses::decision);
     }
 
+    @Override
+    public OptionalLong timeoutAtMs(long producerId, short dataEpoch) {
+      return log.of(producerId).stream()
+          .reduce((earlier, later) -> later)
+          .filter(last -> last.isOngoingIn(partition) && last.producerEpoch() == dataEpoch)
+          .map(last -> OptionalLong.of(last.timeoutAtMs()))
+          .orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long currentAsOfMs(long producerId) {
+      return log.currentAsOfMs(producerId);
+    }
+
     /** Under the older protocol the epoch may stay: then the last entry tells, by the clocks. */
     @Override
     public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.assess.Detail;
@@ -25,17 +26,22 @@ import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.witness.MarkerTime;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 
 /**
  * A transaction that has held up the consumers of all replicas alike for longer than a running one
- * does.
+ * does, or although it has ended.
  */
 public record OpenOnAll(
     PartitionContext context,
     PartitionTransactions transactions,
     InheritedLosses open,
     List<ProducerEvent> events) {
+
+  private static final String NEVER =
+      "read_committed consumers are stuck, and waiting does not help";
 
   Optional<Finding> finding() throws IOException {
     Replica longest =
@@ -52,29 +58,110 @@ public record OpenOnAll(
     if (holding.isEmpty()) {
       return Optional.empty();
     }
-    Optional<BatchLocator.Located> last =
-        new BatchLocator().holding(longest, longest.logEndOffset() - 1);
-    if (last.isEmpty()) {
-      return Optional.empty();
-    }
     OpenAtLogEnd transaction = holding.get();
-    long latestMs = last.get().header().maxTimestamp();
+    long latestMs =
+        new BatchLocator()
+            .holding(longest, longest.logEndOffset() - 1)
+            .map(last -> last.header().maxTimestamp())
+            .orElse(-1L);
     long sinceMs = sinceMs(transaction);
     boolean isOverdue = sinceMs >= 0 && latestMs - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS;
-    Optional<CoordinatorWord.Ended> ended = ended(transaction, offset, latestMs);
-    return isOverdue || ended.isPresent()
-        ? Optional.of(
-            finding(transaction.producerId(), offset, sinceMs, latestMs, ended)
-                .withDetail(detail(transaction, offset, ended.isPresent())))
-        : Optional.empty();
+    Optional<CoordinatorWord.Decision> decision = decision(transaction, offset, sinceMs);
+    Optional<CoordinatorWord.Ended> ended = ended(transaction, decision, latestMs);
+    boolean isPassed = open.isPassedAndOpenOnAll(transaction);
+    if (!isOverdue && ended.isEmpty() && !isPassed) {
+      return Optional.empty();
+    }
+    Detail detail = detail(transaction, decision, ended.isPresent() || isPassed);
+    Prospect prospect;
+    if (isPassed) {
+      open.explainPassed(transaction);
+      prospect = passed(transaction, detail);
+    } else if (ended.isPresent()) {
+      prospect =
+          new Prospect(NEVER + ": its coordinator has finished it", ended.get().text(), detail);
+    } else {
+      prospect = overdue(transaction, latestMs, detail);
+    }
+    return Optional.of(
+        finding(transaction.producerId(), offset, sinceMs, latestMs, prospect, ended));
   }
 
-  private Detail detail(OpenAtLogEnd transaction, long offset, boolean hasEnded) {
-    Optional<CoordinatorWord.Decision> decision =
-        transactions
-            .ledger()
-            .partOf(transaction.producerId(), offset)
-            .flatMap(TransactionPart::decision);
+  /**
+   * Whether waiting helps.
+   *
+   * @param verdict ends the finding's summary
+   */
+  private record Prospect(String verdict, String reason, Detail detail) {}
+
+  /** A cleaner removes aborted records, so those that it has kept were committed. */
+  private Prospect passed(OpenAtLogEnd transaction, Detail detail) {
+    boolean hasKeptRecords =
+        events.stream()
+            .filter(event -> event.producerId() == transaction.producerId())
+            .filter(event -> event.kind() == ProducerEvent.Kind.DATA && event.recordsCount() > 0)
+            .filter(event -> event.firstOffset() >= transaction.firstOffset())
+            .anyMatch(this::isCleanedOnAHolder);
+    return new Prospect(
+        NEVER + ": it had ended when a cleaner passed it",
+        "a cleaner stops at an open transaction, and has gone beyond this one"
+            + (hasKeptRecords ? "; it has kept records of it, so it was committed" : ""),
+        detail.with(Detail.Fact.COMMITTED, hasKeptRecords));
+  }
+
+  private boolean isCleanedOnAHolder(ProducerEvent data) {
+    return IntStream.range(0, context.replicas().size())
+        .filter(r -> (data.mask() & 1 << r) != 0)
+        .anyMatch(r -> data.firstOffset() < context.replicas().get(r).cleanedTo().orElse(0));
+  }
+
+  private Prospect overdue(OpenAtLogEnd transaction, long latestMs, Detail detail) {
+    OptionalLong timeoutAt =
+        open.coordinator().timeoutAtMs(transaction.producerId(), transaction.producerEpoch());
+    if (timeoutAt.isEmpty()) {
+      return new Prospect(
+          "read_committed consumers are stuck, and waiting is unlikely to help",
+          "by default a coordinator aborts a transaction after 15 minutes at the latest",
+          detail);
+    }
+    if (timeoutAt.getAsLong() == Long.MAX_VALUE) {
+      return new Prospect(
+          NEVER + ": it has no timeout",
+          "its coordinator has it as Ongoing, as a transaction of two-phase commit",
+          detail.with(Detail.Fact.HAS_NO_TIMEOUT, true));
+    }
+    Instant at = Instant.ofEpochMilli(timeoutAt.getAsLong());
+    boolean isLate = latestMs > timeoutAt.getAsLong() + OutlookJudge.GRACE_MS;
+    return new Prospect(
+        isLate
+            ? "read_committed consumers are stuck; its coordinator should have aborted it at " + at
+            : "read_committed consumers wait; its coordinator aborts it at "
+                + at
+                + " unless it ends before",
+        "its coordinator has it as Ongoing, and its timeout passes at " + at,
+        detail.with(isLate ? Detail.Fact.COORDINATOR_IS_LATE : Detail.Fact.MAY_BE_RUNNING, true));
+  }
+
+  /**
+   * An end that was decided before the data was written speaks of that data only if the
+   * coordinator's log goes on after it. Otherwise the data may be that of the next transaction.
+   */
+  private Optional<CoordinatorWord.Decision> decision(
+      OpenAtLogEnd transaction, long offset, long sinceMs) {
+    boolean isCurrent =
+        open.coordinator().currentAsOfMs(transaction.producerId())
+            > sinceMs + TransactionCoordinatorLog.DELIVERY_MS;
+    long markerBeforeMs =
+        timeOfMarkerBefore(ProducerEvents.firstAbove(events, transaction.firstOffset() - 1));
+    return transactions
+        .ledger()
+        .partOf(transaction.producerId(), offset)
+        .flatMap(TransactionPart::decision)
+        .filter(each -> isCurrent || markerBeforeMs < each.decidedMs().orElse(Long.MAX_VALUE));
+  }
+
+  private Detail detail(
+      OpenAtLogEnd transaction, Optional<CoordinatorWord.Decision> decision, boolean hasEnded) {
     Optional<MarkerTime> ended =
         decision
             .filter(each -> each.decidedMs().isPresent())
@@ -110,12 +197,10 @@ public record OpenOnAll(
 
   /** By how it ended, if the coordinator's log tells that. */
   private Optional<CoordinatorWord.Ended> ended(
-      OpenAtLogEnd transaction, long offset, long latestMs) throws IOException {
+      OpenAtLogEnd transaction, Optional<CoordinatorWord.Decision> proven, long latestMs)
+      throws IOException {
     Optional<CoordinatorWord.Ended> decided =
-        transactions
-            .ledger()
-            .partOf(transaction.producerId(), offset)
-            .flatMap(TransactionPart::decision)
+        proven
             .filter(decision -> decision.completedMs().orElse(Long.MAX_VALUE) < latestMs)
             .map(
                 decision ->
@@ -143,6 +228,7 @@ public record OpenOnAll(
       long offset,
       long sinceMs,
       long latestMs,
+      Prospect prospect,
       Optional<CoordinatorWord.Ended> ended) {
     FindingKind kind = FindingKind.OPEN_ON_ALL_REPLICAS;
     long seconds = Math.max(0, latestMs - sinceMs) / 1000;
@@ -150,12 +236,13 @@ public record OpenOnAll(
             kind,
             Fingerprint.of(kind, context.partition(), context.topicId(), "", null, offset),
             null,
-            "a transaction of producer %d is open from offset %d on all replicas, since %s; that is %s before the last write to the log"
+            "a transaction of producer %d is open from offset %d on all replicas, since %s; that is %s before the last write to the log; %s"
                 .formatted(
                     producerId,
                     offset,
                     Instant.ofEpochMilli(sinceMs),
-                    seconds < 120 ? seconds + " s" : seconds / 60 + " minutes"))
+                    seconds < 120 ? seconds + " s" : seconds / 60 + " minutes",
+                    prospect.verdict()))
         .confidence(Confidence.INFERRED)
         .at(offset)
         .producerId(producerId)
@@ -165,13 +252,7 @@ public record OpenOnAll(
                     Confidence.OBSERVED,
                     "no replica has a transaction marker after its data",
                     "section 4"),
-                new Step(
-                    Confidence.INFERRED,
-                    ended
-                        .map(CoordinatorWord.Ended::text)
-                        .orElse(
-                            "by default a coordinator aborts a transaction after 15 minutes at the latest"),
-                    "section 6")))
+                new Step(Confidence.INFERRED, prospect.reason(), "section 6")))
         .assumptions(List.of("the timestamps of the batches are the times of writing"))
         .effects(
             context.replicas().stream()
@@ -183,6 +264,7 @@ public record OpenOnAll(
                             "the last stable offset is stuck at " + offset))
                 .toList())
         .exhibits(ended.map(CoordinatorWord.Ended::exhibits).orElse(List.of()))
+        .detail(prospect.detail())
         .build();
   }
 }

@@ -238,22 +238,28 @@ final class FindingActions {
     if (doReplicasDiffer || !finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)) {
       return List.of(Note.LIST_TRANSACTIONS);
     }
-    if (finding.detail().has(Fact.COMMITTED)) {
-      return List.of(Note.KEEP_COMMITTED_TRANSACTION);
-    }
-    if (finding.detail().has(Fact.IS_RUNNING)) {
-      return List.of(Note.WAIT_FOR_TRANSACTION);
-    }
     List<ActionType> types = new ArrayList<>();
-    if (finding.detail().has(Fact.MAY_BE_RUNNING)) {
+    if (finding.detail().has(Fact.COMMITTED)) {
+      types.add(Note.KEEP_COMMITTED_TRANSACTION);
+    }
+    if (finding.detail().has(Fact.HAS_NO_TIMEOUT)) {
+      types.add(Note.FINISH_TWO_PHASE_COMMIT);
+    } else if (finding.detail().has(Fact.COORDINATOR_IS_LATE)) {
+      types.add(Note.CHECK_COORDINATOR);
+    } else if (finding.detail().has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);
+    } else if (finding.detail().has(Fact.MARKER_MAY_BE_ELSEWHERE)) {
+      types.add(COMPARE_FIRST);
+    }
+    if (!types.isEmpty()) {
+      return types;
     }
     if (assessment.isCompared() || assessment.hasOneReplica()) {
-      types.add(ABORT_TRANSACTION);
-    } else if (!finding.detail().has(Fact.MARKER_WAS_WRITTEN)) {
-      types.addAll(List.of(COMPARE_FIRST, ABORT_TRANSACTION));
+      return List.of(ABORT_TRANSACTION);
     }
-    return types;
+    return finding.detail().has(Fact.MARKER_WAS_WRITTEN)
+        ? List.of()
+        : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
   }
 
   private static Note ofStalledCleaner(Finding finding) {

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
+import org.logdiff.analysis.report.Effect;
 
 /** Something to look at or to find out. It changes nothing, and has no command of Kafka's. */
 public enum Note implements ActionType {
@@ -15,6 +16,8 @@ public enum Note implements ActionType {
   KEEP_UNCOMMITTED_TAIL(Phase.EXPORT),
   KEEP_COMMITTED_TRANSACTION(Phase.KEEP_STOPPED),
   WAIT_FOR_TRANSACTION(Phase.KEEP_STOPPED),
+  CHECK_COORDINATOR(Phase.KEEP_STOPPED),
+  FINISH_TWO_PHASE_COMMIT(Phase.KEEP_STOPPED),
   LIST_TRANSACTIONS(Phase.REMARKS),
   CHECK_DISK(Phase.REMARKS),
   ASK_ABOUT_LOST_RECORDS(Phase.REMARKS),

@@ -71,6 +71,21 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
         .map(source -> new ReplicaChoice(source, logDirs(broker.get())));
   }
 
+  /**
+   * Whether the directories hold more than the one replica that could be meant. What is wrong with
+   * them is left to {@link #of}.
+   */
+  public static boolean isAmbiguous(List<Path> directories, boolean isPartitionNamed) {
+    List<List<Path>> brokers = Intake.of(List.of(directories)).brokers();
+    if (brokers.size() != 1 || isPartitionNamed) {
+      return brokers.size() > 1;
+    }
+    return new BrokerReader(new ArrayList<>(), new ArrayList<>())
+        .read(nameOf(brokers.get(0).get(0)), brokers.get(0))
+        .filter(broker -> !held(broker).isEmpty() && candidates(broker, held(broker)).size() != 1)
+        .isPresent();
+  }
+
   /** A partition directory has the name of what it lies in. */
   private static String nameOf(Path directory) {
     Path absolute = directory.toAbsolutePath().normalize();
@@ -141,14 +156,18 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     return partition;
   }
 
+  private static List<TopicPartition> candidates(
+      Broker broker, TreeMap<TopicPartition, List<ReplicaSource>> held) {
+    return held.keySet().stream()
+        .filter(
+            partition ->
+                broker.logDirs().isEmpty() || !partition.topic().startsWith(INTERNAL_PREFIX))
+        .toList();
+  }
+
   private static Optional<TopicPartition> only(
       Broker broker, TreeMap<TopicPartition, List<ReplicaSource>> held, List<String> failures) {
-    List<TopicPartition> candidates =
-        held.keySet().stream()
-            .filter(
-                partition ->
-                    broker.logDirs().isEmpty() || !partition.topic().startsWith(INTERNAL_PREFIX))
-            .toList();
+    List<TopicPartition> candidates = candidates(broker, held);
     if (candidates.size() == 1) {
       return Optional.of(candidates.get(0));
     }

@@ -168,6 +168,15 @@ public final class RequestResolver {
     return sources;
   }
 
+  /** Those of {@link #held} that the selection takes. */
+  public SortedMap<TopicPartition, List<ReplicaSource>> selected() {
+    SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>(held());
+    if (!selected.isEmpty() || failures.isEmpty()) {
+      selected.keySet().removeIf(wanted().negate());
+    }
+    return selected;
+  }
+
   private boolean areOfSeveralForms() {
     Optional<String> mismatch =
         SlimCopies.mismatch(
@@ -410,8 +419,8 @@ public final class RequestResolver {
                                 : ": expected a partition directory, found a file")));
   }
 
-  private SortedMap<TopicPartition, List<ReplicaSource>> select() {
-    SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>();
+  /** Names that match nothing, and wanted entries that are no directory, become failures. */
+  private Predicate<TopicPartition> wanted() {
     Set<TopicPartition> named = new LinkedHashSet<>();
     for (String wanted : selection.partitions()) {
       Optional<TopicPartition> partition = TopicPartition.parse(wanted);
@@ -444,6 +453,18 @@ public final class RequestResolver {
             isAll
                 || named.contains(partition)
                 || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches());
+    impostors.forEach(
+        (partition, messages) -> {
+          if (isWanted.test(partition)) {
+            failures.addAll(messages);
+          }
+        });
+    return isWanted;
+  }
+
+  private SortedMap<TopicPartition, List<ReplicaSource>> select() {
+    SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>();
+    Predicate<TopicPartition> isWanted = wanted();
     List<Path> partial =
         logDirs.keySet().stream()
             .filter(
@@ -455,15 +476,9 @@ public final class RequestResolver {
     leftOut
         .keySet()
         .removeIf(partition -> !isWanted.test(partition) || !sources.containsKey(partition));
-    impostors.forEach(
-        (partition, messages) -> {
-          if (isWanted.test(partition)) {
-            failures.addAll(messages);
-          }
-        });
     sources.forEach(
         (partition, found) -> {
-          boolean isNamed = named.contains(partition);
+          boolean isNamed = selection.partitions().contains(partition.toString());
           if (!isWanted.test(partition)) {
             return;
           }

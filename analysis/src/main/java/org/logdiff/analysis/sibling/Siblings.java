@@ -105,9 +105,10 @@ public final class Siblings {
    * All transactions of a producer; empty if they are too many to hold.
    *
    * @param named partitions that are read whatever their snapshots say
+   * @param protocol2From the first epoch at which the coordinator saw it use transaction protocol 2
    */
   public synchronized Optional<List<WholeTransaction>> transactionsOf(
-      long producerId, Set<TopicPartition> named) {
+      long producerId, Set<TopicPartition> named, int protocol2From) {
     List<Trace> found = new ArrayList<>();
     traces.find(
         producerId,
@@ -120,7 +121,7 @@ public final class Siblings {
         });
     return found.size() > MOST_TRACES
         ? Optional.empty()
-        : Optional.of(TraceGroups.of(producerId, found));
+        : Optional.of(TraceGroups.of(producerId, found, protocol2From));
   }
 
   /** Of log dirs that go by their own names. */

@@ -24,7 +24,7 @@ import org.logdiff.format.TopicPartition;
 final class TraceGroups {
   private TraceGroups() {}
 
-  static List<WholeTransaction> of(long producerId, List<Trace> traces) {
+  static List<WholeTransaction> of(long producerId, List<Trace> traces, int byCoordinator) {
     Map<Integer, List<Trace>> byEpoch =
         traces.stream()
             .filter(trace -> trace.data() != null)
@@ -36,12 +36,13 @@ final class TraceGroups {
         byEpoch.keySet().stream()
             .filter(
                 epoch ->
-                    SiblingVerdict.isOneTransaction(
-                        Stream.concat(
-                                byEpoch.get(epoch).stream(),
-                                byEpoch.getOrDefault(epoch + 1, List.of()).stream())
-                            .toList(),
-                        epoch))
+                    epoch >= byCoordinator
+                        || SiblingVerdict.isOneTransaction(
+                            Stream.concat(
+                                    byEpoch.get(epoch).stream(),
+                                    byEpoch.getOrDefault(epoch + 1, List.of()).stream())
+                                .toList(),
+                            epoch))
             .findFirst()
             .orElse(Integer.MAX_VALUE);
     for (Trace lone : traces) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.align.Candidates;
@@ -102,6 +103,27 @@ public final class InheritedLosses {
   /** By replica and first offset of the transaction. */
   public List<UnexplainedOpen> unexplained() {
     return unexplained;
+  }
+
+  public CoordinatorWord coordinator() {
+    return coordinator;
+  }
+
+  /** Whether all replicas have a transaction open although a cleaner has passed it. */
+  public boolean isPassedAndOpenOnAll(OpenAtLogEnd transaction) {
+    return IntStream.range(0, replicas.size()).allMatch(s -> hasOpen(s, transaction))
+        && unexplained.stream().anyMatch(each -> isPassed(each, transaction));
+  }
+
+  /** Takes such a transaction out of the unexplained ones, since a finding reports it. */
+  public void explainPassed(OpenAtLogEnd transaction) {
+    unexplained.removeIf(each -> isPassed(each, transaction));
+  }
+
+  private static boolean isPassed(UnexplainedOpen each, OpenAtLogEnd transaction) {
+    return each.reason() == Reason.PASSED_BY_CLEANER
+        && each.open().producerId() == transaction.producerId()
+        && each.open().firstOffset() == transaction.firstOffset();
   }
 
   /** What a replica has open, the oldest first. */

@@ -95,6 +95,10 @@ public final class InheritedTransactions {
     }
   }
 
+  public boolean has(long producerId) {
+    return byProducer.containsKey(producerId);
+  }
+
   /** The first offset of the oldest one; empty without any. */
   public OptionalLong oldest() {
     return byProducer.values().stream().mapToLong(ProducerEntry::currentTxnFirstOffset).min();

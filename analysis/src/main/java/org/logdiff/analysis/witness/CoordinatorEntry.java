@@ -69,6 +69,21 @@ public record CoordinatorEntry(
     return (producerId() != earlierProducerId || producerEpoch() > epoch) && !status().isPrepare();
   }
 
+  /** Whether it says that a transaction is running which writes to a partition. */
+  public boolean isOngoingIn(TopicPartition partition) {
+    return status() == TransactionStatus.ONGOING && partitions().contains(partition);
+  }
+
+  /**
+   * From when on the coordinator aborts the transaction; {@code Long.MAX_VALUE} for one of
+   * two-phase commit, which has no timeout. Source: {@code
+   * TransactionStateManager.timedOutTransactions}, Kafka 3.9.1, and {@code
+   * TransactionMetadata.isDistributedTwoPhaseCommitTxn}, Kafka 4.4.0.
+   */
+  public long timeoutAtMs() {
+    return state.timeoutMs() == Integer.MAX_VALUE ? Long.MAX_VALUE : startMs() + state.timeoutMs();
+  }
+
   /** Where it lies in one of the log dirs. */
   public List<Exhibit> exhibits() {
     return sightings.stream()

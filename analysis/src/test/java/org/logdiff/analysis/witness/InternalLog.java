@@ -39,7 +39,7 @@ public final class InternalLog {
     return this;
   }
 
-  InternalLog record(long offset, long timestampMs, byte[] key, byte[] value) {
+  public InternalLog record(long offset, long timestampMs, byte[] key, byte[] value) {
     if (leaderEpoch < 0) {
       leaderEpoch(0, 0);
     }
@@ -61,14 +61,13 @@ public final class InternalLog {
   }
 
   InternalLog states(List<Coordinator.Written> written) {
-    for (Coordinator.Written record : written) {
-      record(
-          record.offset(),
-          record.timestampMs(),
-          TransactionLog.keyToBytes(record.state().transactionalId()),
-          value(record.state()));
-    }
+    written.forEach(record -> state(record.offset(), record.timestampMs(), record.state()));
     return this;
+  }
+
+  public InternalLog state(long offset, long timestampMs, TransactionLogRecord.State state) {
+    return record(
+        offset, timestampMs, TransactionLog.keyToBytes(state.transactionalId()), value(state));
   }
 
   private static byte[] value(TransactionLogRecord.State state) {

@@ -130,6 +130,7 @@ public final class Metrics {
         "exit_status",
         switch (prefix) {
           case "logdiff_" -> "0 consistent, 1 an error was found, 2 not done, 3 undetermined.";
+          case "logdiff_txns_" -> "0 answered, 2 not done or answered in part.";
           case "logdiff_usage_" -> "0 answered, 2 not done, 3 answered in part.";
           default -> "0 OK, 1 an error was found, 2 not done, 3 undetermined.";
         },
@@ -140,9 +141,9 @@ public final class Metrics {
     gauge("failures", "Things that were asked for and could not be done.", Map.of("", count));
   }
 
-  void gauge(String name, String help, Map<String, Long> byLabels) throws IOException {
+  void gauge(String name, String help, Map<String, ? extends Number> byLabels) throws IOException {
     out.append("# HELP " + prefix + name + " " + help + "\n# TYPE " + prefix + name + " gauge\n");
-    for (Map.Entry<String, Long> series : byLabels.entrySet()) {
+    for (Map.Entry<String, ? extends Number> series : byLabels.entrySet()) {
       out.append(
           prefix
               + name

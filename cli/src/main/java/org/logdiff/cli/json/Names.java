@@ -14,7 +14,7 @@ public final class Names {
   }
 
   /** A constant of several words, in lower case with hyphens. */
-  static String hyphenated(Enum<?> constant) {
+  public static String hyphenated(Enum<?> constant) {
     return of(constant).replace('_', '-');
   }
 

@@ -29,6 +29,8 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
   "standstill",
   "coordinator",
   "sibling",
+  "open",
+  "aborts",
   "plan",
   "failures",
   "notExamined"
@@ -44,6 +46,8 @@ public record TransactionsJson(
     StandstillJson standstill,
     List<CoordinatorJson> coordinator,
     SiblingJson sibling,
+    List<OutlookJson> open,
+    List<AbortJson> aborts,
     PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
@@ -68,6 +72,8 @@ public record TransactionsJson(
                     new SiblingJson(
                         word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
             .orElse(null),
+        report.fates().open().stream().map(OutlookJson::of).toList(),
+        report.fates().aborts().stream().map(AbortJson::of).toList(),
         PlanJson.of(Plans.of(report)),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());

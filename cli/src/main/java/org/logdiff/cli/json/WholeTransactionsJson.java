@@ -3,6 +3,8 @@ package org.logdiff.cli.json;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import org.logdiff.analysis.transaction.health.WholeFates;
+import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 
@@ -18,7 +20,7 @@ public record WholeTransactionsJson(
     return new WholeTransactionsJson(
         "logdiff-producer/1",
         tool,
-        report.transactions().stream().map(WholeJson::of).toList(),
+        report.transactions().stream().map(whole -> WholeJson.of(whole, report.fates())).toList(),
         report.notListed(),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
@@ -35,8 +37,9 @@ public record WholeTransactionsJson(
       Long endedMs,
       String joinedBy,
       boolean holdsInPart,
+      AbortJson.CauseJson abortCause,
       List<PartJson> parts) {
-    static WholeJson of(WholeTransaction whole) {
+    static WholeJson of(WholeTransaction whole, WholeFates fates) {
       return new WholeJson(
           whole.producerId(),
           whole.producerEpoch(),
@@ -44,7 +47,13 @@ public record WholeTransactionsJson(
           whole.endedMs(),
           whole.isByEpoch() ? "epoch" : "clocks",
           whole.holdsInPart(),
-          whole.parts().stream().map(PartJson::of).toList());
+          fates
+              .causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
+              .map(AbortJson.CauseJson::of)
+              .orElse(null),
+          whole.parts().stream()
+              .map(part -> PartJson.of(part, whole.producerId(), fates))
+              .toList());
     }
   }
 
@@ -54,15 +63,22 @@ public record WholeTransactionsJson(
       List<Long> data,
       Long firstTimestampMs,
       String outcome,
-      Long endOffset) {
-    static PartJson of(WholeTransaction.Part part) {
+      Long endOffset,
+      OutlookJson open) {
+    static PartJson of(WholeTransaction.Part part, long producerId, WholeFates fates) {
       return new PartJson(
           part.partition(),
           part.replica(),
           Names.of(part.data()),
           part.firstTimestampMs(),
           Names.of(part.outcome()),
-          part.endOffset());
+          part.endOffset(),
+          part.outcome() == Outcome.OPEN && part.data() != null
+              ? fates
+                  .outlookOf(part.partition(), producerId, part.data().last())
+                  .map(OutlookJson::of)
+                  .orElse(null)
+              : null);
     }
   }
 }

@@ -14,6 +14,8 @@ import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.redact.HiddenNames;
@@ -104,6 +106,15 @@ public final class RedactOptions {
                   .map(WholeTransaction.Part::replica),
               brokers(report.notExamined())),
           transactionalId);
+    }
+
+    /** Likewise, of a broker or a cluster. */
+    public Redaction redaction(SurveyRequest request, SurveyReport report) {
+      return redaction(
+          request.directories(),
+          request.selection(),
+          brokers(report.notExamined()),
+          Optional.empty());
     }
 
     private Redaction redaction(

@@ -141,7 +141,9 @@ public final class Redaction {
         values[i] =
             switch (components[i].getName()) {
               case "topicId" -> names.hidesTopics() ? null : part(value);
-              case "transactionalId" -> names.transactionalId((String) value);
+              case "transactionalId" ->
+                  value == null ? null : names.transactionalId((String) value);
+              case "group" -> names.group((String) value);
               case "unknownTaggedFields" -> List.of();
               default -> part(value);
             };

@@ -8,6 +8,7 @@ import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.transaction.health.Fates;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
@@ -92,7 +93,17 @@ final class TxnCommand extends SessionCommand {
             report.standstill(),
             report.coordinator(),
             report.failures(),
-            report.notExamined());
+            report.notExamined(),
+            report.sibling(),
+            report.placement(),
+            new Fates(
+                report.fates().open(),
+                report.fates().aborts().stream()
+                    .filter(
+                        abort ->
+                            abort.data().firstOffset() <= asked
+                                && asked <= abort.data().marker().offset())
+                    .toList()));
     new TransactionsRenderer(
             session().paint(), session().console().printable(), Detail.VERBOSE, MOST_LISTED)
         .render(one, filter, session().console().out());

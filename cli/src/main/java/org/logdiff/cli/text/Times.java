@@ -76,7 +76,7 @@ public final class Times {
     return left >= 0 ? span(left) + " left" : "passed " + span(-left) + " ago";
   }
 
-  private static String span(long ms) {
+  static String span(long ms) {
     Duration time = Duration.ofMillis(ms);
     if (time.toDays() > 0) {
       return time.toDays() + " d " + time.toHoursPart() + " h";

@@ -27,8 +27,7 @@ final class TransactionRemarks {
     long count = 0;
     for (ListedTransaction transaction : report.transactions()) {
       for (Remark remark : transaction.remarks()) {
-        if (isTold(transaction, remark)
-            && (detail == Detail.VERBOSE || remark.kind() != Remark.Kind.SAME_EPOCH_AS_MARKER)) {
+        if (isTold(transaction, remark)) {
           if (count == 0) {
             page.blank();
             page.heading(INDENT, Style.STRONG, "What stands out");
@@ -47,9 +46,14 @@ final class TransactionRemarks {
     }
   }
 
-  /** Empty batches of a transaction that has ended are ordinary. */
+  /**
+   * Empty batches of a transaction that has ended are ordinary, and so is a transaction at the
+   * epoch of the marker before it.
+   */
   private static boolean isTold(ListedTransaction transaction, Remark remark) {
-    return remark.kind() != Remark.Kind.ONLY_EMPTY_BATCHES || transaction.outcome() == Outcome.OPEN;
+    return remark.kind() != Remark.Kind.SAME_EPOCH_AS_MARKER
+        && (remark.kind() != Remark.Kind.ONLY_EMPTY_BATCHES
+            || transaction.outcome() == Outcome.OPEN);
   }
 
   private static String subject(ListedTransaction transaction) {
@@ -85,10 +89,7 @@ final class TransactionRemarks {
               + offset
               + ". The data arrived after its transaction had ended, so no marker will follow";
       case SAME_EPOCH_AS_MARKER ->
-          "the producer's marker at offset "
-              + offset
-              + " has the same epoch. Before transaction.version=2 this is either its next transaction, or"
-              + " data that arrived after its own marker and that nothing will end";
+          "the producer's marker at offset " + offset + " has the same epoch";
       case ABORTED_BUT_SERVED ->
           "aborted at offset "
               + offset

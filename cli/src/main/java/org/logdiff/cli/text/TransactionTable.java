@@ -3,11 +3,14 @@ package org.logdiff.cli.text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.cli.console.Detail;
@@ -36,7 +39,8 @@ final class TransactionTable {
   private final ToLongFunction<ListedTransaction> timeMs;
   private final String day;
 
-  TransactionTable(Page page, List<ListedTransaction> transactions, Detail detail) {
+  TransactionTable(
+      Page page, List<ListedTransaction> transactions, List<Abort> aborts, Detail detail) {
     this.page = page;
     this.transactions =
         transactions.stream()
@@ -48,7 +52,30 @@ final class TransactionTable {
     day = onlyDay();
     column("offsets", 9, TransactionTable::offsets);
     column("marker", 9, t -> t.end().map(e -> Long.toString(e.offset())).orElse(NONE));
-    column("outcome", 9, TransactionTable::outcome);
+    Set<Long> timeouts =
+        aborts.stream()
+            .filter(Abort::isTimeout)
+            .map(abort -> abort.data().marker().offset())
+            .collect(Collectors.toSet());
+    column(
+        "outcome",
+        9,
+        t ->
+            t.end().filter(end -> timeouts.contains(end.offset())).isPresent()
+                ? "timed out"
+                : outcome(t));
+    Map<Long, String> causes = new HashMap<>();
+    aborts.stream()
+        .filter(abort -> abort.cause() != null)
+        .forEach(
+            abort ->
+                causes.put(abort.data().marker().offset(), OutlookWords.shortCause(abort.cause())));
+    Function<ListedTransaction, String> cause =
+        t -> t.end().map(end -> causes.get(end.offset())).orElse(NONE);
+    if (detail == Detail.VERBOSE
+        && transactions.stream().map(cause).anyMatch(words -> !words.equals(NONE))) {
+      column("aborted by", 3, cause);
+    }
     column("producer", 9, t -> Long.toString(t.producerId()));
     if (detail == Detail.VERBOSE) {
       column("epochs", 4, TransactionTable::epochs);
@@ -122,7 +149,7 @@ final class TransactionTable {
   }
 
   private boolean isText(int column) {
-    return Set.of("outcome", "read_committed").contains(columns.get(column).name());
+    return Set.of("outcome", "aborted by", "read_committed").contains(columns.get(column).name());
   }
 
   private Style style(int line) {

@@ -2,9 +2,13 @@ package org.logdiff.cli.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
@@ -53,6 +57,8 @@ public final class TransactionsRenderer {
       new StuckLsoSection(page).render(report, detail);
       new TransactionRemarks(page).render(report, detail);
       transactions(report, filter, page);
+      new TimeoutSection(page, FetchedReplica.isIn(report.replica().get().directory()))
+          .render(report.fates().aborts(), detail == Detail.VERBOSE ? mostEnded : 1);
       new PlanSection(page).render(Plans.of(report), detail);
     }
     new NotExaminedSection(page, "what is listed may be wrong")
@@ -80,15 +86,22 @@ public final class TransactionsRenderer {
       return "";
     }
     ListedReplica replica = report.replica().orElseThrow();
-    if (!StuckLsoSection.isStuck(report)) {
+    Optional<Outlook> stuck =
+        report.fates().open().stream()
+            .filter(Outlook::isStuck)
+            .min(Comparator.comparing(Outlook::waiting));
+    if (stuck.isEmpty()) {
       return " Consumers with read_committed wait at offset "
           + replica.lastStableOffset()
           + " until the oldest ends.";
     }
     Symptom symptom = Symptom.in(report.partition().orElseThrow(), Symptom.STUCK);
-    return " The one at offset %d will not end by itself. If %s is the leader, %s."
+    return " The one at offset %d %s. If %s is the leader, %s."
         .formatted(
-            report.standstill().get().transaction().data().orElseThrow().firstOffset(),
+            stuck.get().data().firstOffset(),
+            stuck.get().waiting() == Outlook.Waiting.OVERDUE
+                ? "is overdue"
+                : "will not end by itself",
             replica.name(),
             symptom.words());
   }
@@ -158,7 +171,8 @@ public final class TransactionsRenderer {
       page.paragraph(INDENT, "No transactions" + which + ".");
     }
     if (!all.isEmpty()) {
-      new TransactionTable(page, all.subList(skipped, all.size()), detail).render();
+      new TransactionTable(page, all.subList(skipped, all.size()), report.fates().aborts(), detail)
+          .render();
     }
     if (notListed > 0) {
       page.paragraph(

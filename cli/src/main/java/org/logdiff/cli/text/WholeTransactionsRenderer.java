@@ -5,9 +5,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.transaction.health.AbortCause;
+import org.logdiff.analysis.transaction.health.WholeFates;
+import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
@@ -19,7 +27,10 @@ import org.logdiff.cli.console.Printable;
 public record WholeTransactionsRenderer(
     Paint paint, Printable printable, Detail detail, int mostAtomic) {
 
-  /** Those that are not atomic are always listed; of the others the last {@code mostAtomic}. */
+  /**
+   * Those that are not atomic, are open or timed out are always listed; of the others the last
+   * {@code mostAtomic}.
+   */
   public void render(WholeTransactionsReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
     long broken = report.transactions().stream().filter(WholeTransaction::holdsInPart).count();
@@ -36,13 +47,18 @@ public record WholeTransactionsRenderer(
               + ".");
     }
     if (detail != Detail.QUIET) {
-      long skipped = Math.max(0, report.transactions().size() - broken - mostAtomic);
+      long skipped =
+          Math.max(
+              0,
+              report.transactions().stream().filter(each -> !standsOut(each, report)).count()
+                  - mostAtomic);
       long toSkip = skipped;
       for (WholeTransaction transaction : report.transactions()) {
-        if (transaction.holdsInPart() || toSkip-- <= 0) {
-          render(transaction, page);
+        if (standsOut(transaction, report) || toSkip-- <= 0) {
+          render(transaction, report.fates(), page);
         }
       }
+      recovery(report, page);
       page.blank();
       if (skipped + report.notListed() > 0) {
         page.paragraph(
@@ -55,13 +71,53 @@ public record WholeTransactionsRenderer(
       if (!report.transactions().stream().allMatch(WholeTransaction::isByEpoch)) {
         page.paragraph(
             0,
-            "Without transaction.version=2, the parts of a transaction can only be matched by timestamp. That misleads if the application sets its own timestamps.");
+            "Parts are matched by timestamp where the logs do not show that this producer raises its epoch with each transaction, as clients before Kafka 4.0 do not. That misleads if the application sets its own timestamps.");
       }
     }
     new NotExaminedSection(page).render(report.notExamined(), detail);
   }
 
-  private static void render(WholeTransaction transaction, Page page) throws IOException {
+  private static boolean standsOut(WholeTransaction transaction, WholeTransactionsReport report) {
+    return transaction.holdsInPart()
+        || transaction.outcome() == Outcome.OPEN
+        || isTimeout(transaction, report.fates());
+  }
+
+  private static Optional<AbortCause> causeOf(WholeTransaction transaction, WholeFates fates) {
+    return fates.causeOf(
+        transaction.producerId(), transaction.producerEpoch(), transaction.endedMs());
+  }
+
+  private static boolean isTimeout(WholeTransaction transaction, WholeFates fates) {
+    return causeOf(transaction, fates)
+        .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
+        .isPresent();
+  }
+
+  /** How to get back the records of the latest transaction that timed out. */
+  private static void recovery(WholeTransactionsReport report, Page page) throws IOException {
+    List<WholeTransaction> timedOut =
+        report.transactions().stream()
+            .filter(each -> isTimeout(each, report.fates()))
+            .filter(each -> each.parts().stream().anyMatch(part -> part.data() != null))
+            .toList();
+    if (timedOut.isEmpty()) {
+      return;
+    }
+    WholeTransaction last = timedOut.get(timedOut.size() - 1);
+    Part part = last.parts().stream().filter(each -> each.data() != null).findFirst().orElseThrow();
+    page.blank();
+    new TimeoutSection(page, false)
+        .recovery(
+            "DIR -p " + Shell.word(part.partition()),
+            part.data(),
+            last.producerId(),
+            timedOut.size() > 1
+                || last.parts().stream().map(Part::partition).distinct().count() > 1);
+  }
+
+  private static void render(WholeTransaction transaction, WholeFates fates, Page page)
+      throws IOException {
     page.blank();
     page.heading(
         0,
@@ -74,7 +130,10 @@ public record WholeTransactionsRenderer(
                     ? "no COMMIT or ABORT found"
                     : Phrases.name(transaction.outcome())
                         + " at "
-                        + Times.readable(transaction.endedMs()),
+                        + Times.readable(transaction.endedMs())
+                        + causeOf(transaction, fates)
+                            .map(cause -> " " + OutlookWords.cause(cause))
+                            .orElse(""),
                 transaction.isByEpoch() ? "" : " (matched by timestamp)"));
     if (transaction.holdsInPart()) {
       page.item(2, "Not atomic: ", inPart(transaction));
@@ -90,6 +149,26 @@ public record WholeTransactionsRenderer(
           2,
           "- ",
           alike.get(0).partition() + " on " + replicas(alike) + ": " + content(alike.get(0)));
+    }
+    Map<String, Set<String>> partitionsByWords = new LinkedHashMap<>();
+    for (Part part : transaction.parts()) {
+      if (part.outcome() == Outcome.OPEN && part.data() != null) {
+        fates
+            .outlookOf(part.partition(), transaction.producerId(), part.data().last())
+            .ifPresent(
+                outlook ->
+                    partitionsByWords
+                        .computeIfAbsent(OutlookWords.waiting(outlook), words -> new TreeSet<>())
+                        .add(part.partition()));
+      }
+    }
+    for (Map.Entry<String, Set<String>> each : partitionsByWords.entrySet()) {
+      page.paragraph(
+          2,
+          (partitionsByWords.size() > 1 || transaction.holdsInPart()
+                  ? Phrases.partitions(each.getValue()) + ": "
+                  : "")
+              + each.getKey());
     }
   }
 

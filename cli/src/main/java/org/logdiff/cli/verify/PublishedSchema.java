@@ -29,6 +29,8 @@ public enum PublishedSchema {
   USAGE("logdiff-usage-1.schema.json"),
   /** What {@code txns} writes across partitions. */
   PRODUCER("logdiff-producer-1.schema.json"),
+  /** What {@code txns} writes of a broker or a cluster. */
+  SURVEY("logdiff-survey-1.schema.json"),
   /** A row of what {@code fleet} writes. */
   FLEET("logdiff-fleet-1.schema.json"),
   KEY("logdiff-key-1.schema.json"),

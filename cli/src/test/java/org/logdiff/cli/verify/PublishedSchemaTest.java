@@ -261,6 +261,20 @@ class PublishedSchemaTest {
   }
 
   @Test
+  void surveysOfTransactionsFollowTheirSchema() throws IOException {
+    Schema schema = closed(PublishedSchema.SURVEY);
+    for (String sample :
+        List.of("hanging-on-all", "stuck-lso-tv2-killed", "healthy-transactions-tv2")) {
+      for (String option : List.of("--verbose", "--aborted")) {
+        String text = run("txns", "samples/captured/" + sample, option, "--json", "-");
+        assertEquals(List.of(), schema.validate(MAPPER.readTree(text)), text);
+      }
+    }
+    String open = run("txns", "samples/captured/hanging-on-all", "--producer", "0", "--json", "-");
+    assertEquals(List.of(), closed(PublishedSchema.PRODUCER).validate(MAPPER.readTree(open)));
+  }
+
+  @Test
   void transactionsAcrossPartitionsFollowTheirSchema() throws IOException {
     TestConsole test = new TestConsole();
     assertEquals(

@@ -189,6 +189,14 @@ public final class KafkaTools {
     return tool("kafka-metadata-quorum").and("describe --replication");
   }
 
+  Command underMinIsr() {
+    return tool("kafka-topics").and("--describe", "--under-min-isr-partitions");
+  }
+
+  Command listTransactions() {
+    return tool("kafka-transactions").and("list");
+  }
+
   public Command findHanging(String topic, int partition) {
     return tool("kafka-transactions")
         .and("find-hanging", "--topic " + Shell.word(topic), "--partition " + partition);

@@ -72,7 +72,7 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   "Do not abort the open transaction in " + partitions + ": it was committed")
               .say(
-                  "By the coordinator's log it was committed. An ABORT would hide committed records for good.")
+                  "The evidence shows that it was committed. An ABORT would hide committed records for good.")
               .say(
                   "If no replica has its COMMIT, save its records. The same producer's next COMMIT in this partition then releases them.",
                   subject.targets().stream()
@@ -85,8 +85,23 @@ record NoteWords(Subject subject) {
               .build();
       case WAIT_FOR_TRANSACTION ->
           note(
-              "Wait for the open transaction in " + partitions + " to end",
-              "It may still be running. Its producer ends it, or the coordinator aborts it after transaction.timeout.ms. If it is still open then, run logdiff txns on new copies.");
+              "Wait for the transactions that may still be running in " + partitions + " to end",
+              "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
+      case CHECK_COORDINATOR ->
+          new AdviceBuilder(
+                  "Find out why the coordinator has not ended the overdue transaction in "
+                      + partitions)
+              .say(
+                  "Do not abort it by hand, because the coordinator may still decide otherwise. A coordinator needs a leader and min.insync.replicas in its partition of __transaction_state, and in every partition of the transaction. Look for partitions that lack them.",
+                  KafkaTools.WITH_VARIABLES.underMinIsr())
+              .say(
+                  "See whether the coordinator still has the producer's transaction as Ongoing or in a Prepare state. If not, these copies are out of date: run logdiff txns on new ones.",
+                  KafkaTools.WITH_VARIABLES.listTransactions())
+              .build();
+      case FINISH_TWO_PHASE_COMMIT ->
+          note(
+              "Let the application finish its two-phase commit in " + partitions,
+              "No coordinator aborts such a transaction. Start the application that owns the transactional id: its transaction manager knows whether to commit or to abort. Do not abort it by hand, since the other participants may have committed.");
       case LIST_TRANSACTIONS ->
           new AdviceBuilder(
                   "Check with logdiff txns whether the coordinator has ended the open transaction in "

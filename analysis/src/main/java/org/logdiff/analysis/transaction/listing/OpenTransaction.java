@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.transaction.BatchSight;
-import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.snapshot.ProducerEntry;
 
@@ -72,7 +72,7 @@ final class OpenTransaction {
     lastOffset = Math.max(lastOffset, batch.lastOffset());
     lastTimestampMs = batch.maxTimestamp();
     if (batches == 0 && !isInherited) {
-      firstTimestampMs = firstTimestampMs(batch.header());
+      firstTimestampMs = TransactionPass.firstTimestampMs(batch.header());
     }
     batches++;
     emptyBatches += batch.recordsCount() == 0 ? 1 : 0;
@@ -80,13 +80,6 @@ final class OpenTransaction {
     bytes += SlimCopies.originalLength(batch);
     dropped += sight == BatchSight.DROPPED ? visible : 0;
     seen = seen.plus(seen(sight, visible));
-  }
-
-  /** A delete horizon, and the emptying of a batch, leave only the largest timestamp. */
-  private static long firstTimestampMs(RecordBatchHeader header) {
-    return header.hasDeleteHorizon() || header.isLogAppendTime() || header.baseTimestamp() < 0
-        ? header.maxTimestamp()
-        : header.baseTimestamp();
   }
 
   static Seen seen(BatchSight sight, long records) {

@@ -9,6 +9,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ReplicaView;
+import org.logdiff.analysis.transaction.health.TransactionPass;
 
 /**
  * The transactions of an opened replica.
@@ -43,9 +44,26 @@ public record ReplicaTransactions(
       LongConsumer bytesRead,
       List<NotExamined> notes)
       throws IOException {
+    return of(replica, filter, listed, bytesRead, new TransactionPass(replica), notes);
+  }
+
+  /**
+   * The same, and gives every batch to a pass of the caller's.
+   *
+   * @hidden takes types that are not exported
+   */
+  @SuppressWarnings("exports")
+  public static ReplicaTransactions of(
+      Replica replica,
+      TransactionFilter filter,
+      int listed,
+      LongConsumer bytesRead,
+      TransactionPass pass,
+      List<NotExamined> notes)
+      throws IOException {
     ReplicaView view = ReplicaView.of(replica, bytesRead);
     Recent recent = new Recent(filter, listed);
-    TransactionWalk walk = new TransactionWalk(replica, view, recent::add, notes);
+    TransactionWalk walk = new TransactionWalk(replica, view, recent::add, pass, notes);
     Optional<Standstill> standstill = walk.run();
     UnknownEvidence.note(
             replica,

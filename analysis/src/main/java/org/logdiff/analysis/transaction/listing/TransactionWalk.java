@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.ReplicaView;
+import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -36,6 +37,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
   private final ReplicaView view;
   private final Consumer<ListedTransaction> sink;
   private final List<NotExamined> notes;
+  private final TransactionPass pass;
 
   /** What the producer snapshot has open, as far as the walk has not reached it. */
   private final Deque<ProducerEntry> inherited;
@@ -59,13 +61,16 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
 
   /**
    * @param sink takes the transactions: by their ends, then the open ones by their beginnings
+   * @param pass is given every batch too
    * @param notes takes what was not decoded
    */
   TransactionWalk(
       Replica replica,
       ReplicaView view,
       Consumer<ListedTransaction> sink,
+      TransactionPass pass,
       List<NotExamined> notes) {
+    this.pass = pass;
     this.replica = replica;
     this.view = view;
     this.sink = sink;
@@ -143,6 +148,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     if (sight == BatchSight.BELOW_LOG_START) {
       return;
     }
+    pass.batch(batch, kind);
     openInheritedBelow(Math.max(batch.baseOffset(), replica.logStartOffset()));
     switch (kind) {
       case DATA -> data(batch, sight);
@@ -250,6 +256,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
           case OVERSIZED -> "a batch that is too large to read";
           default -> "a batch with an unknown magic byte";
         });
+    pass.unreadable();
     open.values().forEach(transaction -> transaction.addDamage(span.expectedOffset()));
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.Fates;
 
 /**
  * The transactions of one replica.
@@ -17,6 +18,7 @@ import org.logdiff.analysis.report.NotExamined;
  * @param failures what was asked for and could not be done
  * @param sibling about the transaction of the standstill, if the coordinator does not tell its end
  * @param placement for logdiff's own planning; its type is not exported
+ * @param fates for logdiff's own output; its type is not exported
  */
 @SuppressWarnings("exports")
 public record TransactionsReport(
@@ -30,7 +32,36 @@ public record TransactionsReport(
     List<String> failures,
     List<NotExamined> notExamined,
     Optional<SiblingStatement> sibling,
-    Placement placement) {
+    Placement placement,
+    Fates fates) {
+  /** Without the outlook of the open transactions. */
+  public TransactionsReport(
+      Optional<String> partition,
+      Optional<ListedReplica> replica,
+      Optional<Totals> totals,
+      List<ListedTransaction> transactions,
+      long notListed,
+      Optional<Standstill> standstill,
+      List<CoordinatorStatement> coordinator,
+      List<String> failures,
+      List<NotExamined> notExamined,
+      Optional<SiblingStatement> sibling,
+      Placement placement) {
+    this(
+        partition,
+        replica,
+        totals,
+        transactions,
+        notListed,
+        standstill,
+        coordinator,
+        failures,
+        notExamined,
+        sibling,
+        placement,
+        Fates.NONE);
+  }
+
   /** Without a word of other partitions. */
   public TransactionsReport(
       Optional<String> partition,

@@ -2,18 +2,31 @@ package org.logdiff.analysis.transaction.listing;
 
 import java.util.List;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.WholeFates;
 
 /**
  * The transactions of a producer across partitions.
  *
  * @param transactions all that are open or hold in part, and the latest others
  * @param failures what was asked for and could not be done
+ * @param fates for logdiff's own output; its type is not exported
  */
+@SuppressWarnings("exports")
 public record WholeTransactionsReport(
     List<WholeTransaction> transactions,
     long notListed,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    WholeFates fates) {
+  /** Without outlooks and causes. */
+  public WholeTransactionsReport(
+      List<WholeTransaction> transactions,
+      long notListed,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(transactions, notListed, failures, notExamined, WholeFates.NONE);
+  }
+
   public WholeTransactionsReport {
     transactions = List.copyOf(transactions);
     failures = List.copyOf(failures);

@@ -1,0 +1,312 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.InheritedTransactions;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
+import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/**
+ * Collects, in one pass through a replica's log, its open and its aborted transactions and the sums
+ * for the figures. What is open follows the rules of {@code StableOffset}.
+ *
+ * <p>Compaction removes aborted records first, and then markers. So the sums start again after each
+ * gap in the offsets, and cover only the end of the log that compaction has not changed.
+ */
+public final class TransactionPass {
+  private final Replica replica;
+  private final InheritedTransactions inherited;
+  private final Deque<ProducerEntry> notReached;
+  private final Map<Long, RunningTransaction> running = new HashMap<>();
+  private final Map<Long, OpenData.Marker> lastMarkers = new HashMap<>();
+  private final List<RunningTransaction> awaitingMarker = new ArrayList<>();
+  private final List<AbortedData> aborted = new ArrayList<>();
+  private Map<Long, Tally> byProducer = new HashMap<>();
+  private Tally ofPartition = new Tally();
+  private long nextOffset = -1;
+  private long gaps;
+  private long records;
+  private long deliveredUpTo;
+  private long lastMarkerMs = -1;
+  private long lastDataMs = -1;
+  private long damages;
+
+  /** The transaction with which the last stable offset began to be held back. */
+  private RunningTransaction firstHolder;
+
+  public TransactionPass(Replica replica) {
+    this.replica = replica;
+    inherited = InheritedTransactions.of(replica);
+    notReached = new ArrayDeque<>(inherited.producers());
+  }
+
+  /**
+   * Reads the whole log.
+   *
+   * @throws IOException if the disk fails
+   */
+  public static TransactionPass over(Replica replica, LongConsumer bytesRead) throws IOException {
+    TransactionPass pass = new TransactionPass(replica);
+    SegmentCursor batch = new SegmentCursor();
+    for (Segment segment : replica.segments()) {
+      batch.open(segment.log(), segment.baseOffset());
+      for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
+        if (kind == SpanKind.BATCH) {
+          pass.batch(batch, ProducerEvents.kindOf(batch));
+        } else if (kind != SpanKind.PREALLOCATED) {
+          pass.unreadable();
+        }
+      }
+      bytesRead.accept(segment.sizeBytes());
+    }
+    return pass;
+  }
+
+  /** A delete horizon, and the emptying of a batch, leave only the largest timestamp. */
+  public static long firstTimestampMs(RecordBatchHeader header) {
+    return header.hasDeleteHorizon() || header.isLogAppendTime() || header.baseTimestamp() < 0
+        ? header.maxTimestamp()
+        : header.baseTimestamp();
+  }
+
+  /** Takes the next intact batch. */
+  public void batch(SegmentCursor batch, ProducerEvent.Kind kind) {
+    if (batch.lastOffset() < replica.logStartOffset()) {
+      return;
+    }
+    if ((nextOffset >= 0 && batch.baseOffset() != nextOffset)
+        || batch.recordsCount() <= batch.lastOffset() - batch.baseOffset()) {
+      startSumsAgain();
+    }
+    nextOffset = batch.nextOffset();
+    inheritUpTo(batch.lastOffset(), batch.baseOffset());
+    switch (kind) {
+      case DATA -> data(batch);
+      case COMMIT, ABORT -> marker(batch, kind == ProducerEvent.Kind.COMMIT);
+      case GRAVESTONE ->
+          Optional.ofNullable(running.get(batch.producerId()))
+              .ifPresent(open -> open.signs.add(OpenData.Sign.MARKER_MISSED));
+      case OTHER_CONTROL -> {}
+    }
+  }
+
+  /** Takes bytes that are no intact batch. */
+  public void unreadable() {
+    damages++;
+    running.values().forEach(open -> open.signs.add(OpenData.Sign.DAMAGE));
+  }
+
+  private void startSumsAgain() {
+    gaps++;
+    if (!ofPartition.isEmpty()) {
+      ofPartition = new Tally();
+      byProducer = new HashMap<>();
+    }
+  }
+
+  private void inheritUpTo(long offset, long stableOffset) {
+    while (!notReached.isEmpty() && notReached.peek().currentTxnFirstOffset() <= offset) {
+      ProducerEntry entry = notReached.remove();
+      RunningTransaction open = running.get(entry.producerId());
+      if (open == null) {
+        open =
+            begin(entry.producerId(), entry.epoch(), entry.currentTxnFirstOffset(), stableOffset);
+        if (open.written(entry.lastOffset(), entry.timestamp(), -1)) {
+          awaitingMarker.add(open);
+        }
+      }
+      open.isInSnapshot = true;
+    }
+  }
+
+  private RunningTransaction begin(long producerId, short epoch, long first, long stableOffset) {
+    RunningTransaction open =
+        new RunningTransaction(producerId, epoch, first, stableOffset, records, deliveredUpTo);
+    firstHolder = running.isEmpty() ? open : firstHolder;
+    running.put(producerId, open);
+    return open;
+  }
+
+  private void data(SegmentCursor batch) {
+    long visible = Math.min(batch.recordsCount(), batch.nextOffset() - replica.logStartOffset());
+    if (batch.isTransactional() && batch.producerId() >= 0) {
+      transactional(batch, visible);
+    } else if (visible > 0) {
+      deliveredUpTo = batch.nextOffset();
+    }
+    records += visible;
+    lastDataMs = batch.maxTimestamp();
+  }
+
+  private void transactional(SegmentCursor batch, long visible) {
+    RunningTransaction open = running.get(batch.producerId());
+    if (open == null) {
+      open =
+          begin(batch.producerId(), batch.producerEpoch(), batch.baseOffset(), batch.baseOffset());
+    }
+    if (!open.hasData) {
+      // A snapshot has the producer's latest epoch, and not that of this batch.
+      open.firstEpoch = batch.producerEpoch();
+      open.begins(batch, lastMarkerMs, open.firstOffset == batch.baseOffset() ? gaps : -1);
+    } else if (batch.producerEpoch() > open.epoch) {
+      open.signs.add(OpenData.Sign.MARKER_MISSED);
+    }
+    open.hasData = true;
+    open.epoch = batch.producerEpoch();
+    open.records += visible;
+    if (visible > 0) {
+      open.firstRecordOffset = Math.min(open.firstRecordOffset, batch.baseOffset());
+    }
+    if (open.written(batch.lastOffset(), batch.maxTimestamp(), lastMarkerMs)) {
+      awaitingMarker.add(open);
+    }
+  }
+
+  private void marker(SegmentCursor batch, boolean isCommit) {
+    long producerId = batch.producerId();
+    OpenData.Marker marker =
+        new OpenData.Marker(batch.baseOffset(), batch.producerEpoch(), batch.maxTimestamp());
+    lastMarkerMs = marker.timestampMs();
+    for (RunningTransaction each : awaitingMarker) {
+      each.markerFollows(lastMarkerMs);
+    }
+    awaitingMarker.clear();
+    Tally own = tallyOf(producerId);
+    own.marker(lastMarkerMs);
+    ofPartition.marker(lastMarkerMs);
+    inherited.end(producerId, marker.offset());
+    RunningTransaction ended = running.get(producerId);
+    if (ended != null && ended.isInSnapshot && inherited.has(producerId)) {
+      return;
+    }
+    lastMarkers.put(producerId, marker);
+    if (ended != null) {
+      running.remove(producerId);
+      end(ended, marker, isCommit, own);
+    }
+  }
+
+  private void end(RunningTransaction ended, OpenData.Marker marker, boolean isCommit, Tally own) {
+    long markerMs = marker.timestampMs();
+    long beganMs = beganMs(ended, markerMs);
+    if (ended.gapsBefore == gaps) {
+      own.ended(isCommit, ended.records, beganMs, markerMs);
+      ofPartition.ended(isCommit, ended.records, beganMs, markerMs);
+    }
+    own.held(beganMs, markerMs);
+    if (running.isEmpty()) {
+      ofPartition.held(beganMs(firstHolder, markerMs), markerMs);
+    }
+    if (isCommit && ended.records > 0) {
+      deliveredUpTo = Math.max(deliveredUpTo, ended.lastOffset + 1);
+    } else if (!isCommit && ended.hasData) {
+      aborted.add(
+          new AbortedData(
+              ended.producerId,
+              ended.epoch,
+              ended.firstOffset,
+              ended.lastOffset,
+              ended.records,
+              marker));
+    }
+  }
+
+  /**
+   * With no marker before it, only an impossible duration shows that a timestamp is not genuine.
+   */
+  private static long beganMs(RunningTransaction transaction, long endedMs) {
+    WriteTime first = transaction.first();
+    boolean isGenuine =
+        first.isPlausible()
+            && (first.markerBeforeMs() >= 0
+                || endedMs - first.timestampMs() <= InheritedLosses.LONGEST_TRANSACTION_MS);
+    return isGenuine ? first.timestampMs() : -1;
+  }
+
+  private Tally tallyOf(long producerId) {
+    return byProducer.computeIfAbsent(producerId, id -> new Tally());
+  }
+
+  /**
+   * Ends the pass.
+   *
+   * @param readAtMs the time of day just before the replica was opened
+   * @param brokerRanUntilMs when the replica was last known to be in sync; -1 if that is unknown
+   * @throws IOException if the disk fails
+   */
+  public ReplicaFacts finish(long readAtMs, long brokerRanUntilMs) throws IOException {
+    inheritUpTo(Long.MAX_VALUE, replica.logEndOffset());
+    long asOfMs =
+        Math.max(
+            lastMarkerMs,
+            replica
+                .fetched()
+                .map(fetched -> fetched.wasInIsr() ? fetched.readFromMs() : -1)
+                .orElse(Math.min(readAtMs, brokerRanUntilMs)));
+    List<OpenData> open = new ArrayList<>();
+    for (RunningTransaction each : running.values()) {
+      open.add(openData(each));
+      long lag = replica.logEndOffset() - each.stableOffset;
+      tallyOf(each.producerId).stillOpen(lag);
+      tallyOf(each.producerId).held(each.first().shownMs(), asOfMs);
+      ofPartition.stillOpen(lag);
+    }
+    if (!running.isEmpty()) {
+      ofPartition.held(firstHolder.first().shownMs(), asOfMs);
+    }
+    open.sort(Comparator.comparingLong(OpenData::firstOffset));
+    return new ReplicaFacts(
+        replica.logStartOffset(),
+        replica.logEndOffset(),
+        asOfMs,
+        lastDataMs <= readAtMs ? lastDataMs : -1,
+        damages,
+        open,
+        aborted,
+        ofPartition.isEmpty() ? null : ofPartition,
+        byProducer);
+  }
+
+  private OpenData openData(RunningTransaction open) throws IOException {
+    if (!open.hasData && InheritedTransactions.mayBeOutdated(replica)) {
+      open.signs.add(OpenData.Sign.OUTDATED_SNAPSHOT);
+    }
+    if (StableOffset.isPassedByCleaner(replica, open.firstOffset)) {
+      open.signs.add(OpenData.Sign.CLEANER_PASSED);
+      if (open.firstRecordOffset < replica.cleanedTo().orElseThrow()) {
+        open.signs.add(OpenData.Sign.CLEANER_KEPT_RECORDS);
+      }
+    }
+    return new OpenData(
+        open.producerId,
+        open.firstEpoch,
+        open.epoch,
+        open.firstOffset,
+        open.lastOffset,
+        open.records,
+        open.stableOffset,
+        records - open.recordsBefore,
+        open.deliveredUpTo,
+        open.first(),
+        open.last(),
+        lastMarkers.get(open.producerId),
+        Set.copyOf(open.signs));
+  }
+}

@@ -1,0 +1,33 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What becomes of a producer's open transactions, and why its aborted ones were aborted. */
+public record WholeFates(List<Open> open, Map<Ended, AbortCause> causes) {
+  public static final WholeFates NONE = new WholeFates(List.of(), Map.of());
+
+  /** A transaction's part in one partition. */
+  public record Open(String partition, Outlook outlook) {}
+
+  /** A transaction, known by its producer and the time of its first marker. */
+  public record Ended(long producerId, int epoch, Long endedMs) {}
+
+  public Optional<AbortCause> causeOf(long producerId, int epoch, Long endedMs) {
+    return Optional.ofNullable(causes.get(new Ended(producerId, epoch, endedMs)));
+  }
+
+  /** Of the transaction that is open at an offset of a partition. */
+  public Optional<Outlook> outlookOf(String partition, long producerId, long offset) {
+    return open.stream()
+        .filter(each -> each.partition().equals(partition))
+        .map(Open::outlook)
+        .filter(
+            each ->
+                each.data().producerId() == producerId
+                    && each.data().firstOffset() <= offset
+                    && offset <= each.data().lastOffset())
+        .findFirst();
+  }
+}

@@ -1,0 +1,94 @@
+package org.logdiff.analysis.transaction.survey;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
+
+/**
+ * The given replicas of one partition, read.
+ *
+ * @param replicas the leader first, then the longest logs
+ */
+record ReadPartition(Placement placement, List<ReadReplica> replicas) {
+
+  /** One entry for each transaction that is the oldest open one on some replica. */
+  List<BlockedPartition> blocked(Outlooks outlooks) {
+    Map<List<Long>, List<ReadReplica>> byOldest = new LinkedHashMap<>();
+    Map<List<Long>, List<Outlook>> openOfFirst = new HashMap<>();
+    for (ReadReplica replica : replicas) {
+      List<Outlook> open = openOn(replica, outlooks);
+      if (!open.isEmpty()) {
+        OpenData oldest = open.get(0).data();
+        List<Long> key = List.of(oldest.producerId(), oldest.firstOffset());
+        byOldest.computeIfAbsent(key, none -> new ArrayList<>()).add(replica);
+        openOfFirst.putIfAbsent(key, open);
+      }
+    }
+    List<BlockedPartition> blocked = new ArrayList<>();
+    byOldest.forEach(
+        (key, holders) -> {
+          ReadReplica first = holders.get(0);
+          List<Broker> heldOn = holders.stream().map(ReadReplica::broker).toList();
+          blocked.add(
+              new BlockedPartition(
+                  first.source().partition().toString(),
+                  first.source().directory(),
+                  heldOn,
+                  replicas.stream()
+                      .map(ReadReplica::broker)
+                      .filter(broker -> !heldOn.contains(broker))
+                      .toList(),
+                  placement,
+                  first.facts().logEndOffset(),
+                  openOfFirst.get(key),
+                  null));
+        });
+    return blocked;
+  }
+
+  private List<Outlook> openOn(ReadReplica replica, Outlooks outlooks) {
+    List<Outlook> open = new ArrayList<>();
+    for (OpenData data : replica.facts().open()) {
+
+      withOtherReplicas(
+              replica, outlooks.of(replica.source(), replica.facts(), data, false).outlook())
+          .ifPresent(open::add);
+    }
+    return open;
+  }
+
+  /**
+   * Row q. Empty if the replica is only behind another one that has the marker. A replica whose log
+   * starts above the data may have forgotten the transaction, and shows nothing.
+   */
+  private Optional<Outlook> withOtherReplicas(ReadReplica replica, Outlook outlook) {
+    OpenData data = outlook.data();
+    List<ReplicaFacts> ended =
+        replicas.stream()
+            .filter(other -> !other.hasOpen(data))
+            .map(ReadReplica::facts)
+            .filter(
+                other ->
+                    other.logStartOffset() <= data.lastOffset()
+                        && other.logEndOffset() > data.lastOffset() + 1)
+            .toList();
+    if (ended.isEmpty() || outlook.waiting() == Outlook.Waiting.DOES_NOT_HELP) {
+      return Optional.of(outlook);
+    }
+    boolean isBehind =
+        !outlook.isStuck()
+            && ended.stream()
+                .allMatch(other -> other.logEndOffset() > replica.facts().logEndOffset());
+    return isBehind
+        ? Optional.empty()
+        : Optional.of(outlook.because(Outlook.Reason.REPLICAS_DIFFER));
+  }
+}

@@ -1,0 +1,83 @@
+package org.logdiff.analysis.transaction.survey;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnknownEvidence;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.health.TransactionPass;
+
+/** One replica of a partition, read. */
+record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
+
+  /**
+   * @param notes takes what was not examined
+   * @param failures takes what could not be read
+   */
+  static Optional<ReadReplica> of(
+      ReplicaSource source,
+      Placement placement,
+      TransactionSurvey.Progress progress,
+      List<NotExamined> notes,
+      List<String> failures) {
+    long readAtMs = System.currentTimeMillis();
+    try {
+      Optional<Replica> opened = ReplicaOpener.openLean(source, notes, failures);
+      if (opened.isEmpty()) {
+        return Optional.empty();
+      }
+      try (Replica replica = opened.get()) {
+        AtomicLong done = new AtomicLong();
+        long total = replica.sizeBytes();
+        ReplicaFacts facts =
+            TransactionPass.over(
+                    replica,
+                    bytes ->
+                        progress.advanced(
+                            source.partition() + ": reading", done.addAndGet(bytes), total))
+                .finish(readAtMs, Outlooks.inSyncUntilMs(placement, replica.nodeId()));
+        if (facts.damages() > 0) {
+          notes.add(
+              new NotExamined(
+                  source.name(),
+                  "parts of " + source.partition(),
+                  "they are unreadable; logdiff check shows where",
+                  true));
+        }
+        UnknownEvidence.note(
+                replica,
+                "transactions are taken from the markers alone",
+                EvidenceKind.PRODUCER_SNAPSHOTS)
+            .ifPresent(notes::add);
+        return Optional.of(
+            new ReadReplica(
+                source, new Broker(source.name(), replica.nodeId().orElse(null)), facts));
+      }
+    } catch (IOException e) {
+      failures.add(source.directory() + ": " + Unreadable.why(e));
+      return Optional.empty();
+    }
+  }
+
+  ReadReplica onlyOpen() {
+    return new ReadReplica(source, broker, facts.onlyOpen());
+  }
+
+  boolean hasOpen(OpenData transaction) {
+    return facts.open().stream()
+        .anyMatch(
+            own ->
+                own.producerId() == transaction.producerId()
+                    && own.firstOffset() <= transaction.lastOffset());
+  }
+}

@@ -1,0 +1,87 @@
+package org.logdiff.analysis.transaction.survey;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.Outlook;
+
+/**
+ * The transactions of a broker or a cluster.
+ *
+ * @param isOfCluster whether a running cluster was asked, and not directories
+ * @param partitions how many were examined
+ * @param blocked the worst first
+ * @param aborts by the times of their markers: all that timed out, and the latest others if they
+ *     were asked for
+ * @param abortsNotListed how many others were asked for and are left out
+ * @param topics by name; empty if only open or aborted transactions were asked for
+ * @param producers likewise; those that held the last stable offset back most come first
+ * @param failures what was asked for and could not be done
+ */
+public record SurveyReport(
+    List<Broker> brokers,
+    boolean isOfCluster,
+    long partitions,
+    List<BlockedPartition> blocked,
+    List<Abort> aborts,
+    long abortsNotListed,
+    List<OfTopic> topics,
+    List<OfProducer> producers,
+    List<String> failures,
+    List<NotExamined> notExamined) {
+
+  /** The figures of a topic. */
+  public record OfTopic(String topic, Figures figures) {}
+
+  /**
+   * The figures of a transactional id, or of a producer whose transactional id is not known.
+   *
+   * @param transactionalId null if it is not known
+   */
+  public record OfProducer(String transactionalId, List<Long> producerIds, Figures figures) {}
+
+  /** Of a cluster of which nothing had to be read. */
+  public static final SurveyReport EMPTY =
+      new SurveyReport(
+          List.of(), false, 0, List.of(), List.of(), 0, List.of(), List.of(), List.of(), List.of());
+
+  /** The same with what a fetch from a running cluster adds. */
+  public SurveyReport ofCluster(long asked, List<NotExamined> notes) {
+    return new SurveyReport(
+        brokers,
+        true,
+        Math.max(asked, partitions),
+        blocked,
+        aborts,
+        abortsNotListed,
+        topics,
+        producers,
+        failures,
+        Stream.concat(notes.stream(), notExamined.stream()).distinct().toList());
+  }
+
+  /** In how many partitions the worst open transaction has this outlook. */
+  public long blockedWhere(Outlook.Waiting waiting) {
+    Map<String, Outlook.Waiting> worst = new HashMap<>();
+    blocked.forEach(
+        each ->
+            worst.merge(
+                each.partition(),
+                each.worst().waiting(),
+                BinaryOperator.minBy(Comparator.naturalOrder())));
+    return Collections.frequency(worst.values(), waiting);
+  }
+
+  /** Whether something that was asked for could not be done, or may be missing. */
+  public boolean isIncomplete() {
+    return !failures.isEmpty() || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+  }
+}

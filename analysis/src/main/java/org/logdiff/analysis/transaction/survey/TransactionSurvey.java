@@ -1,0 +1,271 @@
+package org.logdiff.analysis.transaction.survey;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.align.WorkThreads;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.analysis.transaction.health.CoordinatorDigest;
+import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.Tally;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Reads each selected replica once, and then the coordinators' logs. In that order, the
+ * coordinator's log of a running broker is never older than the data.
+ */
+public final class TransactionSurvey {
+  /** No transaction writes to these. */
+  private static final Set<String> WITHOUT_TRANSACTIONS =
+      Set.of(TransactionCoordinatorLog.TOPIC, "__cluster_metadata");
+
+  private static final Comparator<SurveyReport.OfProducer> MOST_HOLDING_FIRST =
+      Comparator.comparing(SurveyReport.OfProducer::figures, Figures.MOST_HOLDING_FIRST)
+          .thenComparing(each -> each.producerIds().get(0));
+
+  private final SurveyRequest request;
+  private final RequestResolver resolver;
+  private final List<String> failures = new ArrayList<>();
+  private final List<NotExamined> notes = new ArrayList<>();
+  private final Map<String, Tally> byTopic = new TreeMap<>();
+  private final Map<Long, Tally> byProducer = new HashMap<>();
+
+  /** Is told, from several threads, how much of a replica is read. */
+  public interface Progress {
+    void advanced(String what, long bytesDone, long bytesTotal);
+  }
+
+  /** An aborted transaction, and the replica that has most of its records left. */
+  private record Aborted(ReplicaSource source, AbortedData data) {}
+
+  private static final class Job {
+    final TopicPartition partition;
+    final List<ReplicaSource> sources;
+    final List<NotExamined> notes = new ArrayList<>();
+    final List<String> failures = new ArrayList<>();
+    ReadPartition read;
+
+    /** By the offset of the marker. */
+    final Map<Long, Aborted> aborted = new TreeMap<>();
+
+    Job(TopicPartition partition, List<ReplicaSource> sources) {
+      this.partition = partition;
+      this.sources = sources;
+    }
+  }
+
+  private TransactionSurvey(SurveyRequest request) {
+    this.request = request;
+    resolver = new RequestResolver(request.directories(), request.selection(), false, false);
+  }
+
+  /** Bad input is in the report's failures, never an exception. */
+  public static SurveyReport run(SurveyRequest request, Progress progress) {
+    return new TransactionSurvey(request).run(progress);
+  }
+
+  private SurveyReport run(Progress progress) {
+    List<Job> jobs = jobs();
+    List<Path> logDirs = List.copyOf(resolver.logDirs().keySet());
+    Set<String> topics = new HashSet<>(Set.of(TransactionCoordinatorLog.TOPIC));
+    jobs.forEach(job -> topics.add(job.partition.topic()));
+    ClusterMetadataLog metadata = ClusterMetadataLog.read(logDirs, topics);
+
+    WorkThreads.workOff(
+        jobs, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
+    Set<Long> open = new HashSet<>();
+    Set<Broker> brokers = new LinkedHashSet<>();
+    for (Job job : jobs) {
+      notes.addAll(job.notes);
+      failures.addAll(job.failures);
+      for (ReadReplica replica : job.read.replicas()) {
+        brokers.add(replica.broker());
+        replica.facts().open().forEach(data -> open.add(data.producerId()));
+      }
+    }
+    boolean needsCoordinator =
+        !open.isEmpty()
+            || !byProducer.isEmpty()
+            || jobs.stream().anyMatch(job -> !job.aborted.isEmpty());
+    Outlooks outlooks =
+        new Outlooks(
+            needsCoordinator ? logDirs : List.of(), open, metadata, request.statePartitions());
+    return report(jobs, brokers, outlooks);
+  }
+
+  private List<Job> jobs() {
+    List<Job> jobs = new ArrayList<>();
+    resolver
+        .selected()
+        .forEach(
+            (partition, sources) -> {
+              if (!WITHOUT_TRANSACTIONS.contains(partition.topic())) {
+                jobs.add(new Job(partition, sources));
+              }
+            });
+    failures.addAll(resolver.failures());
+    notes.addAll(resolver.notes());
+    FetchedCluster fetched = resolver.given().fetched();
+    fetched.partitions().keySet().stream()
+        .filter(
+            partition ->
+                request.selection().takes(partition) && !fetched.unread(partition).isEmpty())
+        .forEach(
+            partition ->
+                notes.add(
+                    new NotExamined(
+                        null,
+                        partition.toString(),
+                        FetchManifest.Partition.inWords(fetched.unread(partition)),
+                        true)));
+    if (jobs.isEmpty() && failures.isEmpty()) {
+      failures.add("the directories have no partition that transactions can write to");
+    }
+    return jobs;
+  }
+
+  private Placement placement(TopicPartition partition, ClusterMetadataLog metadata) {
+    FetchManifest.Partition fetched = resolver.given().fetched().partitions().get(partition);
+    return fetched == null
+        ? Placement.of(partition, metadata, GivenConfig.NONE)
+        : new Placement(
+            fetched.replicas(),
+            fetched.isr(),
+            Objects.requireNonNullElse(fetched.elr(), List.of()),
+            fetched.leader(),
+            null,
+            fetched.describedAtMs(),
+            Set.copyOf(fetched.isr()),
+            Map.of());
+  }
+
+  /** The figures are those of the longest log, so that nothing counts twice. */
+  private void read(Job job, Placement placement, Progress progress) {
+    List<ReadReplica> replicas = new ArrayList<>();
+    for (ReplicaSource source : job.sources) {
+      ReadReplica.of(source, placement, progress, job.notes, job.failures).ifPresent(replicas::add);
+    }
+    Comparator<ReadReplica> leaderFirst =
+        Comparator.comparing(each -> !placement.isLeader(each.broker()));
+    Comparator<ReadReplica> longestFirst =
+        Comparator.comparingLong(each -> -each.facts().logEndOffset());
+    if (!request.isOnlyOpen()) {
+      replicas.stream().min(longestFirst.thenComparing(leaderFirst)).ifPresent(r -> count(job, r));
+      for (ReadReplica replica : replicas) {
+        for (AbortedData data : replica.facts().aborted()) {
+          job.aborted.merge(
+              data.marker().offset(),
+              new Aborted(replica.source(), data),
+              (a, b) -> b.data().records() > a.data().records() ? b : a);
+        }
+      }
+    }
+    job.read =
+        new ReadPartition(
+            placement,
+            replicas.stream()
+                .sorted(leaderFirst.thenComparing(longestFirst))
+                .map(ReadReplica::onlyOpen)
+                .toList());
+  }
+
+  private synchronized void count(Job job, ReadReplica replica) {
+
+    if (replica.facts().ofPartition() != null && !request.filter().aborted()) {
+      byTopic.merge(job.partition.topic(), replica.facts().ofPartition(), Tally::add);
+      replica.facts().byProducer().forEach((id, own) -> byProducer.merge(id, own, Tally::add));
+    }
+  }
+
+  private boolean isAskedFor(long producerId) {
+    return request.filter().producerId().orElse(producerId) == producerId;
+  }
+
+  private SurveyReport report(List<Job> jobs, Set<Broker> brokers, Outlooks outlooks) {
+    List<BlockedPartition> blocked =
+        WaitingGroups.addedTo(
+            jobs.stream()
+                .flatMap(job -> job.read.blocked(outlooks).stream())
+                .filter(
+                    each ->
+                        each.open().stream().anyMatch(open -> isAskedFor(open.data().producerId())))
+                .sorted(BlockedPartition.WORST_FIRST)
+                .toList(),
+            resolver.logDirs(),
+            notes);
+    List<Abort> aborts =
+        jobs.stream()
+            .flatMap(
+                job ->
+                    job.aborted.values().stream()
+                        .filter(each -> isAskedFor(each.data().producerId()))
+                        .map(each -> outlooks.abort(each.source(), each.data())))
+            .filter(abort -> abort.isTimeout() || request.filter().aborted())
+            .sorted(Comparator.comparingLong(abort -> abort.data().marker().timestampMs()))
+            .toList();
+    List<Abort> listed =
+        IntStream.range(0, aborts.size())
+            .filter(i -> i >= aborts.size() - request.listed() || aborts.get(i).isTimeout())
+            .mapToObj(aborts::get)
+            .toList();
+    notes.addAll(outlooks.notes());
+    return new SurveyReport(
+        brokers.stream()
+            .sorted(
+                Comparator.comparing(
+                    Broker::nodeId, Comparator.nullsLast(Comparator.naturalOrder())))
+            .toList(),
+        false,
+        jobs.stream().filter(job -> !job.read.replicas().isEmpty()).count(),
+        blocked,
+        listed,
+        aborts.size() - listed.size(),
+        byTopic.entrySet().stream()
+            .map(each -> new SurveyReport.OfTopic(each.getKey(), each.getValue().figures()))
+            .toList(),
+        producers(outlooks.digest()),
+        failures,
+        notes.stream().distinct().toList());
+  }
+
+  /** A transactional id gets a new producer id when it expires, or when its epochs are used up. */
+  private List<SurveyReport.OfProducer> producers(CoordinatorDigest digest) {
+    Map<Object, List<Long>> together =
+        byProducer.keySet().stream()
+            .filter(this::isAskedFor)
+            .sorted()
+            .collect(
+                Collectors.groupingBy(
+                    id -> Objects.<Object>requireNonNullElse(digest.transactionalId(id), id)));
+    return together.values().stream()
+        .map(
+            ids ->
+                new SurveyReport.OfProducer(
+                    digest.transactionalId(ids.get(0)),
+                    ids,
+                    ids.stream().map(byProducer::get).reduce(Tally::add).orElseThrow().figures()))
+        .sorted(MOST_HOLDING_FIRST)
+        .toList();
+  }
+}

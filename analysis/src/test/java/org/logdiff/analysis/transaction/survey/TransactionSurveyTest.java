@@ -1,0 +1,370 @@
+package org.logdiff.analysis.transaction.survey;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.analysis.transaction.survey.WrittenBroker.OTHER;
+import static org.logdiff.analysis.transaction.survey.WrittenBroker.PRODUCER;
+import static org.logdiff.analysis.transaction.survey.WrittenBroker.ms;
+import static org.logdiff.format.internal.TransactionStatus.EMPTY;
+import static org.logdiff.format.internal.TransactionStatus.ONGOING;
+import static org.logdiff.format.internal.TransactionStatus.PREPARE_COMMIT;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.transaction.health.AbortCause;
+import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.Outlook.Reason;
+import org.logdiff.analysis.transaction.listing.TransactionFilter;
+
+/** The rows of docs/transactions.md, with the plan that each leads to. */
+class TransactionSurveyTest {
+  private static final double HOUR = 3600;
+  private static final double LONG_AGO = -400 * 24 * HOUR;
+  private static final List<ActionType> WAIT = List.of(Note.WAIT_FOR_TRANSACTION);
+  private static final List<ActionType> COMPARE_AND_ABORT =
+      List.of(ClusterAction.COMPARE_FIRST, ClusterAction.ABORT_TRANSACTION);
+
+  @TempDir Path temporary;
+
+  private int clusters;
+
+  private List<List<Path>> write(WrittenBroker... brokers) throws IOException {
+    Path folder = temporary.resolve("cluster" + clusters++);
+    List<List<Path>> directories = new ArrayList<>();
+    for (WrittenBroker broker : brokers) {
+      directories.add(List.of(broker.writeTo(folder, directories.size() + 1)));
+    }
+    return directories;
+  }
+
+  private SurveyReport survey(TransactionFilter filter, WrittenBroker... brokers)
+      throws IOException {
+    SurveyReport report =
+        TransactionSurvey.run(
+            new SurveyRequest(
+                write(brokers), PartitionSelection.ALL, filter, 100, 1, OptionalInt.empty()),
+            Progress.NONE::advanced);
+    assertEquals(List.of(), report.failures());
+    return report;
+  }
+
+  private SurveyReport survey(WrittenBroker... brokers) throws IOException {
+    return survey(TransactionFilter.ALL, brokers);
+  }
+
+  private ComparisonReport compare(WrittenBroker broker) throws IOException {
+    return Comparison.run(
+        new ComparisonRequest(
+            write(broker, broker), List.of("foo-0"), List.of(), 1, 64L << 20, 100),
+        Progress.NONE);
+  }
+
+  private static List<ActionType> steps(Plan plan) {
+    return plan.actions().stream().map(Action::type).toList();
+  }
+
+  private Outlook assertOutlook(Reason reason, List<ActionType> steps, WrittenBroker... brokers)
+      throws IOException {
+    SurveyReport report = survey(brokers);
+    assertEquals(reason, report.blocked().get(0).worst().reason());
+    assertEquals(steps, steps(Plans.of(report)));
+    return report.blocked().get(0).worst();
+  }
+
+  private static WrittenBroker begun(int protocol) {
+    return new WrittenBroker()
+        .protocol(protocol)
+        .entry(EMPTY, 0, 0)
+        .entry(ONGOING, 0, 10)
+        .data(0, 11);
+  }
+
+  /** One transaction of an older client, with its marker. */
+  private static WrittenBroker ended(boolean isCommit) {
+    return begun(0).decided(isCommit, 0, 12).marker(PRODUCER, 0, 12.1, isCommit);
+  }
+
+  @Test
+  void theCoordinatorAbortsARunningTransactionAtItsTimeout() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      Outlook outlook = assertOutlook(Reason.RUNNING, WAIT, begun(protocol).goesOn(20));
+      assertEquals(ms(70), outlook.abortsAtMs());
+      assertEquals("id-7", outlook.transactionalId());
+      assertEquals(3, outlook.data().waitingRecords());
+    }
+  }
+
+  @Test
+  void aLongTimeoutIsNoReasonToAbort() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker().timeout(3_600_000).entry(ONGOING, 0, 10).data(0, 11).goesOn(HOUR / 2);
+    assertOutlook(Reason.RUNNING, WAIT, broker);
+    assertEquals(WAIT, steps(Plans.of(compare(broker))));
+  }
+
+  @Test
+  void aCoordinatorThatIsLate() throws IOException {
+    List<ActionType> check = List.of(Note.CHECK_COORDINATOR);
+    assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
+    assertEquals(check, steps(Plans.of(compare(begun(2).goesOn(HOUR)))));
+    assertOutlook(Reason.ENDING, WAIT, begun(2).entry(PREPARE_COMMIT, 1, 12));
+    assertOutlook(
+        Reason.COORDINATOR_LATE,
+        List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.CHECK_COORDINATOR),
+        begun(2).entry(PREPARE_COMMIT, 1, 12).goesOn(HOUR));
+  }
+
+  @Test
+  void twoPhaseCommitHasNoTimeout() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .protocol(2)
+            .timeout(Integer.MAX_VALUE)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .goesOn(HOUR);
+    List<ActionType> finish = List.of(Note.FINISH_TWO_PHASE_COMMIT);
+    assertNull(assertOutlook(Reason.NO_TIMEOUT, finish, broker).abortsAtMs());
+    assertEquals(finish, steps(Plans.of(compare(broker))));
+  }
+
+  @Test
+  void aFinishedTransactionIsNeverAbortedIfItWasCommitted() throws IOException {
+    WrittenBroker committed = begun(2).decided(true, 1, 12).goesOn(20);
+    assertOutlook(Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), committed, committed);
+    WrittenBroker aborted = begun(2).decided(false, 1, 12).goesOn(20);
+    assertOutlook(Reason.FINISHED, COMPARE_AND_ABORT, aborted, aborted);
+  }
+
+  @Test
+  void aReplicaThatWasCopiedBeforeTheEndIsNotStuck() throws IOException {
+    assertOutlook(
+        Reason.ENDED_AFTER_COPY,
+        List.of(ClusterAction.COMPARE_FIRST),
+        begun(2).decided(false, 1, 12));
+    assertEquals(
+        List.of(),
+        survey(begun(2), begun(2).decided(false, 1, 12).marker(PRODUCER, 1, 12.1, false))
+            .blocked());
+  }
+
+  @Test
+  void anEntryThatIsOlderThanTheDataProvesNothing() throws IOException {
+    // With the second time the producer's clock is behind, and with the third the application sets
+    // the timestamps.
+    for (double dataSeconds : List.of(13.0, 11.5, LONG_AGO)) {
+      for (boolean isCommit : List.of(true, false)) {
+        WrittenBroker broker = ended(isCommit).data(0, dataSeconds).goesOn(14);
+        assertOutlook(Reason.ENTRY_OLDER, WAIT, broker);
+        assertOutlook(Reason.ENTRY_OLDER, WAIT, broker, broker);
+        assertEquals(List.of(), compare(broker).partitions().get(0).findings());
+      }
+    }
+    assertOutlook(
+        Reason.ENTRY_OLDER,
+        WAIT,
+        begun(2).decided(true, 1, 12).marker(PRODUCER, 1, 12.1, true).data(1, 13));
+  }
+
+  @Test
+  void anOngoingEntryOfAnEarlierTransactionGivesNoTime() throws IOException {
+    WrittenBroker broker = begun(0).marker(PRODUCER, 0, 12, true).data(0, 200);
+    assertNull(assertOutlook(Reason.ENTRY_OLDER, WAIT, broker).abortsAtMs());
+  }
+
+  @Test
+  void lateDataShowsOnceTheCoordinatorsLogGoesOn() throws IOException {
+    WrittenBroker broker = ended(true).data(0, 11.5).goesOn(HOUR).coordinatorGoesOn(HOUR);
+    assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker);
+    assertEquals(List.of(ClusterAction.ABORT_TRANSACTION), steps(Plans.of(compare(broker))));
+    assertOutlook(
+        Reason.LATE_DATA,
+        COMPARE_AND_ABORT,
+        new WrittenBroker().data(0, 1).marker(PRODUCER, 1, 2, false).data(0, 1.5));
+  }
+
+  @Test
+  void dataThatTheCoordinatorNeverHeardOf() throws IOException {
+    assertOutlook(
+        Reason.NOT_RUNNING,
+        COMPARE_AND_ABORT,
+        new WrittenBroker().entry(EMPTY, 0, 0).data(0, 11).coordinatorGoesOn(300));
+  }
+
+  @Test
+  void onlyTheWholeTopicShowsThatAProducerIsForgotten() throws IOException {
+    WrittenBroker broker = new WrittenBroker().data(0, 11).coordinatorGoesOn(300);
+    assertOutlook(Reason.NO_ENTRY, WAIT, broker);
+    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.allStatePartitions());
+    assertOutlook(
+        Reason.NO_ENTRY,
+        WAIT,
+        new WrittenBroker().data(0, 11).coordinatorGoesOn(5).allStatePartitions());
+  }
+
+  @Test
+  void nobodyIsToldToWaitForATransactionThatIsMonthsOld() throws IOException {
+    assertOutlook(
+        Reason.TOO_OLD, COMPARE_AND_ABORT, new WrittenBroker().data(0, 11).goesOn(2000 * HOUR));
+  }
+
+  @Test
+  void oldTimestampsDoNotMakeATransactionOld() throws IOException {
+    assertOutlook(Reason.NO_ENTRY, WAIT, new WrittenBroker().goesOn(1).data(0, LONG_AGO).goesOn(2));
+  }
+
+  @Test
+  void recordsThatTheCleanerHasKeptWereCommitted() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker().data(0, 11).gap().goesOn(12).cleanedToHere().goesOn(13);
+    List<ActionType> keep = List.of(Note.KEEP_COMMITTED_TRANSACTION);
+    assertOutlook(Reason.CLEANER_PASSED, keep, broker, broker);
+    ComparisonReport compared = compare(broker);
+    PartitionReport partition = compared.partitions().get(0);
+    assertEquals(FindingKind.OPEN_ON_ALL_REPLICAS, partition.findings().get(0).kind());
+    assertTrue(
+        partition
+            .findings()
+            .get(0)
+            .summary()
+            .contains("consumers are stuck, and waiting does not help"));
+    assertEquals(
+        List.of(),
+        partition.notExamined().stream()
+            .filter(note -> note.what().contains("transaction of producer"))
+            .toList());
+    assertEquals(keep, steps(Plans.of(compared)));
+  }
+
+  @Test
+  void nothingIsAbortedThatHasEndedOnAnotherReplica() throws IOException {
+    assertOutlook(
+        Reason.REPLICAS_DIFFER,
+        List.of(ClusterAction.COMPARE_FIRST),
+        new WrittenBroker().data(0, 11).gap().goesOn(HOUR),
+        new WrittenBroker().data(0, 11).marker(PRODUCER, 0, 12, true).goesOn(HOUR));
+  }
+
+  @Test
+  void aStuckTransactionComesBeforeAnOlderOneThatRuns() throws IOException {
+    SurveyReport report =
+        survey(begun(2).data(OTHER, 0, 12, 1).marker(OTHER, 1, 13, false).data(OTHER, 0, 12, 1));
+    BlockedPartition blocked = report.blocked().get(0);
+    assertEquals(0, blocked.lastStableOffset());
+    assertEquals(OTHER, blocked.worst().data().producerId());
+    assertEquals(COMPARE_AND_ABORT, steps(Plans.of(report)));
+  }
+
+  private List<AbortCause.Kind> causes(WrittenBroker broker) throws IOException {
+    return survey(new TransactionFilter(false, true, OptionalLong.empty()), broker, broker)
+        .aborts()
+        .stream()
+        .map(abort -> abort.cause() == null ? null : abort.cause().kind())
+        .toList();
+  }
+
+  @Test
+  void whoAbortedATransaction() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      assertEquals(
+          List.of(AbortCause.Kind.TIMEOUT),
+          causes(begun(protocol).decided(false, 1, 75).marker(PRODUCER, 1, 75.1, false)));
+      assertEquals(
+          List.of(protocol == 0 ? AbortCause.Kind.FENCED : AbortCause.Kind.PRODUCER_OR_FENCED),
+          causes(
+              begun(protocol)
+                  .decided(false, 1, 12)
+                  .marker(PRODUCER, 1, 12.1, false)
+                  .entry(EMPTY, 2, 13)));
+    }
+    assertEquals(
+        List.of(AbortCause.Kind.PRODUCER),
+        causes(begun(2).decided(false, 1, 12).marker(PRODUCER, 1, 12.1, false)));
+    // An older client aborts by itself just after its timeout, and keeps its epoch.
+    assertEquals(
+        List.of(AbortCause.Kind.PRODUCER),
+        causes(begun(0).decided(false, 0, 75).marker(PRODUCER, 0, 75.1, false)));
+  }
+
+  @Test
+  void aLaterTimeoutIsNotTheCauseOfAnAbortWhoseEntriesAreGone() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .data(0, 1)
+            .marker(PRODUCER, 0, 2, false)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .decided(false, 1, 75)
+            .marker(PRODUCER, 1, 75.1, false);
+    assertEquals(Arrays.asList(null, AbortCause.Kind.TIMEOUT), causes(broker));
+  }
+
+  @Test
+  void figuresOfAKnownSchedule() throws IOException {
+    // Every 10 s a transaction of 4 records lasts 1 s, and the last one 5 s; each fourth is
+    // aborted.
+    WrittenBroker broker = new WrittenBroker();
+    for (int i = 0; i < 20; i++) {
+      broker
+          .data(PRODUCER, 0, 10 * i, 4)
+          .marker(PRODUCER, 0, 10 * i + (i == 19 ? 5 : 1), i % 4 != 0);
+    }
+    SurveyReport report = survey(broker, broker);
+    Figures expected =
+        new Figures(
+            15, 5, 0, 0, 0.25, 1000L, 5000L, 20 / 195.0, 4.0, 0, 24 / 195.0, ms(0), ms(195));
+    assertEquals(List.of(new SurveyReport.OfTopic("foo", expected)), report.topics());
+    assertEquals(expected, report.producers().get(0).figures());
+  }
+
+  @Test
+  void overlappingTransactionsHoldTheOffsetOnce() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .data(0, 0)
+            .data(OTHER, 0, 1, 1)
+            .marker(PRODUCER, 0, 2, true)
+            .marker(OTHER, 0, 3, true)
+            .data(0, 9)
+            .marker(PRODUCER, 0, 10, true);
+    assertEquals(0.4, survey(broker).topics().get(0).figures().heldShare());
+  }
+
+  @Test
+  void compactedOffsetsAndTimestampsOfTheApplicationAreLeftOut() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .goesOn(1)
+            .gap()
+            .data(0, 10)
+            .marker(PRODUCER, 0, 12, true)
+            .data(0, LONG_AGO)
+            .marker(PRODUCER, 0, 14, false);
+    Figures figures = survey(broker).topics().get(0).figures();
+    assertEquals(
+        List.of(1L, 1L, 1L), List.of(figures.committed(), figures.aborted(), figures.untimed()));
+    assertEquals(2000, figures.percentile99Ms());
+  }
+}

@@ -1,0 +1,180 @@
+package org.logdiff.analysis.transaction.survey;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.logdiff.analysis.witness.InternalLog;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.internal.TransactionLogRecord;
+import org.logdiff.format.internal.TransactionStatus;
+
+/**
+ * A stopped broker with the partition foo-0 and a coordinator's log, written by Kafka's classes.
+ * Times are seconds after {@link #T0}.
+ */
+final class WrittenBroker {
+  static final long T0 = 1_700_000_000_000L;
+  static final long PRODUCER = 7;
+  static final long OTHER = 8;
+
+  private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+  private final InternalLog states = new InternalLog();
+  private long nextOffset;
+  private long nextStateOffset;
+  private long cleanedTo;
+  private int version;
+  private int timeoutMs = 60_000;
+  private double startSeconds;
+  private int statePartitions = 1;
+
+  static long ms(double seconds) {
+    return T0 + Math.round(1000 * seconds);
+  }
+
+  WrittenBroker data(long producerId, int epoch, double seconds, int count) {
+    SimpleRecord[] records = new SimpleRecord[count];
+    Arrays.setAll(
+        records,
+        i -> new SimpleRecord(ms(seconds), ("k" + (nextOffset + i)).getBytes(UTF_8), new byte[1]));
+    return add(
+        MemoryRecords.withTransactionalRecords(
+            nextOffset, Compression.NONE, producerId, (short) epoch, 0, 0, records),
+        count);
+  }
+
+  WrittenBroker data(int epoch, double seconds) {
+    return data(PRODUCER, epoch, seconds, 2);
+  }
+
+  WrittenBroker marker(long producerId, int epoch, double seconds, boolean isCommit) {
+    return add(
+        MemoryRecords.withEndTransactionMarker(
+            nextOffset,
+            ms(seconds),
+            0,
+            producerId,
+            (short) epoch,
+            new EndTransactionMarker(
+                isCommit ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0)),
+        1);
+  }
+
+  /** Another producer commits a record, which shows that the partition went on until then. */
+  WrittenBroker goesOn(double seconds) {
+    return data(OTHER, 0, seconds, 1).marker(OTHER, 0, seconds, true);
+  }
+
+  WrittenBroker gap() {
+    nextOffset++;
+    return this;
+  }
+
+  WrittenBroker cleanedToHere() {
+    cleanedTo = nextOffset;
+    return this;
+  }
+
+  private WrittenBroker add(MemoryRecords batch, int offsets) {
+    log.write(batch.buffer().array(), batch.buffer().arrayOffset(), batch.sizeInBytes());
+    nextOffset += offsets;
+    return this;
+  }
+
+  WrittenBroker protocol(int clientVersion) {
+    version = clientVersion;
+    return this;
+  }
+
+  WrittenBroker timeout(int ms) {
+    timeoutMs = ms;
+    return this;
+  }
+
+  /** As many as a cluster has by default, so that the whole topic is there. */
+  WrittenBroker allStatePartitions() {
+    statePartitions = 50;
+    return this;
+  }
+
+  WrittenBroker entry(TransactionStatus status, int epoch, double seconds) {
+    startSeconds = status == TransactionStatus.ONGOING ? seconds : startSeconds;
+    return entry(PRODUCER, status, epoch, seconds);
+  }
+
+  /** An entry of another transactional id shows that the coordinator's log went on until then. */
+  WrittenBroker coordinatorGoesOn(double seconds) {
+    return entry(OTHER, TransactionStatus.EMPTY, 0, seconds);
+  }
+
+  /** The Prepare and the Complete entry of an end, 200 ms apart. */
+  WrittenBroker decided(boolean isCommit, int epoch, double seconds) {
+    return entry(
+            isCommit ? TransactionStatus.PREPARE_COMMIT : TransactionStatus.PREPARE_ABORT,
+            epoch,
+            seconds)
+        .entry(
+            isCommit ? TransactionStatus.COMPLETE_COMMIT : TransactionStatus.COMPLETE_ABORT,
+            epoch,
+            seconds + 0.2);
+  }
+
+  private WrittenBroker entry(
+      long producerId, TransactionStatus status, int epoch, double seconds) {
+    boolean isEmpty = status == TransactionStatus.EMPTY;
+    states.state(
+        nextStateOffset++,
+        ms(seconds),
+        new TransactionLogRecord.State(
+            "id-" + producerId,
+            (short) 1,
+            producerId,
+            -1,
+            -1,
+            (short) epoch,
+            (short) -1,
+            timeoutMs,
+            (byte) status.id(),
+            isEmpty || status.isComplete() ? List.of() : List.of(new TopicPartition("foo", 0)),
+            ms(seconds),
+            isEmpty ? -1 : ms(startSeconds),
+            (short) version,
+            List.of()));
+    return this;
+  }
+
+  Path writeTo(Path folder, int nodeId) throws IOException {
+    Path logDir = folder.resolve("kafka" + nodeId);
+    Path partition = Files.createDirectories(logDir.resolve("foo-0"));
+    String segment = "0".repeat(20);
+    Files.write(partition.resolve(segment + ".log"), log.toByteArray());
+    Files.write(partition.resolve(segment + ".index"), new byte[0]);
+    Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
+    Files.writeString(partition.resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
+    Files.writeString(
+        logDir.resolve("meta.properties"),
+        "version=1\nnode.id=" + nodeId + "\ncluster.id=afnsffthQmKv3uQLiOjwqA\n");
+    Files.writeString(logDir.resolve(".kafka_cleanshutdown"), "");
+    Files.writeString(
+        logDir.resolve("cleaner-offset-checkpoint"),
+        cleanedTo == 0 ? "0\n0\n" : "0\n1\nfoo 0 " + cleanedTo + "\n");
+    Files.writeString(logDir.resolve("log-start-offset-checkpoint"), "0\n0\n");
+    for (String name :
+        List.of("recovery-point-offset-checkpoint", "replication-offset-checkpoint")) {
+      Files.writeString(logDir.resolve(name), "0\n1\nfoo 0 " + nextOffset + "\n");
+    }
+    for (int i = 0; i < statePartitions && nextStateOffset > 0; i++) {
+      (i == 0 ? states : new InternalLog()).writeTo(logDir, "__transaction_state-" + i);
+    }
+    return logDir;
+  }
+}
