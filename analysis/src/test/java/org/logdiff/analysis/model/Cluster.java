@@ -20,7 +20,6 @@ final class Cluster {
   private static final long FIRST_PRODUCER_ID = 1000;
   private static final long MS_BETWEEN_APPENDS = 1;
 
-  private final TopicConfig config;
   private final Map<Integer, ModelReplica> replicas = new TreeMap<>();
   private final Map<String, ModelProducer> producers = new LinkedHashMap<>();
   private final Map<Integer, Event.Absence> absences = new TreeMap<>();
@@ -33,7 +32,7 @@ final class Cluster {
   private final Map<Integer, List<CoordinatorNote>> coordinatorNotesLeft = new TreeMap<>();
 
   private final List<Witnessed.Away> copyings = new ArrayList<>();
-  private ModelCleaner cleaner;
+  private TopicConfig config;
   private Optional<Brokers> brokers = Optional.empty();
   private boolean isCoordinatorLogHidden;
   private ModelReplica leader;
@@ -52,7 +51,6 @@ final class Cluster {
   /** Nodes are numbered from 1; node 1 leads. */
   Cluster(TopicConfig config, int replicaCount) {
     this.config = config;
-    this.cleaner = new ModelCleaner(config);
     for (int nodeId = 1; nodeId <= replicaCount; nodeId++) {
       replicas.put(nodeId, new ModelReplica(nodeId, config.segmentBytes()));
     }
@@ -79,6 +77,10 @@ final class Cluster {
         leader.nodeId(),
         List.copyOf(replicas.keySet()),
         inSync().stream().map(ModelReplica::nodeId).toList());
+  }
+
+  long deleteRetentionMs() {
+    return config.deleteRetentionMs();
   }
 
   boolean deletesOld() {
@@ -120,7 +122,7 @@ final class Cluster {
     if (withoutCheckpoint) {
       replica.forgetCleanerCheckpoint();
     }
-    return cleaner.pass(replica, nowMs);
+    return new ModelCleaner(config).pass(replica, nowMs);
   }
 
   void apply(Event event) {
@@ -150,6 +152,9 @@ final class Cluster {
     } else if (event instanceof Event.SetPolicy set) {
       policy = set.policy();
       controller.configure("cleanup.policy", policy, nowMs);
+    } else if (event instanceof Event.SetDeleteRetention set) {
+      config = config.withDeleteRetentionMs(set.ms());
+      controller.configure("delete.retention.ms", Long.toString(set.ms()), nowMs);
     } else if (event instanceof Event.UsePropertiesFiles) {
       return; // only the cluster's metadata lacks something
     } else if (event instanceof Event.DeleteRecords delete) {
@@ -165,7 +170,7 @@ final class Cluster {
     require(producers.isEmpty() && brokers.isEmpty(), "the brokers are named first");
     brokers = Optional.of(version);
     if (version == Brokers.V3) {
-      cleaner = new ModelCleaner(config.withProfile(CleanerProfile.V3_9));
+      config = config.withProfile(CleanerProfile.V3_9);
     }
   }
 
@@ -581,7 +586,7 @@ final class Cluster {
       return;
     }
     replica.correctCleanerCheckpoint();
-    cleaner.pass(replica, nowMs).ifPresent(replica::replaceCleaned);
+    new ModelCleaner(config).pass(replica, nowMs).ifPresent(replica::replaceCleaned);
   }
 
   private void deleteRecords(long beforeOffset) {
@@ -625,8 +630,18 @@ final class Cluster {
                   nodeId,
                   replica.isOnline() ? all : coordinatorNotesLeft.getOrDefault(nodeId, all)));
     }
+    Map<Integer, Set<Long>> received = new TreeMap<>();
+    replicas.forEach(
+        (nodeId, replica) -> received.put(nodeId, replica.afterCut().receivedOffsets()));
     return new Witnessed(
-        history, aftermath(), controller.notes(), version(), copies, List.copyOf(copyings));
+        history,
+        aftermath(),
+        controller.notes(),
+        version(),
+        copies,
+        List.copyOf(copyings),
+        written(),
+        received);
   }
 
   /** What lies on the disks now, and what is true of it. */

@@ -209,6 +209,14 @@ public sealed interface Event {
     }
   }
 
+  /** The topic's delete.retention.ms is set. Delete horizons that are stamped already stay. */
+  record SetDeleteRetention(long ms) implements Event {
+    @Override
+    public String text() {
+      return "retention " + ms;
+    }
+  }
+
   /** The topic's cleanup.policy is set: no cleaner goes where it is but {@code delete}. */
   record SetPolicy(String policy) implements Event {
     @Override

@@ -63,6 +63,9 @@ public final class HistoryGenerator {
     if (lives(Life.PROPERTIES_FILES) && chance(50)) {
       happen(new Event.UsePropertiesFiles());
     }
+    if (lives(Life.OLD_TIMESTAMPS)) {
+      happen(new Event.SetClocks(-400 * DAY_MS));
+    }
     int length = random.nextInt(options.maxOffsets() / 4, options.maxOffsets() + 1);
     if (lives(Life.LONG_OUTAGES)) {
       for (int outages = chance(35) ? 2 : 1; outages > 0; outages--) {
@@ -99,6 +102,10 @@ public final class HistoryGenerator {
       restartShortly();
       return;
     }
+    if (lives(Life.CHANGING_SETTINGS) && chance(4)) {
+      changeDeleteRetention();
+      return;
+    }
     if (lives(Life.RECOVERIES) && chance(3)) {
       passOpenTransaction();
       return;
@@ -129,7 +136,7 @@ public final class HistoryGenerator {
     } else if (dice < 72) {
       roll();
     } else if (dice < 78) {
-      happen(new Event.Wait(random.nextLong(2 * options.config().deleteRetentionMs())));
+      happen(new Event.Wait(random.nextLong(2 * cluster.deleteRetentionMs())));
     } else if (dice < 90) {
       changeReplicas();
     } else if (dice < 97) {
@@ -214,7 +221,7 @@ public final class HistoryGenerator {
         happen(new Event.Roll(replica.nodeId()));
         pass(replica.nodeId(), full);
       }
-      happen(new Event.Wait(options.config().deleteRetentionMs()));
+      happen(new Event.Wait(cluster.deleteRetentionMs()));
     }
   }
 
@@ -384,7 +391,7 @@ public final class HistoryGenerator {
       happen(new Event.Append("", List.of(new Write(FILLER, "v" + round)), Codec.NONE));
       happen(new Event.Roll(Event.ALL));
       happen(new Event.Pass(Event.ALL));
-      happen(new Event.Wait(options.config().deleteRetentionMs()));
+      happen(new Event.Wait(cluster.deleteRetentionMs()));
     }
   }
 
@@ -500,6 +507,7 @@ public final class HistoryGenerator {
     if (cluster.inSync().size() < 2) {
       return;
     }
+    List<String> hotKeys = lives(Life.HOT_KEYS) ? writeHotKeys() : List.of();
     writeSome();
     Optional<String> cut = chance(60) ? openTransaction() : Optional.empty();
     List<Integer> late = new ArrayList<>();
@@ -509,7 +517,11 @@ public final class HistoryGenerator {
       late.add(nodeId);
       happen(new Event.Leave(nodeId, absence));
     } while (cluster.inSync().size() > 1 && chance(12));
+    if (lives(Life.CHANGING_SETTINGS) && chance(30)) {
+      changeDeleteRetention();
+    }
     writeSome();
+    hotKeys.stream().filter(key -> chance(70)).forEach(key -> writeCommitted(key, null));
     cleanThoroughly();
     if (chance(10)) {
       return;
@@ -523,6 +535,53 @@ public final class HistoryGenerator {
     }
     if (chance(25)) {
       eraseTransactions();
+    }
+  }
+
+  /**
+   * Each transaction rewrites one hot key, so compaction leaves gaps before its COMMIT, and writes
+   * one key of its own. Returns all these keys.
+   */
+  private List<String> writeHotKeys() {
+    List<String> written = new ArrayList<>(List.of("hot"));
+    for (int count = transactional.isEmpty() ? 0 : random.nextInt(1, 5); count > 0; count--) {
+      String producer = pick(transactional);
+      String own = "u" + cluster.leader().logEndOffset();
+      written.add(own);
+      if (!cluster.inTransaction(producer)) {
+        happen(new Event.Begin(producer));
+      }
+      for (String key : List.of(own, "hot", "hot")) {
+        happen(new Event.Append(producer, List.of(new Write(key, "v")), Codec.NONE));
+      }
+      happen(new Event.End(producer, chance(90) ? Outcome.COMMIT : Outcome.ABORT));
+    }
+    if (chance(50)) {
+      cleanThoroughly();
+    }
+    if (chance(30)) {
+      restartShortly();
+    }
+    return written;
+  }
+
+  /** In a transaction, or without a producer id. */
+  private void writeCommitted(String key, String value) {
+    String producer = transactional.isEmpty() || chance(30) ? "" : pick(transactional);
+    if (!producer.isEmpty() && !cluster.inTransaction(producer)) {
+      happen(new Event.Begin(producer));
+    }
+    happen(new Event.Append(producer, List.of(new Write(key, value)), Codec.NONE));
+    if (!producer.isEmpty()) {
+      happen(new Event.End(producer, Outcome.COMMIT));
+    }
+  }
+
+  /** The lowest value is shorter than a restart takes. */
+  private void changeDeleteRetention() {
+    happen(new Event.SetDeleteRetention(pick(List.of(1L, 200L, 1000L, 5000L))));
+    if (chance(50)) {
+      happen(new Event.Wait(30_000));
     }
   }
 

@@ -67,6 +67,7 @@ final class HistoryParser {
         long end = only(rest.subList(below + 1, rest.size()));
         copy(rest.subList(0, below), source -> replica -> new Event.CopyPart(replica, source, end));
       }
+      case "retention" -> events.add(new Event.SetDeleteRetention(only(rest)));
       case "policy" -> {
         check(rest.size() == 1, "which policy?");
         events.add(new Event.SetPolicy(rest.get(0)));

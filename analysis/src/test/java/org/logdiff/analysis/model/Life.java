@@ -24,5 +24,17 @@ public enum Life {
   /** One or two outages outlast delete.retention.ms; other restarts are short. */
   LONG_OUTAGES,
   /** The log start passes an open transaction, and a killed broker recovers cleaned segments. */
-  RECOVERIES
+  RECOVERIES,
+
+  /**
+   * A few keys are rewritten in one committed transaction after another, and are deleted during a
+   * later outage.
+   */
+  HOT_KEYS,
+
+  /** delete.retention.ms is lowered and raised, also during an outage. */
+  CHANGING_SETTINGS,
+
+  /** All records carry timestamps that are 400 days old, as mirrored records do. */
+  OLD_TIMESTAMPS
 }

@@ -125,6 +125,10 @@ final class ModelReplica {
     return receivedOffsets.contains(offset);
   }
 
+  Set<Long> receivedOffsets() {
+    return Set.copyOf(receivedOffsets);
+  }
+
   void append(ModelBatch batch) {
     if (rollDue || isTooFullFor(batch)) {
       rollAt(batch.baseOffset());

@@ -69,6 +69,11 @@ public record TopicConfig(
         bugs);
   }
 
+  public TopicConfig withDeleteRetentionMs(long ms) {
+    return new TopicConfig(
+        ms, minCompactionLagMs, segmentBytes, keysPerPass, producerIdExpirationMs, profile, bugs);
+  }
+
   public TopicConfig withMinCompactionLagMs(long lagMs) {
     return new TopicConfig(
         deleteRetentionMs, lagMs, segmentBytes, keysPerPass, producerIdExpirationMs, profile, bugs);

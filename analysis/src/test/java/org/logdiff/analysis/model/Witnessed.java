@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -11,6 +12,8 @@ import java.util.TreeMap;
  *
  * @param coordinatorNotes what each broker has of {@code __transaction_state}, by node id
  * @param copyings when brokers began to copy the replica anew
+ * @param written every batch of the log, as it was before any cleaning
+ * @param received the offsets of the records and markers that each replica has fetched, by node id
  */
 public record Witnessed(
     History history,
@@ -18,7 +21,9 @@ public record Witnessed(
     List<ControllerNote> controllerNotes,
     Brokers brokers,
     Map<Integer, List<CoordinatorNote>> coordinatorNotes,
-    List<Away> copyings) {
+    List<Away> copyings,
+    List<ModelBatch> written,
+    Map<Integer, Set<Long>> received) {
 
   /**
    * A broker was down or out of the ISR, for any reason.
@@ -50,6 +55,27 @@ public record Witnessed(
     return absences().stream()
         .filter(away -> untilMs(away) - away.fromMs() >= leastMs || hasCopying(away))
         .toList();
+  }
+
+  /** Those that outlasted a delete.retention.ms that was in force meanwhile, or had a copying. */
+  public List<Away> longAbsences() {
+    return absences().stream()
+        .filter(
+            away -> untilMs(away) - away.fromMs() >= shortestRetentionMs(away) || hasCopying(away))
+        .toList();
+  }
+
+  private long shortestRetentionMs(Away away) {
+    long shortestMs = history.config().deleteRetentionMs();
+    for (ControllerNote note : controllerNotes) {
+      if (note instanceof ControllerNote.TopicConfigured set
+          && set.name().equals("delete.retention.ms")
+          && set.atMs() <= untilMs(away)) {
+        long ms = Long.parseLong(set.value());
+        shortestMs = set.atMs() < away.fromMs() ? ms : Math.min(shortestMs, ms);
+      }
+    }
+    return shortestMs;
   }
 
   private long untilMs(Away away) {
