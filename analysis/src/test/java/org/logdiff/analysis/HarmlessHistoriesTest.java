@@ -178,7 +178,7 @@ class HarmlessHistoriesTest {
             + Stream.of("a", "b", "c")
                 .map("p1: begin %s=1 | f=1 | p1: commit | "::formatted)
                 .collect(Collectors.joining())
-            + "f=2 | clean | p1: begin z=1 | kill 2 | p1: abort | a=- b=- c=- | p1: begin j=1 commit | clean 1 3 | back 2";
+            + "f=2 | clean | p1: begin x=1 y=1 z=1 | kill 2 | p1: abort | a=- b=- c=- | p1: begin j=1 commit | clean 1 3 | back 2";
     assertEquals(
         Map.of(FindingKind.LOST_TOMBSTONE, 3L, FindingKind.LOST_ABORT_MARKER, 1L),
         ComparedHistory.report(text).findings().stream()

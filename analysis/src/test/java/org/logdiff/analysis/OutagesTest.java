@@ -18,6 +18,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
@@ -62,6 +63,49 @@ class OutagesTest {
     PartitionReport report =
         compare("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, Knowledge.METADATA);
     assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
+  }
+
+  /** Each restart outlasts the earlier value, and none the one in force. */
+  @Test
+  void aShortDeleteRetentionCountsOnlyWhileItWasInForce() {
+    String restarts =
+        " | away 1 | away 3 | wait 100 | back 1 | back 3 | z=1 | z=2 | z=3 | retention 1000 | clean";
+    String earlier = "brokers 4 | retention 10 | wait 60000 | retention 1000 | wait 60000 | ";
+    assertEquals(
+        List.of("kafka1", "kafka3"),
+        Trust.of(compare(earlier + MISSED_TOMBSTONE + restarts, Knowledge.METADATA)).right());
+    assertEquals(
+        List.of(),
+        Trust.of(
+                compare(
+                    earlier + MISSED_TOMBSTONE + " | retention 10" + restarts, Knowledge.METADATA))
+            .right());
+  }
+
+  /**
+   * Broker 1 restarts within a transaction that is then committed. Its keys are deleted an hour
+   * later, while broker 2 is down. A gap before the COMMIT could have held an ABORT.
+   */
+  @ParameterizedTest
+  @CsvSource({"METADATA, false", "NO_METADATA, true"})
+  void keysThatWereDeletedLaterAreNoLostAbort(Knowledge knowledge, boolean fitsAbortToo) {
+    PartitionReport report =
+        compare(
+            """
+            brokers 3 | coordinator elsewhere | properties | leader 3 | p1: begin a=1 b=1 c=1 hot=1
+            away 1 | back 1 | p1: hot=2 commit | p1: begin d=1 hot=3 commit | e=1 | clean | wait 3600000
+            kill 2 | p1: begin a=- b=- c=- commit | e=- | p1: begin hot=4 commit | clean 1 3
+            wait 86400000 | back 2 | z=1
+            """,
+            knowledge);
+    assertEquals(
+        List.of(FindingKind.LOST_TOMBSTONE),
+        report.findings().stream().map(Finding::kind).distinct().toList());
+    assertEquals(
+        fitsAbortToo ? 3 : 0,
+        report.findings().stream()
+            .filter(finding -> finding.summary().contains("tombstone or ABORT"))
+            .count());
   }
 
   @Test

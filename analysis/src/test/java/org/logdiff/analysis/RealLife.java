@@ -45,6 +45,10 @@ final class RealLife {
           Life.PROPERTIES_FILES,
           Life.RECOVERIES);
 
+  /** These are drawn apart from the others, so that a seed can be run without them. */
+  private static final List<Life> LIVES_OF_PIPELINES =
+      List.of(Life.HOT_KEYS, Life.CHANGING_SETTINGS, Life.OLD_TIMESTAMPS);
+
   /** Lives are not to be like those of other properties with the same seed. */
   private static final long SALT = 0x6c69766573L;
 
@@ -73,13 +77,22 @@ final class RealLife {
   }
 
   static RealLife of(long seed) {
-    return new RealLife(HistoryGenerator.generate(options(seed), seed), seed);
+    SplittableRandom random = new SplittableRandom(~seed ^ SALT);
+    return of(seed, LIVES_OF_PIPELINES.stream().filter(life -> random.nextInt(5) == 0).toList());
+  }
+
+  /**
+   * @param ofPipelines which of {@link #LIVES_OF_PIPELINES} happen
+   */
+  static RealLife of(long seed, List<Life> ofPipelines) {
+    return new RealLife(HistoryGenerator.generate(options(seed, ofPipelines), seed), seed);
   }
 
   /** One or two long outages, and each other thing in one life of five. */
-  static HistoryOptions options(long seed) {
+  private static HistoryOptions options(long seed, List<Life> ofPipelines) {
     SplittableRandom random = new SplittableRandom(seed ^ SALT);
     List<Life> lives = new ArrayList<>(List.of(Life.APPLICATIONS, Life.LONG_OUTAGES));
+    lives.addAll(ofPipelines);
     RARER_LIVES.stream().filter(life -> random.nextInt(5) == 0).forEach(lives::add);
     HistoryOptions options = HistoryOptions.small().withLives(lives.toArray(Life[]::new));
     if (random.nextInt(4) > 0) {
@@ -93,6 +106,10 @@ final class RealLife {
 
   History history() {
     return life.history();
+  }
+
+  Witnessed witnessed() {
+    return life;
   }
 
   Aftermath aftermath() {
@@ -167,17 +184,18 @@ final class RealLife {
       return OperatorStatement.NONE;
     }
     List<Outage> outages =
-        life.absences(seed % 5 == 4 ? 0 : history().config().deleteRetentionMs()).stream()
-            .map(
-                away ->
-                    seed % 2 == 0
-                        ? new Outage("" + away.nodeId())
-                        : new Outage(
-                            "" + away.nodeId(),
-                            away.fromMs(),
-                            away.untilMs().orElse(Long.MAX_VALUE)))
-            .distinct()
-            .toList();
+        (seed % 5 == 4 ? life.absences(0) : life.longAbsences())
+            .stream()
+                .map(
+                    away ->
+                        seed % 2 == 0
+                            ? new Outage("" + away.nodeId())
+                            : new Outage(
+                                "" + away.nodeId(),
+                                away.fromMs(),
+                                away.untilMs().orElse(Long.MAX_VALUE)))
+                .distinct()
+                .toList();
     return new OperatorStatement(!life.hadUncleanElection(), Optional.of(outages));
   }
 }

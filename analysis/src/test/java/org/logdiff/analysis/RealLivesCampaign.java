@@ -26,8 +26,8 @@ import org.logdiff.analysis.report.ComparisonReport;
  * RealLivesCampaign FIRST_SEED COUNT [KNOWLEDGE...] [--no-shrinking | --shrink-dead-ends]
  * RealLivesCampaign lay DIRECTORY KNOWLEDGE SEED [HISTORY]</pre>
  *
- * <p>Prints each kind of failure and of dead end with its count and first seeds, and for a failure
- * the shortest history of the first seed. Exit status 1 if any failed.
+ * <p>Prints each kind of failure, of inexact claim and of dead end with its count and first seeds,
+ * and for the first two the shortest history of the first seed. Exit status 1 if any failed.
  */
 final class RealLivesCampaign {
   private static final int LIVES_PER_STEP = 5000;
@@ -59,6 +59,8 @@ final class RealLivesCampaign {
         (knowledge, tally) -> {
           System.out.println("\n" + knowledge + ": " + tally + "\nFailures:");
           print(tally.failures, knowledge, shrinksFailures, RealLivesCampaign::fails);
+          System.out.println("Inexact:");
+          print(tally.inexact, knowledge, shrinksFailures, RealLivesCampaign::isInexact);
           System.out.println("Dead ends:");
           print(tally.deadEnds, knowledge, shrinksDeadEnds, RealLivesCampaign::isDeadEnd);
         });
@@ -76,8 +78,7 @@ final class RealLivesCampaign {
       long seed = firstSeed + done - 1;
       try {
         RealLife life = RealLife.of(seed);
-        HarmCheck truth = new HarmCheck(life.aftermath());
-        tallies.forEach((knowledge, tally) -> tally.add(seed, truth, life.compare(knowledge)));
+        tallies.forEach((knowledge, tally) -> tally.add(seed, life, knowledge));
       } catch (RuntimeException e) {
         tallies.values().forEach(tally -> tally.addThrown(seed, e));
       }
@@ -90,6 +91,10 @@ final class RealLivesCampaign {
 
   private static boolean fails(String kind, Tally tally) {
     return tally.failures.containsKey(kind);
+  }
+
+  private static boolean isInexact(String kind, Tally tally) {
+    return tally.inexact.containsKey(kind);
   }
 
   private static boolean isDeadEnd(String kind, Tally tally) {
@@ -115,7 +120,7 @@ final class RealLivesCampaign {
                 history -> {
                   RealLife life = new RealLife(history, seed);
                   Tally tally = new Tally();
-                  tally.add(seed, new HarmCheck(life.aftermath()), life.compare(knowledge));
+                  tally.add(seed, life, knowledge);
                   return isOfKind.test(kind, tally);
                 });
         System.out.println("         seed " + seed + ": " + shortest.text());
@@ -138,6 +143,9 @@ final class RealLivesCampaign {
     System.out.println("in truth: " + life.aftermath().truth());
     System.out.println("lacking: " + truth.lacking() + ", sound: " + truth.sound());
     truth.problems(report).forEach(System.out::println);
+    report.partitions().stream()
+        .flatMap(partition -> new ClaimCheck(life.witnessed()).flaws(partition).stream())
+        .forEach(System.out::println);
     report.partitions().stream()
         .flatMap(partition -> DeadEnd.of(truth, partition).stream())
         .forEach(kind -> System.out.println("dead end: " + kind));

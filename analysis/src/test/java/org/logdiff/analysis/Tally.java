@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
 
 /** How the answers to many lives went with one {@link Knowledge}: the seeds of each kind. */
 final class Tally {
@@ -13,10 +14,22 @@ final class Tally {
 
   final SortedMap<String, List<Long>> failures = new TreeMap<>();
   final SortedMap<String, List<Long>> deadEnds = new TreeMap<>();
+  final SortedMap<String, List<Long>> inexact = new TreeMap<>();
+  private long claims;
+  private long keys;
   private int lives;
   private int broken;
 
-  void add(long seed, HarmCheck truth, ComparisonReport report) {
+  void add(long seed, RealLife life, Knowledge knowledge) {
+    HarmCheck truth = new HarmCheck(life.aftermath());
+    ComparisonReport report = life.compare(knowledge);
+    for (PartitionReport partition : report.partitions()) {
+      KeyListCheck list = new KeyListCheck(life.aftermath());
+      keys += list.mustBeListed().size();
+      list.flaws(partition).forEach(kind -> add(inexact, kind, seed));
+      claims += ClaimCheck.claims(partition);
+      new ClaimCheck(life.witnessed()).flaws(partition).forEach(kind -> add(inexact, kind, seed));
+    }
     lives++;
     broken += truth.lacking().isEmpty() ? 0 : 1;
     truth.kindsOfProblems(report).forEach(kind -> add(failures, kind, seed));
@@ -46,11 +59,14 @@ final class Tally {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%)",
+        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%); %d claims and %d differing keys, %d inexact",
         lives,
         failedSeeds().size(),
         broken,
         deadEndCount(),
-        100.0 * deadEndCount() / Math.max(1, broken));
+        100.0 * deadEndCount() / Math.max(1, broken),
+        claims,
+        keys,
+        inexact.values().stream().mapToInt(List::size).sum());
   }
 }

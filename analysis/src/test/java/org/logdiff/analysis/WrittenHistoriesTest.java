@@ -889,9 +889,10 @@ class WrittenHistoriesTest {
             kill 2 | p1: k4=- | p1: commit | p3: commit | roll 1 | pass 1 | wait 1000 | filler=v2
             roll 1 | pass 1
             """,
-            "lost-abort-marker on kafka2 at 6-8");
+            "tombstone-gone-before-catch-up on kafka2 at 5-8,12",
+            "disputed-value on null at 0");
     assertTrue(
-        findings.get(0).readings().stream()
+        findings.get(1).readings().stream()
             .filter(reading -> reading.kind() == FindingKind.LOST_TOMBSTONE)
             .anyMatch(reading -> "kafka1".equals(reading.replica())));
   }
@@ -971,7 +972,7 @@ class WrittenHistoriesTest {
             p3: [k1=-]snappy | p3: commit | p2: abort | p1: abort | back 3 from 1 | fullpass 1
             p2: commit | fullpass 2 | roll 3 | fullpass 3
             """,
-            "lost-abort-marker on kafka3 at 1");
+            "lost-tombstone on kafka3 at 1,3-4");
     assertTrue(hasReading(findings.get(0), FindingKind.LOST_COMMIT_MARKER));
   }
 
@@ -1068,8 +1069,8 @@ class WrittenHistoriesTest {
         p2: abort | roll 3 | pass 3 | p3: begin | p3: k0=- | p2: abort | p2: begin | p2: k0=v40
         p2: commit
         """,
-        "lost-abort-marker on kafka1 at 4",
-        "lost-abort-marker on kafka2 at 4");
+        "lost-tombstone on kafka2 at 2-4",
+        "lost-tombstone on kafka2 at 2-4");
   }
 
   /** The ABORT of the value at 4 is gone, and the COMMIT at 8 will end it. */

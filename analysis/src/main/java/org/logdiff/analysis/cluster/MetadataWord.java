@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.ClusterWord;
+import org.logdiff.analysis.evidence.DeleteRetention;
 import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.witness.Absence;
@@ -59,19 +58,8 @@ final class MetadataWord implements ClusterWord {
   }
 
   @Override
-  public DeleteRetention shortestDeleteRetention() {
-    List<ConfigValue> values =
-        assignedNodes().stream()
-            .flatMap(
-                node ->
-                    configuration
-                        .history(ConfigKey.DELETE_RETENTION_MS, Optional.of(node))
-                        .stream())
-            .map(TopicConfiguration.InForce::value)
-            .toList();
-    return new DeleteRetention(
-        values.stream().mapToLong(ConfigValue::asLong).min().orElse(0),
-        !values.isEmpty() && values.stream().allMatch(value -> value.setting().isPresent()));
+  public DeleteRetention deleteRetention() {
+    return DeleteRetention.of(configuration, assignedNodes());
   }
 
   @Override

@@ -37,8 +37,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * <p>Where keys decide an outcome, a fault weighs:
  *
  * <ul>
- *   <li>0: a value that an unclean election can have cost all who lack it.
- *   <li>1: a lost tombstone; each further replica that would have lost the same end.
+ *   <li>0: a value that an unclean election can have cost all who lack it; the first lost marker of
+ *       a transaction that a replica had open when it stopped.
+ *   <li>1: a lost tombstone; any other lost marker, on each replica that would have lost it.
  *   <li>2: a value that went without a place for its tombstone, or although an older value is still
  *       there.
  *   <li>ruled out: an end, or a tombstone that others have, lost on a replica that was in sync
@@ -281,7 +282,7 @@ public final class OutcomeDecisions {
   private int faults(OutcomeReading tried, List<TransactionPart> parts) {
     int faults = 0;
     for (TransactionPart part : parts) {
-      faults += further(part, tried.isCommitted(part));
+      faults += lostMarkers(part, tried.isCommitted(part));
     }
     return faults
         + weights.faults(
@@ -289,30 +290,60 @@ public final class OutcomeDecisions {
   }
 
   /**
-   * One end may be lost where the keys say so; each further one is a fault of its own. Where an end
-   * is lost for certain, that is the one.
+   * Each replica that would have lost the part's marker is one fault. Where a marker is lost for
+   * certain, that loss is no fault of the outcome.
    */
-  private int further(TransactionPart part, boolean isCommit) {
+  private int lostMarkers(TransactionPart part, boolean isCommit) {
     int contradicting = transactions.contradicting(part, isCommit);
-    if (isCertainlyLost(part)) {
+    if (contradicting == 0 || isCertainlyLost(part)) {
       return contradicting;
     }
-    return isAgainstIsr(part, isCommit) ? KeyFaults.IMPOSSIBLE : Math.max(0, contradicting - 1);
+    if (isAgainstIsr(part, isCommit)) {
+      return KeyFaults.IMPOSSIBLE;
+    }
+    return UnlikelyAborts.wasOpenAtAStop(context, part) ? contradicting - 1 : contradicting;
   }
 
-  /** Whether a replica that cannot have missed its end has ended the part in the other way. */
-  private boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
-    return IntStream.range(0, context.replicas().size())
-        .filter(r -> transactions.endsOtherwise(r, part, isCommit))
-        .anyMatch(
-            r ->
-                outages
-                        .above(
-                            part.firstOffset(),
-                            part.lastOffset(),
-                            transactions.ledger().decidingOn(r, part).orElseThrow().lastTimestamp())
-                        .presence(r)
-                    == Presence.IN_SYNC);
+  /**
+   * Whether an outcome takes a lost marker that the outages rule out. A replica has not missed a
+   * marker for which it was in sync, unless it was copied later from one that had; and the source
+   * must still lack the marker then, or have been copied again itself.
+   */
+  boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
+    for (int r = 0; r < context.replicas().size(); r++) {
+      if (transactions.endsOtherwise(r, part, isCommit)) {
+        Outages.Miss marker =
+            outages.above(
+                part.firstOffset(),
+                part.lastOffset(),
+                transactions.ledger().decidingOn(r, part).orElseThrow().lastTimestamp());
+        if (marker.presence(r) == Presence.IN_SYNC
+            || (!isCommit
+                && !isCertainlyLost(part)
+                && !marker.mayBeLackedBy(List.of(r), withoutValuesOf(part)))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The replicas that have nothing of a part, and lack a value of it that nothing supersedes. An
+   * ABORT explains that only if they have received it.
+   */
+  private List<Integer> withoutValuesOf(TransactionPart part) {
+    OutcomeReading committed = reading.with(part, true);
+    return keysOfParts.writtenIn(part).stream()
+        .flatMap(
+            key ->
+                key.judge(committed).stream()
+                    .filter(each -> each.row() == KeyCase.D)
+                    .filter(each -> part.equals(key.partOf(key.history.at(each.offset()))))
+                    .flatMap(each -> key.witnesses(each.offset(), committed).stream()))
+        .filter(r -> (part.holders() & 1 << r) == 0)
+        .distinct()
+        .toList();
   }
 
   private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
@@ -360,8 +391,8 @@ public final class OutcomeDecisions {
     OutcomeReading ifAborted = reading.with(part, false);
     List<KeyEvaluation> asked = keysToAsk(part);
     int ofOtherKeys = keyFaults - weights.faults(asked, reading);
-    int committed = ofOtherKeys + further(part, true);
-    int aborted = ofOtherKeys + further(part, false);
+    int committed = ofOtherKeys + lostMarkers(part, true);
+    int aborted = ofOtherKeys + lostMarkers(part, false);
     int judgedIfCommitted = 0;
     int judgedIfAborted = 0;
     boolean hasOlder = false;

@@ -43,6 +43,7 @@ public final class OutcomeReadings {
     List<TransactionPart> inDoubt =
         key.unprovenParts().stream()
             .filter(part -> decisions.of(part).filter(Decision::isInDoubt).isPresent())
+            .filter(part -> !decisions.isAgainstIsr(part, isOtherwiseCommit(part)))
             .toList();
     List<Story.OtherOutcome> others = new ArrayList<>();
     for (TransactionPart part : inDoubt) {

@@ -3,12 +3,14 @@ package org.logdiff.analysis.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.KeysOfParts;
 import org.logdiff.analysis.evidence.OutcomeReading;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.PartitionEvidence;
 import org.logdiff.analysis.evidence.PartitionTransactions;
+import org.logdiff.analysis.key.KeyCase;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
@@ -16,17 +18,20 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * Under the older protocol, a lost ABORT explains any value of a transaction that only some
  * replicas have. Finds those that the replicas' absences speak against.
  *
- * <p>One absence loses any number of tombstones, but only the ends of the transactions that were
- * open when it began. So if the ABORTs that keys speak for would take three absences or more, and
- * lost tombstones on the same replica explain those keys too, its own markers stand. So they do
- * where an ABORT that the other side missed is as likely, by the rule of {@link MissedAborts}.
+ * <p>One absence loses any number of tombstones, but only the markers of the transactions that were
+ * open when it began. So a replica's own COMMIT stands if the replica needs another explanation
+ * anyway: it has lost tombstones whatever this outcome, or a marker in a later absence. Only a
+ * transaction that was open when the replica stopped, and of which several values are gone from the
+ * others, is taken for aborted even then.
+ *
+ * <p>The COMMIT also stands where an ABORT that the other side missed is as likely, by the rule of
+ * {@link MissedAborts}.
  */
 final class UnlikelyAborts {
   /**
-   * From so many absences on, each of which would have cut a transaction, one that lost tombstones
-   * is likelier.
+   * That so many values of one transaction, and all that are left, were deleted is a coincidence.
    */
-  private static final int TOO_MANY_ABSENCES = 3;
+  private static final int SEVERAL_VALUES = 3;
 
   private final PartitionEvidence evidence;
   private final PartitionContext context;
@@ -50,7 +55,7 @@ final class UnlikelyAborts {
    */
   List<TransactionPart> among(List<TransactionPart> aborted) {
     return Stream.concat(
-            takingTooManyAbsences(aborted), aborted.stream().filter(this::isAsLikelyMissedByOthers))
+            explainedByTombstones(aborted), aborted.stream().filter(this::isAsLikelyMissedByOthers))
         .distinct()
         .toList();
   }
@@ -61,31 +66,47 @@ final class UnlikelyAborts {
     return !differences.isEmpty() && differences.stream().allMatch(ofOthers::isAsLikely);
   }
 
-  private Stream<TransactionPart> takingTooManyAbsences(List<TransactionPart> aborted) {
+  private Stream<TransactionPart> explainedByTombstones(List<TransactionPart> aborted) {
+    int withLostTombstone = aborted.isEmpty() ? 0 : replicasWithLostTombstone();
     return aborted.stream()
-        .filter(
-            part ->
-                !wasOpenAtAStop(part)
-                    && ifCommitted(part)
-                        .allMatch(difference -> (part.holders() & 1 << difference.holder()) != 0))
         .collect(Collectors.groupingBy(TransactionPart::holders))
-        .values()
+        .entrySet()
         .stream()
-        .filter(parts -> absencesNeeded(parts) >= TOO_MANY_ABSENCES)
-        .flatMap(List::stream);
+        .flatMap(
+            group -> {
+              List<TransactionPart> weak = group.getValue().stream().filter(this::isWeak).toList();
+              return (group.getKey() & ~withLostTombstone) == 0
+                      || takeSeveralAbsences(weak, group.getValue())
+                  ? weak.stream()
+                  : Stream.empty();
+            });
   }
 
-  /** One absence loses only the ends of the transactions that were open when it began. */
-  private int absencesNeeded(List<TransactionPart> parts) {
-    int needed = 0;
-    long openUntil = -1;
-    for (TransactionPart part : parts) {
-      if (part.firstOffset() > openUntil) {
-        needed++;
-        openUntil = transactions.endOf(part).map(TransactionEnd::offset).orElse(part.nextOffset());
-      }
-    }
-    return needed;
+  /** As a mask: those that keep a deleted value even with all these transactions aborted. */
+  private int replicasWithLostTombstone() {
+    return evidence.details().orElseThrow().keys().stream()
+        .flatMap(key -> key.judge(reading).stream())
+        .filter(each -> each.row() == KeyCase.C || each.row() == KeyCase.D)
+        .mapToInt(each -> 1 << each.replica())
+        .reduce(0, (a, b) -> a | b);
+  }
+
+  /** Whether one of some transactions had ended before the last of all began. */
+  private boolean takeSeveralAbsences(List<TransactionPart> some, List<TransactionPart> all) {
+    long lastBegin = all.get(all.size() - 1).firstOffset();
+    return some.stream()
+        .anyMatch(
+            part ->
+                transactions.endOf(part).map(TransactionEnd::offset).orElse(part.nextOffset())
+                    < lastBegin);
+  }
+
+  /** Whether tombstones that its holders missed explain a part's values about as well. */
+  private boolean isWeak(TransactionPart part) {
+    List<Difference> differences = ifCommitted(part).toList();
+    return differences.stream().allMatch(each -> (part.holders() & 1 << each.holder()) != 0)
+        && (!wasOpenAtAStop(context, part)
+            || differences.stream().map(Difference::offset).distinct().count() < SEVERAL_VALUES);
   }
 
   private Stream<Difference> ifCommitted(TransactionPart part) {
@@ -97,8 +118,13 @@ final class UnlikelyAborts {
                     .map(judgement -> Difference.of(key, judgement, committed)));
   }
 
-  private boolean wasOpenAtAStop(TransactionPart part) {
-    return context.replicas().stream()
+  /**
+   * Whether a replica with a part's data wrote a producer snapshot at a stop that shows it open.
+   */
+  static boolean wasOpenAtAStop(PartitionContext context, TransactionPart part) {
+    return IntStream.range(0, context.replicas().size())
+        .filter(r -> (part.holders() & 1 << r) != 0)
+        .mapToObj(context.replicas()::get)
         .anyMatch(
             replica ->
                 Optional.ofNullable(TakenForAborted.showingOpen(replica, part))

@@ -81,19 +81,9 @@ public interface ClusterWord {
     return OptionalLong.empty();
   }
 
-  /**
-   * How long tombstones and markers are kept.
-   *
-   * @param isCertain whether the metadata sets it, so that no properties file can have set less
-   */
-  record DeleteRetention(long ms, boolean isCertain) {}
-
-  /**
-   * The shortest delete.retention.ms that ever was in force for the topic, on any broker that has a
-   * replica; Kafka's default where none was set. 0 if nothing is known.
-   */
-  default DeleteRetention shortestDeleteRetention() {
-    return new DeleteRetention(0, false);
+  /** How long tombstones and markers were kept at each time. */
+  default DeleteRetention deleteRetention() {
+    return DeleteRetention.UNKNOWN;
   }
 
   /**

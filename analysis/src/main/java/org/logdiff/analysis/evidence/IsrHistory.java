@@ -21,7 +21,7 @@ final class IsrHistory {
 
   private final List<PartitionEvent> events;
   private final List<Integer> nodes;
-  private final Map<List<Long>, Set<Integer>> answers = new HashMap<>();
+  private final Map<List<Object>, Set<Integer>> answers = new HashMap<>();
 
   /**
    * The absences in which it can have been missed.
@@ -29,7 +29,12 @@ final class IsrHistory {
    * @param firstEvent they end with this one of the events, or a later one
    * @param lastEvent they begin with this one, or an earlier one
    */
-  record Absences(int firstEvent, int lastEvent, long shortestMs) {}
+  record Absences(int firstEvent, int lastEvent, Length length) {}
+
+  /** Tells whether an absence lasted long enough. Answers are remembered for each instance. */
+  interface Length {
+    boolean isEnough(long fromMs, long untilMs);
+  }
 
   IsrHistory(List<PartitionEvent> events) {
     this.events = events;
@@ -45,8 +50,7 @@ final class IsrHistory {
     int have = mask(having);
     // No record as the key: the methods that the JVM makes for one cost a short run time (decision
     // 18).
-    List<Long> key =
-        List.of((long) absences.firstEvent, (long) absences.lastEvent, absences.shortestMs);
+    List<Object> key = List.of(absences.firstEvent, absences.lastEvent, absences.length);
     return answers.computeIfAbsent(key, any -> follow(absences)).stream()
         .anyMatch(state -> (state & lack) == lack && (state & have) == 0);
   }
@@ -80,7 +84,7 @@ final class IsrHistory {
 
   private boolean counts(Absences absences, int left, int back) {
     boolean isLong =
-        events.get(back).timestampMs() - events.get(left).timestampMs() >= absences.shortestMs;
+        absences.length.isEnough(events.get(left).timestampMs(), events.get(back).timestampMs());
     return back >= absences.firstEvent
         && (events.get(left).kind() == PartitionEvent.Kind.SNAPSHOT
             || (isLong && left <= absences.lastEvent));

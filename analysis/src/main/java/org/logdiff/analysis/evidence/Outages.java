@@ -30,8 +30,18 @@ public final class Outages {
   private final IsrHistory isr;
   private final CleanableSince cleanable;
   private final List<RestartTraces> traces;
-  private final ClusterWord.DeleteRetention retention;
+  private final DeleteRetention retention;
+  private final long skewMs;
   private final long longestMs;
+
+  /**
+   * False if something is lost although nobody was away for delete.retention.ms as far as that is
+   * known. Then a properties file has set less.
+   */
+  private final boolean isRetentionPlausible;
+
+  private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
+  private final IsrHistory.Length probablyLong = this::isProbablyLong;
 
   Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps) {
     this.context = context;
@@ -51,16 +61,36 @@ public final class Outages {
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
             .toList();
-    retention = context.cluster().shortestDeleteRetention();
-    longestMs =
+    retention = context.cluster().deleteRetention();
+    skewMs = Math.min(MOST_SKEW_MS, retention.ever().ms());
+    List<ClusterWord.Absence> over =
         events.stream()
             .flatMap(event -> event.replicas().stream())
             .distinct()
             .flatMap(node -> context.cluster().absences(node).stream())
             .filter(ClusterWord.Absence::isOver)
-            .mapToLong(absence -> absence.untilMs() - absence.fromMs())
-            .max()
-            .orElse(0);
+            .toList();
+    longestMs = over.stream().mapToLong(Outages::lengthMs).max().orElse(0);
+    isRetentionPlausible =
+        retention.ever().isCertain()
+            || retention.ever().ms() == 0
+            || over.stream().anyMatch(each -> lengthMs(each) >= retention.during(each).ms());
+  }
+
+  private static long lengthMs(ClusterWord.Absence absence) {
+    return absence.untilMs() - absence.fromMs();
+  }
+
+  /** An absence of any length counts while a properties file may have set the value. */
+  private boolean isPossiblyLong(long fromMs, long untilMs) {
+    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
+    return !kept.isCertain() || untilMs - fromMs >= kept.ms();
+  }
+
+  private boolean isProbablyLong(long fromMs, long untilMs) {
+    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
+    return untilMs - fromMs
+        >= (kept.isCertain() || isRetentionPlausible ? kept.ms() : longestMs / 2);
   }
 
   /** About whatever followed the record at an offset. */
@@ -103,7 +133,6 @@ public final class Outages {
       this.offset = offset;
       this.lowestOffset = lowestOffset;
       epoch = context.epochAt(offset);
-      long skewMs = Math.min(MOST_SKEW_MS, retention.ms());
       firstEvent =
           (int)
               events.stream()
@@ -141,7 +170,7 @@ public final class Outages {
      * and others do not. True where it does not cover all the time.
      */
     public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
-      return !isKnown() || isr.allows(possible(), nodes(suspects), nodes(notBy));
+      return !isKnown() || isr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy));
     }
 
     /** Whether that is ruled out, though none of the suspects is known to have been in sync. */
@@ -177,9 +206,9 @@ public final class Outages {
           .flatMap(node -> context.cluster().absences(node).stream())
           .filter(
               each ->
-                  retention.isCertain()
-                      && each.isOver()
-                      && each.untilMs() - each.fromMs() >= retention.ms())
+                  each.isOver()
+                      && retention.during(each).isCertain()
+                      && lengthMs(each) >= retention.during(each).ms())
           .filter(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
           .toList();
     }
@@ -204,18 +233,16 @@ public final class Outages {
       if (node.isEmpty()) {
         return Optional.empty();
       }
-      // If something is lost though nobody was away that long, a properties file has set less.
-      boolean isPlausible = retention.isCertain() || longestMs >= retention.ms();
-      if (isr.allows(atLeast(isPlausible ? retention.ms() : longestMs / 2), node, List.of())) {
+      if (isr.allows(absences(probablyLong), node, List.of())) {
         return Optional.of(Presence.AWAY);
       }
       if (!isKnown()) {
         return Optional.empty();
       }
-      if (!isr.allows(possible(), node, List.of())) {
+      if (!isr.allows(absences(possiblyLong), node, List.of())) {
         return Optional.of(Presence.IN_SYNC);
       }
-      return Optional.of(isPlausible ? Presence.RUNNING : Presence.UNKNOWN);
+      return Optional.of(isRetentionPlausible ? Presence.RUNNING : Presence.UNKNOWN);
     }
 
     private boolean isKnown() {
@@ -223,12 +250,8 @@ public final class Outages {
           && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
     }
 
-    private IsrHistory.Absences possible() {
-      return atLeast(retention.isCertain() ? retention.ms() : 0);
-    }
-
-    private IsrHistory.Absences atLeast(long lengthMs) {
-      return new IsrHistory.Absences(firstEvent, lastEvent, lengthMs);
+    private IsrHistory.Absences absences(IsrHistory.Length length) {
+      return new IsrHistory.Absences(firstEvent, lastEvent, length);
     }
   }
 

@@ -193,7 +193,7 @@ public record PartitionContext(
    * tombstones are kept.
    */
   public boolean wasAnyAwayForLong(int but) {
-    long keptMs = cluster.shortestDeleteRetention().ms();
+    DeleteRetention retention = cluster.deleteRetention();
     Set<Integer> behind =
         IntStream.range(0, replicas.size())
             .filter(this::isBehind)
@@ -210,7 +210,7 @@ public record PartitionContext(
                     .anyMatch(
                         absence ->
                             absence.isOver()
-                                ? !absence.isShorterThan(keptMs)
+                                ? !absence.isShorterThan(retention.during(absence).ms())
                                 : behind.contains(node)));
   }
 }

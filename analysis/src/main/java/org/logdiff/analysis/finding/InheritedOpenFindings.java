@@ -217,7 +217,7 @@ public final class InheritedOpenFindings {
     }
     loss.candidates().ranges().stream()
         .limit(3)
-        .forEach(place -> pictures.range(place, 0, "where its marker may have been", true));
+        .forEach(place -> pictures.range(place, 0, "possible offset of lost marker", true));
     return pictures.next(loss.candidates().ranges().get(0).last()).toPicture();
   }
 

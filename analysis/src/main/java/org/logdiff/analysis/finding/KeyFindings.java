@@ -196,7 +196,7 @@ public final class KeyFindings {
         new Pictures(context).record(judgement.offset(), orphan.mask(), "value of the key", false);
     place.candidates().stream()
         .limit(4)
-        .forEach(c -> picture.range(c, 0, "where the tombstone may have been", true));
+        .forEach(c -> picture.range(c, 0, "possible offset of lost tombstone", true));
     return about(
             kind,
             key,

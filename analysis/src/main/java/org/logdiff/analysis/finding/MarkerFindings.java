@@ -364,7 +364,7 @@ public final class MarkerFindings {
     }
     candidates.stream()
         .limit(3)
-        .forEach(c -> pictures.range(c, 0, "where its marker may have been", true));
+        .forEach(c -> pictures.range(c, 0, "possible offset of lost marker", true));
     long after = candidates.isEmpty() ? part.lastOffset() : candidates.get(0).last();
     return pictures.next(after).toPicture();
   }

@@ -122,17 +122,10 @@ final class MarkerKinds {
             List.of(
                 new Step(
                     Confidence.INFERRED,
-                    "if it was "
-                        + (isCommit ? "a COMMIT" : "an ABORT")
-                        + ", "
-                        + faults(
-                            isCommit
-                                ? decision.get().faultsIfCommitted()
-                                : decision.get().faultsIfAborted())
-                        + " other fault is needed to explain the keys; otherwise "
-                        + (isCommit
-                            ? decision.get().faultsIfAborted()
-                            : decision.get().faultsIfCommitted()),
+                    "to explain the keys, a COMMIT takes "
+                        + faults(decision.get().faultsIfCommitted())
+                        + " and an ABORT takes "
+                        + faults(decision.get().faultsIfAborted()),
                     "5.1 f"))));
   }
 
@@ -150,7 +143,7 @@ final class MarkerKinds {
   }
 
   private static String faults(int count) {
-    return count == 0 ? "no" : Integer.toString(count);
+    return count == 0 ? "no further fault" : count == 1 ? "1 fault" : count + " faults";
   }
 
   /** The coordinator's decision, if it is what settles the outcome. */

@@ -57,7 +57,7 @@ public final class MisledCleanerFindings {
     }
     places.ranges().stream()
         .limit(PLACES_DRAWN)
-        .forEach(place -> picture.range(place, 0, "where the ABORT may have been", true));
+        .forEach(place -> picture.range(place, 0, "possible offset of lost ABORT", true));
     return new FindingBuilder(
             FindingKind.LOST_ABORT_MARKER,
             Fingerprint.of(FindingKind.LOST_ABORT_MARKER, context, replica, null, first.offset()),

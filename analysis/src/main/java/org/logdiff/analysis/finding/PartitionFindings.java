@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.Diagnosis;
 import org.logdiff.analysis.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.KeptData;
@@ -86,7 +87,7 @@ public final class PartitionFindings {
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       for (Finding loss : losses) {
-        findings.add(withAssumption(absences.addedTo(loss)));
+        findings.add(withChoice(withAssumption(absences.addedTo(loss))));
       }
     }
     for (MissingSegments.Found missing : evidence.missing().found()) {
@@ -113,6 +114,23 @@ public final class PartitionFindings {
             compared(),
             notes.stream().distinct().toList())
         .with(new TransactionSummaries(context, evidence.transactions()).summaries());
+  }
+
+  /**
+   * Where the files fit a tombstone as well as a marker, the finding's sentence begins with both.
+   */
+  private static Finding withChoice(Finding finding) {
+    Optional<String> choice = MissedKinds.choice(finding);
+    if (choice.isEmpty()) {
+      return finding;
+    }
+    String replica = finding.replica();
+    String likeliest =
+        finding.summary().startsWith(replica + " ")
+            ? "it" + finding.summary().substring(replica.length())
+            : finding.summary();
+    return finding.withSummary(
+        replica + " missed a " + choice.get() + "; most likely " + likeliest);
   }
 
   /** Where it is only traces or a default that clear the other replicas, the finding says so. */

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.assess.MissedKinds;
 
 /**
  * What one cause has done in a partition: findings of one kind on one replica, from one absence,
@@ -77,12 +78,16 @@ public record FindingGroup(List<Finding> findings) {
     if (findings.size() == 1) {
       return first().summary();
     }
+    String alike = findings.size() + " findings like this one: " + first().summary();
+    if (MissedKinds.choice(first()).isPresent()) {
+      return alike;
+    }
     return switch (first().kind()) {
       case LOST_TOMBSTONE ->
           first().replica() + " missed " + findings.size() + " tombstones" + written();
       case TOMBSTONE_GONE_BEFORE_CATCH_UP ->
           first().replica() + " can no longer fetch " + findings.size() + " tombstones" + written();
-      default -> findings.size() + " findings like this one: " + first().summary();
+      default -> alike;
     };
   }
 

@@ -87,16 +87,15 @@ public final class MarkerJudge {
     TransactionPart part = lastPartOn(q, transaction);
     int witnesses = end.fullMask() != 0 ? end.fullMask() : end.gravestoneMask();
     int witness = witnesses == 0 ? -1 : Integer.numberOfTrailingZeros(witnesses);
-    boolean isOwnGravestone =
-        end.kind().isEmpty()
-            && end.producerEpoch() == transaction.producerEpoch() + 1
-            && ledger.speaksProtocol2(transaction.producerId(), transaction.producerEpoch());
-    boolean isProven =
-        isOwnGravestone
-            || part.outcome() == Outcomes.Outcome.COMMITTED
-            || part.outcome() == Outcomes.Outcome.ABORTED;
+    // The coordinator's log proves the outcome, but not that an empty batch was this marker.
+    boolean isOwnEnd =
+        end.kind().isPresent()
+            ? part.outcome() == Outcomes.Outcome.COMMITTED
+                || part.outcome() == Outcomes.Outcome.ABORTED
+            : end.producerEpoch() == transaction.producerEpoch() + 1
+                && ledger.speaksProtocol2(transaction.producerId(), transaction.producerEpoch());
     Candidates gaps =
-        isProven ? Candidates.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
+        isOwnEnd ? Candidates.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
     boolean isExact = gaps.isEmpty();
     List<OffsetRange> ends = new ArrayList<>(gaps.ranges());
     ends.add(new OffsetRange(end.offset(), end.offset()));

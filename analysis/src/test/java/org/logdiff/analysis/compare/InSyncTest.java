@@ -35,11 +35,14 @@ class InSyncTest {
   @Test
   void anEndIsNotLostOnAReplicaThatWasInSync() {
     long writtenMs = LOST_TOMBSTONE.replica(2).batches().get(0).header().maxTimestampMs();
-    assertEquals("lost-tombstone", foundIfAwayFrom(writtenMs, writtenMs + 50 * MINUTE_MS));
-    assertEquals("lost-abort-marker", foundIfAwayFrom(writtenMs, writtenMs));
+    String tombstone = "missed a tombstone, and still has the deleted value (offset 0)";
+    assertEquals("kafka2 " + tombstone, foundIfAwayFrom(writtenMs, writtenMs + 50 * MINUTE_MS));
+    assertEquals(
+        "kafka2 missed a tombstone or ABORT marker; most likely it " + tombstone,
+        foundIfAwayFrom(writtenMs, writtenMs));
   }
 
-  /** The id of the one finding, if node 2 leaves the ISR then, for ten minutes. */
+  /** The sentence of the one finding, if node 2 leaves the ISR then, for ten minutes. */
   private static String foundIfAwayFrom(long writtenMs, long leavesMs) {
     InternalLog metadata =
         new InternalLog()
@@ -65,10 +68,10 @@ class InSyncTest {
                 LOST_TOMBSTONE, logDirs -> metadata.writeTo(logDirs.get(0), "__cluster_metadata-0"))
             .findings()
             .stream()
-            .map(finding -> finding.kind().id() + " on " + finding.replica())
+            .map(finding -> finding.summary())
             .toList();
     assertEquals(1, found.size(), found::toString);
-    return found.get(0).replace(" on kafka2", "");
+    return found.get(0);
   }
 
   private static PartitionRecord partition() {

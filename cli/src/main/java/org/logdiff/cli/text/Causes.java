@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -156,6 +157,15 @@ public final class Causes {
                             && placed.finding().readings().size() > 1))
             .toList();
     List<String> where = PlacedFinding.partitions(open);
+    Optional<String> choice =
+        grave.stream().flatMap(finding -> MissedKinds.choice(finding).stream()).findFirst();
+    if (open.isEmpty() && choice.isPresent()) {
+      return Optional.of(
+          "the files show which replica is wrong, but not "
+              + (grave.size() > 1 ? "in every case " : "")
+              + "what it missed: a "
+              + choice.get());
+    }
     Confidence least =
         grave.stream().map(Finding::confidence).max(Comparator.naturalOrder()).orElseThrow();
     return Optional.of(

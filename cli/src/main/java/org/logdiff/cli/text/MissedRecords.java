@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
@@ -169,25 +171,40 @@ final class MissedRecords implements Cause {
 
   private String counts() {
     Map<String, Long> byName = new LinkedHashMap<>();
+    Map<String, Long> byChoice = new TreeMap<>();
     findings.stream()
-        .map(placed -> placed.finding().kind())
-        .sorted()
-        .forEach(kind -> byName.merge(name(kind), 1L, Long::sum));
+        .map(PlacedFinding::finding)
+        .sorted(Comparator.comparing(Finding::kind))
+        .forEach(
+            finding ->
+                MissedKinds.choice(finding)
+                    .ifPresentOrElse(
+                        choice -> byChoice.merge(choice + mostLikely(finding), 1L, Long::sum),
+                        () -> byName.merge(name(finding.kind()), 1L, Long::sum)));
+    List<String> counts = new ArrayList<>();
+    byName.forEach(
+        (name, count) ->
+            counts.add(
+                Phrases.count(count, name, name + "s")
+                    + (meaning == KindMeaning.MISSED && name.equals("transaction marker")
+                        ? " of unknown outcome"
+                        : "")));
+    byChoice.forEach(
+        (choice, count) ->
+            counts.add(
+                Phrases.count(count, "record that may be", "records that may each be")
+                    + " a "
+                    + choice));
     boolean areMore =
         findings.stream()
             .anyMatch(
                 placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
-    return (areMore ? "at least " : "")
-        + Words.and(
-            byName.entrySet().stream()
-                .map(
-                    each ->
-                        Phrases.count(each.getValue(), each.getKey(), each.getKey() + "s")
-                            + (meaning == KindMeaning.MISSED
-                                    && each.getKey().equals("transaction marker")
-                                ? " of unknown outcome"
-                                : ""))
-                .toList());
+    return (areMore ? "at least " : "") + Words.and(counts);
+  }
+
+  private static String mostLikely(Finding finding) {
+    String name = name(finding.kind());
+    return " (most likely " + (name.startsWith("A") ? "an " : "a ") + name + ")";
   }
 
   private static String name(FindingKind kind) {
