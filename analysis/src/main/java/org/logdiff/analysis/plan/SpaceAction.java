@@ -19,6 +19,7 @@ public enum SpaceAction implements ActionType {
   /** Of a broker with several log dirs, of which logdiff cannot tell the full one. */
   ENLARGE_VOLUME_IF_FULL(Phase.REPAIR_FILES, Effect.NONE),
   CHECK_UNSERVED_RECORDS(Phase.DECIDE, Effect.NONE),
+  CONFIRM_RETENTION(Phase.DECIDE, Effect.NONE),
   GIVE_SETTINGS(Phase.DECIDE, Effect.NONE),
   CHECK_DAMAGE(Phase.DECIDE, Effect.NONE),
   MOVE_STRAY_DIRECTORIES(Phase.REPAIR_FILES, Effect.CHANGES, BROKER_STOPPED),

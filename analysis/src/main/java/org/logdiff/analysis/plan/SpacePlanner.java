@@ -35,6 +35,7 @@ public final class SpacePlanner {
   private static final List<ActionType> FIRST =
       List.of(
           SpaceAction.CHECK_UNSERVED_RECORDS,
+          SpaceAction.CONFIRM_RETENTION,
           SpaceAction.ENLARGE_VOLUME_IF_FULL,
           SpaceAction.MAKE_ROOM,
           SpaceAction.ENLARGE_VOLUME,

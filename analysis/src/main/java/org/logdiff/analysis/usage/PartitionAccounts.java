@@ -259,12 +259,7 @@ final class PartitionAccounts {
             || account.unknownFiles.stream().noneMatch(name -> name.contains("tierstate")))
         && directory.leftoverSegments().stream()
             .noneMatch(files -> files.leftover().orElseThrow() == LeftoverSuffix.SWAP)) {
-      Room.offerExpired(
-          account,
-          log,
-          limits,
-          highWatermark,
-          Math.min(survey.startMs(), survey.request().nowMs()));
+      Room.offerExpired(survey, account, log, limits, highWatermark);
     }
     if (config.isCompacted()) {
       compact(account, place, log, retention);

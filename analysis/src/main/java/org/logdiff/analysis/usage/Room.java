@@ -12,7 +12,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.account.Reason;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
@@ -46,16 +49,43 @@ final class Room {
 
   /**
    * The closed segments that the broker's first check of retention deletes by settings that are
-   * known.
+   * known, unless the account of the broker's records doubts that they were meant to expire.
    *
    * @param highWatermark as stored: what lies above it may not be committed
    */
   static void offerExpired(
-      Account account, StoredLog log, TopicRetention limits, OptionalLong highWatermark, long atMs)
+      Usage.Survey survey,
+      Account account,
+      StoredLog log,
+      TopicRetention limits,
+      OptionalLong highWatermark)
       throws IOException {
+    long atMs = Math.min(survey.startMs(), survey.request().nowMs());
     long keptFrom = Math.min(highWatermark.orElse(0), log.baseOffset(log.active()));
     int certain = limits.certainRule().expired(log, log.logStartOffset(), keptFrom, atMs);
     int assumed = limits.rule().expired(log, log.logStartOffset(), keptFrom, atMs);
+    Optional<Entry> doubtful =
+        certain == 0
+            ? Optional.empty()
+            : survey
+                .records()
+                .expiring(account.partition.orElseThrow(), certain, atMs)
+                .filter(entry -> entry.status() != Reason.Status.DISCARDED);
+    if (doubtful.isPresent()) {
+      Relief relief = Relief.of(log.bytes(0, certain));
+      for (ConfigValue limit : limits.limits()) {
+        relief = limit.isKnown() ? relief.setting(limit.key(), limit.text()) : relief;
+      }
+      account.need(
+          SpaceAction.CONFIRM_RETENTION,
+          relief.remarking(List.of(account.name + ": " + doubtful.get() + ".")));
+      survey
+          .notes()
+          .add(
+              new NotExamined(
+                  null, account.name, "its retention may have been lowered by mistake", true));
+      return;
+    }
     // The oldest first, so that a move that breaks off leaves no gap.
     for (int s = 0; s < Math.min(certain, log.active()); s++) {
       SegmentFiles files = log.files(s);

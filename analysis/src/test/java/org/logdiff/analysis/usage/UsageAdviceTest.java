@@ -92,6 +92,21 @@ class UsageAdviceTest {
   }
 
   @Test
+  void aRetentionThatWasJustLoweredMovesSegmentsOnlyOnceItIsConfirmed() throws Exception {
+    create();
+    set(96, "retention.ms", DAY);
+    UsageReport report = usage(96, true);
+    assertEquals(List.of(), moved(report));
+    assertTrue(isOpen(report));
+    assertTrue(
+        PlanWords.of(action(report, SpaceAction.CONFIRM_RETENTION).orElseThrow())
+            .toString()
+            .contains("--topic events --config retention.ms=" + DAY));
+    overrides.add("retention.ms=" + DAY);
+    assertFalse(moved(usage(96, true)).isEmpty());
+  }
+
+  @Test
   void noSegmentIsMovedByAMetadataLogThatCannotBeReadToItsEnd() throws Exception {
     create("retention.ms", DAY);
     nextOffset++;

@@ -70,6 +70,7 @@ final class SpaceWords {
               .say(COPY_LOG_DIR)
               .risk(NOT_BY_HAND);
       case CHECK_UNSERVED_RECORDS -> checkUnservedRecords();
+      case CONFIRM_RETENTION -> confirmRetention();
       case RESTART_FOR_RETENTION ->
           overdue("Restart " + broker + ", so that retention acts on " + subject.partitions())
               .say(
@@ -243,6 +244,33 @@ final class SpaceWords {
         .say("That plan saves the records, or brings them back.", START)
         .risk(
             "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
+  }
+
+  private Advice confirmRetention() {
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            "Find out whether the retention of "
+                + subject.topics()
+                + " was lowered on purpose: only then can "
+                + bytes()
+                + " be moved away");
+    remarks().forEach(advice::say);
+    subject.targets().stream()
+        .map(
+            target ->
+                "--topic "
+                    + Shell.word(target.assessment().topic())
+                    + target.relief().settings().entrySet().stream()
+                        .map(setting -> " --config " + setting)
+                        .collect(Collectors.joining()))
+        .distinct()
+        .forEach(
+            options ->
+                advice.say(
+                    "If the change was intended, repeat this command with " + options + "."));
+    return advice
+        .say("If it was a mistake, follow the plan of logdiff start, which keeps the records.")
+        .risk("The broker deletes these records at its first retention check.");
   }
 
   private AdviceBuilder overdue(String title) {
