@@ -1,7 +1,10 @@
 package org.logdiff.samples.drill;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +13,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.logdiff.samples.drill.Ledger.Fate;
 
@@ -56,7 +61,12 @@ final class Application implements AutoCloseable {
         String key = keys.get(i);
         ledger.add(
             new Ledger.Entry(
-                partition.topic(), partition.partition(), offset, key, valueOf(key), fate));
+                partition.topic(),
+                partition.partition(),
+                offset,
+                key,
+                content(valueOf(key), headers(partition)),
+                fate));
       }
     }
   }
@@ -88,11 +98,30 @@ final class Application implements AutoCloseable {
       TopicPartition partition, Duration age, String key, String value) {
     long timestamp = System.currentTimeMillis() - age.toMillis();
     return producer.send(
-        new ProducerRecord<>(partition.topic(), partition.partition(), timestamp, key, value));
+        new ProducerRecord<>(
+            partition.topic(), partition.partition(), timestamp, key, value, headers(partition)));
   }
 
+  /** With what a form of export could take for a separator. */
   private static String valueOf(String key) {
-    return "value of " + key + " " + "x".repeat(60);
+    return "value of " + key + " a<|>b\t\u20ac\\ " + "x".repeat(48);
+  }
+
+  private static List<Header> headers(TopicPartition partition) {
+    return partition.topic().equals(PreparedClusters.ORDERS.topic())
+        ? List.of(new RecordHeader("a:b", "1,2".getBytes(UTF_8)), new RecordHeader("none", null))
+        : List.of();
+  }
+
+  /** What the ledger has as the value of a record; null for a tombstone. */
+  static String content(String value, Iterable<Header> headers) {
+    if (value == null) {
+      return null;
+    }
+    StringBuilder content = new StringBuilder(value);
+    headers.forEach(
+        header -> content.append(' ').append(header.key()).append(Arrays.toString(header.value())));
+    return content.toString();
   }
 
   @Override

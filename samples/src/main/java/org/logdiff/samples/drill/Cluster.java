@@ -290,35 +290,49 @@ final class Cluster implements AutoCloseable {
     awaitInSync();
   }
 
-  /** Changes settings of a topic or a broker, given as lines of the form {@code name=value}. */
-  void configure(ConfigResource.Type type, String name, String settings) throws Exception {
-    ConfigResource resource = new ConfigResource(type, name);
+  /** Deletes a topic, and returns its partitions once their directories are renamed. */
+  List<TopicPartition> delete(String topic) throws Exception {
+    List<TopicPartition> deleted =
+        partitions().keySet().stream().filter(each -> each.topic().equals(topic)).toList();
+    await(
+        topic + " is deleted",
+        () -> {
+          if (admin().listTopics().names().get().contains(topic)) {
+            admin().deleteTopics(Set.of(topic)).all().get();
+            return false;
+          }
+          return running().stream()
+              .allMatch(
+                  server ->
+                      deleted.stream()
+                          .allMatch(each -> LogFiles.directory(server, each).isEmpty()));
+        });
+    return deleted;
+  }
+
+  /** Changes settings of a topic, given as lines of the form {@code name=value}. */
+  void configure(String topic, String settings) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     Map<String, String> wanted = BrokerSettings.parse(settings);
     List<AlterConfigOp> changes = new ArrayList<>();
     wanted.forEach(
         (key, value) ->
             changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
     await(
-        name + " has " + wanted,
+        topic + " has " + wanted,
         () -> {
           admin().incrementalAlterConfigs(Map.of(resource, changes)).all().get();
-          return type != ConfigResource.Type.TOPIC
-              || admin()
-                      .describeConfigs(Set.of(resource))
-                      .all()
-                      .get()
-                      .get(resource)
-                      .entries()
-                      .stream()
-                      .filter(
-                          entry -> String.valueOf(entry.value()).equals(wanted.get(entry.name())))
-                      .count()
-                  == wanted.size();
+          return admin()
+                  .describeConfigs(Set.of(resource))
+                  .all()
+                  .get()
+                  .get(resource)
+                  .entries()
+                  .stream()
+                  .filter(entry -> String.valueOf(entry.value()).equals(wanted.get(entry.name())))
+                  .count()
+              == wanted.size();
         });
-  }
-
-  void configure(String topic, String settings) throws Exception {
-    configure(ConfigResource.Type.TOPIC, topic, settings);
   }
 
   /** Whether every closed segment that broker 1 has of a partition is in the tiered storage. */

@@ -9,6 +9,7 @@ import static org.logdiff.samples.drill.PreparedClusters.PAYMENTS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Random;
 import org.apache.kafka.common.TopicPartition;
 
 /** The broker crashes, and one batch of a partition without another replica has a wrong byte. */
@@ -28,11 +29,14 @@ class CorruptBatch implements Mishap {
   final void corrupt(Scene scene) throws IOException {
     TopicPartition partition = choose(scene);
     LogFiles.Batch batch = scene.any(candidates(scene, partition));
-    byte[] bytes = Files.readAllBytes(batch.file());
-    bytes[batch.position() + HEADER_BYTES + scene.random.nextInt(batch.bytes() - HEADER_BYTES)] ^=
-        1;
-    Files.write(batch.file(), bytes);
+    changeByte(batch, scene.random);
     scene.ledger.destroy(partition, batch.first(), batch.last());
+  }
+
+  static void changeByte(LogFiles.Batch batch, Random random) throws IOException {
+    byte[] bytes = Files.readAllBytes(batch.file());
+    bytes[batch.position() + HEADER_BYTES + random.nextInt(batch.bytes() - HEADER_BYTES)] ^= 1;
+    Files.write(batch.file(), bytes);
   }
 
   List<LogFiles.Batch> candidates(Scene scene, TopicPartition partition) throws IOException {

@@ -80,22 +80,34 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     Cluster cluster = scene.cluster;
     List<Mishaps> order = mishaps.stream().sorted().toList();
     List<Mishap> happening = order.stream().map(Mishaps::create).toList();
+    happening.forEach(mishap -> mishap.reserve(scene));
     for (Mishap mishap : happening) {
       mishap.whileRunning(scene);
     }
-    if (setup.zooKeeper() && cluster.broker.isRunning()) {
+    cluster.start(cluster.peers());
+    if (setup.zooKeeper() && !cluster.running().isEmpty()) {
       scene.terminal.describeTopics();
     }
-    cluster.stop(List.of(cluster.broker));
-    cluster.start(cluster.peers());
+    if (mishaps.stream().noneMatch(Mishaps::keepsBrokerRunning)) {
+      cluster.stop(List.of(cluster.broker));
+    }
     for (Mishap mishap : happening) {
       mishap.whileStopped(scene);
     }
-    EvidenceCopy.copyTree(cluster.broker.home(), cluster.directory.resolve("before/kafka1"));
+    for (Server broker : cluster.brokers) {
+      if (!broker.isRunning()) {
+        EvidenceCopy.copyTree(
+            broker.home(), cluster.directory.resolve("before").resolve(broker.name()));
+      }
+    }
 
     Operator operator = new Operator(scene);
     for (Mishaps mishap : mishaps) {
       happening.get(order.indexOf(mishap)).respond(scene, operator);
+    }
+    // Broker 2 first, which is the controller.
+    for (Server broker : cluster.peers()) {
+      operator.mayIStart(broker);
     }
     operator.mayIStart(cluster.broker);
 

@@ -115,7 +115,9 @@ final class Judge {
                       record ->
                           values
                               .computeIfAbsent(record.topic(), any -> new HashMap<>())
-                              .put(record.key(), record.value()));
+                              .put(
+                                  record.key(),
+                                  Application.content(record.value(), record.headers())));
               unread.removeIf(each -> consumer.position(each) >= ends.get(each));
               return unread.isEmpty();
             });

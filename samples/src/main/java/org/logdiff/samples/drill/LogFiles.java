@@ -21,13 +21,21 @@ final class LogFiles {
   private static final int LENGTH = 8;
   private static final int ATTRIBUTES = 21;
   private static final int LAST_OFFSET_DELTA = 23;
+  private static final int MAX_TIMESTAMP = 35;
   private static final int RECORDS = 57;
   private static final int CONTROL_FLAG = 0x20;
 
   private LogFiles() {}
 
   record Batch(
-      Path file, int position, int bytes, long first, long last, int records, boolean isMarker) {}
+      Path file,
+      int position,
+      int bytes,
+      long first,
+      long last,
+      int records,
+      long maxTimestampMs,
+      boolean isMarker) {}
 
   /** The entries of a directory, sorted; none if it does not exist. */
   static List<Path> list(Path directory) throws IOException {
@@ -88,7 +96,16 @@ final class LogFiles {
       long first = log.getLong(at);
       long last = first + log.getInt(at + LAST_OFFSET_DELTA);
       boolean isMarker = (log.getShort(at + ATTRIBUTES) & CONTROL_FLAG) != 0;
-      batches.add(new Batch(segment, at, bytes, first, last, log.getInt(at + RECORDS), isMarker));
+      batches.add(
+          new Batch(
+              segment,
+              at,
+              bytes,
+              first,
+              last,
+              log.getInt(at + RECORDS),
+              log.getLong(at + MAX_TIMESTAMP),
+              isMarker));
       at += bytes;
     }
     return batches;

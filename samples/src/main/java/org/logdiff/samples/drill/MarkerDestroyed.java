@@ -8,7 +8,7 @@ import java.util.Arrays;
 /** The broker crashes, and a COMMIT or ABORT marker of the only replica is all zeros. */
 final class MarkerDestroyed implements Mishap {
   @Override
-  public void whileRunning(Scene scene) {
+  public void reserve(Scene scene) {
     scene.take(PAYMENTS);
   }
 

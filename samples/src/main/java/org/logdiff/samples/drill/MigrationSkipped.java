@@ -25,7 +25,7 @@ final class MigrationSkipped implements Mishap {
     broker.settings.putAll(BrokerSettings.withKraft(broker, broker.id, Server.freeAddress()));
     broker.install(KafkaRelease.current());
     scene.byHand.put(
-        "use-last-release",
+        "migrate-first",
         () -> {
           broker.settings.clear();
           broker.settings.putAll(earlierSettings);

@@ -5,6 +5,9 @@ package org.logdiff.samples.drill;
  * symptom, and never the cure. {@link Mishaps} lists them.
  */
 interface Mishap {
+  /** Takes a topic that no other will do for, before the other mishap chooses its own. */
+  default void reserve(Scene scene) {}
+
   /** The first phase. A mishap that needs running brokers starts them. */
   default void whileRunning(Scene scene) throws Exception {}
 

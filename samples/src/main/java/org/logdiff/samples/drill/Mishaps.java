@@ -1,5 +1,11 @@
 package org.logdiff.samples.drill;
 
+import static org.logdiff.samples.drill.PreparedClusters.ACCOUNTS;
+import static org.logdiff.samples.drill.PreparedClusters.EVENTS;
+import static org.logdiff.samples.drill.PreparedClusters.INVOICES;
+import static org.logdiff.samples.drill.PreparedClusters.ORDERS;
+import static org.logdiff.samples.drill.PreparedClusters.PAYMENTS;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -11,16 +17,24 @@ enum Mishaps {
   CLEAN_STOP(CleanStop::new, Need.ALONE),
   RETENTION_LOWERED(() -> new RetentionLowered(true)),
   RETENTION_STILL_LOW(() -> new RetentionLowered(false)),
-  TOPIC_DELETED(TopicDeleted::new),
-  DISK_FULL(DiskFull::new),
-  UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT),
-  STRAY_DIRECTORY(StrayDirectory::new, Need.STRAYS),
-  MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
-  CORRUPT_BATCH(CorruptBatch::new),
+  TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
+  TOPIC_DELETED_WHILE_UP(
+      () -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS), Need.RUNNING, Need.ALONE),
+  REPLICATED_TOPIC_DELETED(() -> new TopicDeleted(INVOICES), Need.PEER, Need.INVOICES),
+  RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
+  RETENTION_OVERDUE(RetentionOverdue::new, Need.RUNNING, Need.ALONE, Need.FROM_3_9),
+  UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT, Need.RUNNING, Need.ALONE),
+  /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
+  STRAY_DIRECTORY(StrayDirectory::new, Need.KRAFT, Need.FROM_3_9),
   CORRUPT_TIERED_BATCH(CorruptTieredBatch::new, Need.TIERED),
+  UNREPLICATED_TAIL(UnreplicatedTail::new, Need.PEER, Need.INVOICES),
+  DISK_FULL(DiskFull::new),
+  MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
   MARKER_DESTROYED(MarkerDestroyed::new),
+  CORRUPT_BATCH(CorruptBatch::new),
   DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new),
-  FIRST_SEGMENT_REMOVED(FirstSegmentRemoved::new, Need.PEER),
+  BOTH_REPLICAS_CORRUPT(BothReplicasCorrupt::new, Need.PEER, Need.INVOICES),
+  FIRST_SEGMENT_REMOVED(FirstSegmentRemoved::new, Need.PEER, Need.INVOICES),
   MIDDLE_SEGMENT_REMOVED(MiddleSegmentRemoved::new),
   BACKUP_BY_EXPORT(BackupByExport::new, Need.ALONE),
   DISK_DROPPED(() -> new DiskGone(false), Need.JBOD),
@@ -29,14 +43,20 @@ enum Mishaps {
   MIGRATION_SKIPPED(() -> new MigrationSkipped(false), Need.ZOOKEEPER, Need.ONE_BROKER),
   STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
 
+  /** What two mishaps cannot both have. */
+  private static final List<Need> EXCLUSIVE = List.of(Need.JBOD, Need.INVOICES);
+
   /** What a mishap needs of its drill. */
   enum Need {
     KRAFT(setup -> !setup.zooKeeper()),
     ZOOKEEPER(Setup::zooKeeper),
     JBOD(Setup::jbod),
     TIERED(Setup::tiered),
-    /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
-    STRAYS(setup -> !setup.zooKeeper() && !setup.release().equals("3.3")),
+    FROM_3_9(setup -> !setup.release().equals("3.3")),
+    /** Broker 1 is not stopped before the operator comes. */
+    RUNNING(setup -> true),
+    /** The replicated topic, for itself. */
+    INVOICES(setup -> true),
     PEER(setup -> true),
     ONE_BROKER(setup -> true),
     /** No other mishap in the same drill. */
@@ -69,6 +89,10 @@ enum Mishaps {
     return factory.get();
   }
 
+  boolean keepsBrokerRunning() {
+    return needs.contains(Need.RUNNING);
+  }
+
   boolean needsPeer() {
     return needs.contains(Need.PEER);
   }
@@ -84,9 +108,7 @@ enum Mishaps {
   private boolean tolerates(Mishaps other) {
     return !needs.contains(Need.ALONE)
         && !(needs.contains(Need.ONE_BROKER) && other.needsPeer())
-        // There is one tiered topic, and one disk that can go.
-        && !(needs.contains(Need.TIERED) && other.needs.contains(Need.TIERED))
-        && !(needs.contains(Need.JBOD) && other.needs.contains(Need.JBOD));
+        && EXCLUSIVE.stream().noneMatch(need -> needs.contains(need) && other.needs.contains(need));
   }
 
   @Override

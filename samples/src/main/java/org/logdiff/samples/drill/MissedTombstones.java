@@ -19,9 +19,14 @@ final class MissedTombstones implements Mishap {
       application.delete(scene.any(written.subList(0, 50)));
       application.delete(scene.any(written.subList(50, 100)));
       long last = written.size() + 1L;
-      application.write(PROFILES, 30);
       cluster.await(
-          "the tombstones are gone", () -> lacks(peer, written.size()) && lacks(peer, last));
+          "the tombstones are gone",
+          () -> {
+            // The cleaner needs a new segment for each of its two passes.
+            application.write(PROFILES, 25);
+            Thread.sleep(1000);
+            return lacks(peer, written.size()) && lacks(peer, last);
+          });
     }
   }
 

@@ -46,7 +46,6 @@ final class Operator {
 
   /** "A disk fills", while the broker runs. */
   Answer diskFills(String topic) throws Exception {
-    mayIStart(cluster.broker);
     return follow(ask("usage " + ownFiles(cluster.broker) + " --topic " + topic + " --plan"));
   }
 
@@ -71,11 +70,7 @@ final class Operator {
   void mayIStart(Server broker) throws Exception {
     while (!broker.isRunning()) {
       Answer answer = askStart(broker);
-      if (answer.status() == 0) {
-        start(List.of(broker));
-      } else if (isNews(answer)) {
-        follow(answer);
-      } else {
+      if (isNews(answer)) { follow(answer); } else if (answer.status() == 0) { start(List.of(broker)); } else {
         scene.failures.add(
             "the plan is carried out, and start still does not let the broker start");
         start(List.of(broker));
@@ -139,7 +134,7 @@ final class Operator {
   Answer ask(String arguments) throws Exception {
     Terminal.Result result = scene.terminal.run("logdiff " + arguments, Map.of());
     if (result.answers().isEmpty()) {
-      throw new IllegalStateException("logdiff gives no answer: " + result.printed().strip());
+      throw new IllegalStateException("logdiff gives no answer: " + result.firstLine());
     }
     scene.warnings.read(result.answers().get(0));
     return result.answers().get(0);

@@ -154,9 +154,13 @@ final class PlanFollower {
         checkStart(broker);
       }
     } else if (command.contains("BROKER_LOG_DIR")) {
-      for (Server broker : brokersOf(step, instruction.text())) {
-        for (Path logDir : logDirsFor(broker, step, command)) {
-          runOnHost(broker, logDir, instruction, command);
+      List<Server> brokers = brokersOf(step, instruction.text());
+      List<Path> logDirs = logDirsFor(brokers, step, command);
+      for (Server broker : brokers) {
+        for (Path logDir : broker.logDirs()) {
+          if (logDirs.contains(logDir)) {
+            runOnHost(broker, logDir, instruction, command);
+          }
         }
       }
     } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
@@ -179,28 +183,41 @@ final class PlanFollower {
     }
   }
 
-  /** The log dirs that hold what the command names, or else a partition of the step. */
-  private static List<Path> logDirsFor(Server broker, Step step, String command)
+  /**
+   * The log dirs that hold what the command names, or else a partition of the step. If it names
+   * nothing, it is meant for all.
+   */
+  private static List<Path> logDirsFor(List<Server> brokers, Step step, String command)
       throws IOException {
+    List<Path> entries = new ArrayList<>();
+    for (Server broker : brokers) {
+      entries.addAll(LogFiles.entries(broker));
+    }
     for (String words : List.of(command, String.join(" ", step.partitions()), step.title())) {
-      List<Path> holders =
-          LogFiles.entries(broker).stream()
-              .filter(entry -> isNamed(entry, words))
-              .map(Path::getParent)
-              .distinct()
-              .toList();
-      if (!holders.isEmpty()) {
-        return holders;
+      for (boolean isExact : List.of(true, false)) {
+        List<Path> holders =
+            entries.stream()
+                .filter(entry -> isNamed(entry, words, isExact))
+                .map(Path::getParent)
+                .toList();
+        if (!holders.isEmpty()) {
+          return holders;
+        }
       }
     }
-    return List.of();
+    return brokers.stream().flatMap(broker -> broker.logDirs().stream()).toList();
   }
 
-  private static boolean isNamed(Path entry, String words) {
-    String name =
-        LogFiles.partitionOf(entry).map(Object::toString).orElse(entry.getFileName().toString());
+  /**
+   * @param isExact if not, the name of a partition also stands for a directory that is set aside
+   */
+  private static boolean isNamed(Path entry, String words, boolean isExact) {
+    String own = entry.getFileName().toString();
+    String name = isExact ? own : LogFiles.partitionOf(entry).map(Object::toString).orElse(own);
     return !name.endsWith("-checkpoint")
-        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?!\\w)").matcher(words).find();
+        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?!\\.?\\w)")
+            .matcher(words)
+            .find();
   }
 
   private void runOnHost(Server broker, Path logDir, Step.Instruction instruction, String command)
@@ -227,7 +244,7 @@ final class PlanFollower {
     // The exit statuses 1 and 3 of logdiff are verdicts.
     if (result.status() != 0 && (result.answers().isEmpty() || result.status() == 2)) {
       throw new IllegalStateException(
-          "a command of the plan fails: " + command + "\n" + result.printed().strip());
+          "a command of the plan fails: " + command + "\n" + result.firstLine());
     }
     if (command.matches("kafka-(reassign-partitions|topics).sh .*--(execute|create) .*")) {
       cluster.awaitInSync();

@@ -46,7 +46,11 @@ final class Terminal {
   /**
    * @param answers of the runs of logdiff that the command included
    */
-  record Result(int status, String printed, List<Answer> answers) {}
+  record Result(int status, String printed, List<Answer> answers) {
+    String firstLine() {
+      return printed.lines().findFirst().orElse("");
+    }
+  }
 
   Terminal(Cluster cluster, ClassArchives archives) throws IOException {
     this.cluster = cluster;
@@ -100,7 +104,11 @@ final class Terminal {
     environment.put("KAFKA_OPTS", String.join(" ", archives.using(kind())));
     environment.putAll(archives.forLogdiff());
     environment.remove("COMMAND_CONFIG");
-    environment.remove("KCAT_CONFIG");
+    // A batch must fit into the small segments of the drill's topics.
+    environment.put(
+        "KCAT_CONFIG",
+        Files.writeString(cluster.directory.resolve("kcat.conf"), "batch.num.messages=5\n")
+            .toString());
     environment.putAll(variables);
     note(
         "$ "

@@ -1,31 +1,21 @@
 package org.logdiff.samples.drill;
 
-import static org.logdiff.samples.drill.PreparedClusters.ACCOUNTS;
-import static org.logdiff.samples.drill.PreparedClusters.EVENTS;
-import static org.logdiff.samples.drill.PreparedClusters.ORDERS;
-import static org.logdiff.samples.drill.PreparedClusters.PAYMENTS;
-
-import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** A topic is deleted by mistake. The broker is stopped before it removes the directories. */
+/** A topic is deleted by mistake, and the brokers have not removed its directories yet. */
 final class TopicDeleted implements Mishap {
+  private final TopicPartition[] candidates;
   private String topic;
+
+  TopicDeleted(TopicPartition... candidates) {
+    this.candidates = candidates;
+  }
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
-    topic = scene.take(ORDERS, ACCOUNTS, PAYMENTS, EVENTS).topic();
-    cluster.startAll();
-    List<TopicPartition> partitions =
-        cluster.partitions().keySet().stream().filter(each -> each.topic().equals(topic)).toList();
-    cluster.admin().deleteTopics(Set.of(topic));
-    cluster.await(
-        topic + " is deleted",
-        () ->
-            partitions.stream().allMatch(each -> LogFiles.directory(cluster.broker, each).isEmpty())
-                && !cluster.admin().listTopics().names().get().contains(topic));
+    topic = scene.take(candidates).topic();
+    scene.cluster.startAll();
+    scene.cluster.delete(topic);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 /** The offsets of which logdiff has said, before the broker was started, that they are lost. */
 final class Warnings {
   private static final Pattern PARTITION = Pattern.compile("^[\\w.-]+?-\\d+(?=[/:. ])");
+  private static final Pattern OFFSETS = Pattern.compile("offsets (\\d+)(?:-| to )(\\d+)");
 
   private record Range(String partition, long first, long last) {}
 
@@ -20,39 +21,60 @@ final class Warnings {
     isTooLate = true;
   }
 
+  /** Nobody reads the details of an answer with status 0, so only its warnings count. */
   void read(Answer answer) {
-    if (!isTooLate && answer.status() != 0) {
-      read(answer.json(), "");
+    if (!isTooLate) {
+      read(answer.json(), "", answer.status() != 0);
     }
   }
 
   /**
-   * @param partition that of the nearest object around this node which names one
+   * @param around the partition of the nearest object around this node that names one
    */
-  private void read(JsonNode node, String partition) {
-    String own = node.path("partition").isTextual() ? node.get("partition").asText() : partition;
+  private void read(JsonNode node, String around, boolean readsDetails) {
+    String partition = node.path("partition").isTextual() ? node.get("partition").asText() : around;
     if (node.has("fingerprint") && !node.path("severity").asText().equals("info")) {
-      readFinding(node, own);
+      readFinding(node, partition);
     }
-    for (JsonNode hole : node.path("holes")) {
-      JsonNode offsets = hole.path("offsets");
-      long last =
-          hole.path("endKnown").asBoolean() ? offsets.path("last").asLong() : Long.MAX_VALUE;
-      ranges.add(new Range(own, offsets.path("first").asLong(), last));
+    if (readsDetails) {
+      readDetails(node, partition);
     }
-    node.forEach(child -> read(child, own));
+    node.forEach(child -> read(child, partition, readsDetails));
   }
 
   private void readFinding(JsonNode finding, String around) {
-    Matcher named = PARTITION.matcher(finding.path("summary").asText());
+    String summary = finding.path("summary").asText();
+    Matcher named = PARTITION.matcher(summary);
     String partition = named.find() ? named.group() : around;
-    for (JsonNode offsets : finding.path("candidateOffsets")) {
-      ranges.add(new Range(partition, offsets.get(0).asLong(), offsets.get(1).asLong()));
+    for (Matcher offsets = OFFSETS.matcher(summary); offsets.find(); ) {
+      add(partition, Long.parseLong(offsets.group(1)), Long.parseLong(offsets.group(2)));
     }
-    if (finding.path("candidateOffsets").isEmpty()
-        && finding.path("id").asText().equals("start-loses-records")) {
-      ranges.add(new Range(partition, 0, Long.MAX_VALUE));
+  }
+
+  private void readDetails(JsonNode node, String partition) {
+    for (JsonNode dropout : node.path("dropouts")) {
+      add(
+          dropout.path("partition").asText(),
+          dropout.path("firstOffset").asLong(),
+          dropout.path("lastOffset").asLong());
     }
+    for (JsonNode absent : node.path("absentPartitions")) {
+      add(absent.asText(), 0, Long.MAX_VALUE);
+    }
+    for (String field : List.of("holes", "leftOut")) {
+      for (JsonNode hole : node.path(field)) {
+        JsonNode offsets = hole.path("offsets");
+        boolean isEndKnown = hole.path("endKnown").asBoolean(true);
+        add(
+            partition,
+            offsets.path("first").asLong(),
+            isEndKnown ? offsets.path("last").asLong() : Long.MAX_VALUE);
+      }
+    }
+  }
+
+  private void add(String partition, long first, long last) {
+    ranges.add(new Range(partition, first, last));
   }
 
   boolean cover(Ledger.Entry entry) {
