@@ -25,6 +25,11 @@ record Answer(int status, String text, JsonNode json) {
         .toList();
   }
 
+  /** The other way back that {@code salvage} may offer. */
+  List<Step> stepsWithoutDowntime() {
+    return json.path("stepsWithoutDowntime").valueStream().map(Step::new).toList();
+  }
+
   /** The fingerprints of its errors and warnings. */
   Set<String> findings() {
     return json.findParents("fingerprint").stream()

@@ -8,6 +8,11 @@ import org.logdiff.samples.capture.FolderStorage;
 
 /** The settings of a drill's brokers. They differ from Kafka's defaults to be small and quick. */
 final class BrokerSettings {
+  /** How long after its start a broker of Kafka 3.8 or later first checks retention. */
+  static final String FIRST_CHECK = "log.initial.task.delay.ms";
+
+  static final String FIRST_CHECK_MS = "1000";
+
   private static final String COMMON =
       """
       auto.create.topics.enable=false
@@ -19,7 +24,6 @@ final class BrokerSettings {
       log.cleaner.backoff.ms=500
       log.cleaner.dedupe.buffer.size=2000000
       log.index.size.max.bytes=4096
-      log.initial.task.delay.ms=1000
       log.retention.check.interval.ms=1000
       log.segment.delete.delay.ms=3600000
       offsets.topic.num.partitions=1
@@ -55,8 +59,14 @@ final class BrokerSettings {
 
   private BrokerSettings() {}
 
+  private static Map<String, String> common(String further) {
+    Map<String, String> settings = parse(COMMON + further);
+    settings.put(FIRST_CHECK, FIRST_CHECK_MS);
+    return settings;
+  }
+
   static Map<String, String> withZooKeeper(Server broker, Server zooKeeper) {
-    Map<String, String> settings = parse(COMMON);
+    Map<String, String> settings = common("");
     settings.put("broker.id", Integer.toString(broker.id));
     settings.put("listeners", "PLAINTEXT://" + broker.address);
     settings.put("zookeeper.connect", zooKeeper.address);
@@ -65,7 +75,7 @@ final class BrokerSettings {
   }
 
   static Map<String, String> withKraft(Server broker, int voter, String voterAddress) {
-    Map<String, String> settings = parse(COMMON + KRAFT);
+    Map<String, String> settings = common(KRAFT);
     boolean isVoter = broker.id == voter;
     settings.put("node.id", Integer.toString(broker.id));
     settings.put("process.roles", isVoter ? "broker,controller" : "broker");

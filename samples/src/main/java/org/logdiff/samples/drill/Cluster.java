@@ -147,7 +147,7 @@ final class Cluster implements AutoCloseable {
   void startWithoutRetention() throws Exception {
     stop(List.of(broker));
     Map<String, String> usual = Map.copyOf(broker.settings);
-    broker.settings.put("log.initial.task.delay.ms", "3600000");
+    broker.settings.put(BrokerSettings.FIRST_CHECK, "3600000");
     broker.settings.put("log.retention.check.interval.ms", "3600000");
     startAll();
     broker.settings.putAll(usual);

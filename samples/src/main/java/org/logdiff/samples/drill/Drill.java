@@ -105,11 +105,7 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     for (Mishaps mishap : mishaps) {
       happening.get(order.indexOf(mishap)).respond(scene, operator);
     }
-    // Broker 2 first, which is the controller.
-    for (Server broker : cluster.peers()) {
-      operator.mayIStart(broker);
-    }
-    operator.mayIStart(cluster.broker);
+    operator.startStoppedBrokers();
 
     scene.terminal.note("consumes every topic");
     Verdict verdict = new Judge(cluster, scene.ledger, scene.warnings).judge();

@@ -29,6 +29,11 @@ final class Judge {
   }
 
   Verdict judge() throws Exception {
+    if (!BrokerSettings.FIRST_CHECK_MS.equals(
+        cluster.broker.settings.put(BrokerSettings.FIRST_CHECK, BrokerSettings.FIRST_CHECK_MS))) {
+      // The plan has put the first retention check off for one start.
+      cluster.stop(List.of(cluster.broker));
+    }
     cluster.startAll();
     awaitRetention();
     Map<TopicPartition, TopicPartitionInfo> partitions = cluster.partitions();

@@ -56,6 +56,14 @@ final class Ledger {
     return entries.stream().filter(entry -> entry.topicPartition().equals(partition)).toList();
   }
 
+  List<TopicPartition> partitionsOf(String topic) {
+    return entries.stream()
+        .filter(entry -> entry.topic.equals(topic))
+        .map(Entry::topicPartition)
+        .distinct()
+        .toList();
+  }
+
   /** Changes the fate of those records that were to be served. */
   void decide(Fate fate, Predicate<Entry> which) {
     entries.replaceAll(

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,8 @@ final class Operator {
 
   private final Map<Server, Answer> startAnswers = new HashMap<>();
 
+  private final List<Scene.Act> afterNextStart = new ArrayList<>();
+
   Operator(Scene scene) {
     this.scene = scene;
     cluster = scene.cluster;
@@ -34,33 +37,88 @@ final class Operator {
     follow(ask(allLogDirs() + topicsFile() + " --plan"));
   }
 
-  /** "A topic was deleted". */
+  /** "A topic was deleted by mistake". The seed chooses between its two ways. */
   void topicWasDeleted(String topic) throws Exception {
-    mayIStart(cluster.broker);
+    if (scene.random.nextBoolean()) {
+      follow(
+          ask(
+              "export %s --topic %s --skip-open --as %s --out %2$s-export/"
+                  .formatted(allLogDirs(), topic, formFor(topic))));
+    } else {
+      salvage(scene.ledger.partitionsOf(topic), "");
+    }
   }
 
-  /** "Retention was lowered by mistake". */
-  void retentionWasLowered(String topic) throws Exception {
-    mayIStart(cluster.broker);
+  /**
+   * "Retention was lowered by mistake". The seed lets some operators go by "May I start this
+   * broker?" instead, as somebody would who has not looked for that entry.
+   *
+   * @param putBack sets the retention back, which takes a running broker
+   */
+  void retentionWasLowered(String topic, Scene.Act putBack) throws Exception {
+    if (cluster.running().isEmpty()) {
+      afterNextStart.add(putBack);
+    } else {
+      putBack.run();
+    }
+    if (scene.random.nextBoolean()) {
+      salvage(scene.ledger.partitionsOf(topic), " --with-deleted");
+    }
   }
 
-  /** "A disk fills", while the broker runs. */
+  /** kcat, unless it is not installed or the records have headers. */
+  String formFor(String topic) throws Exception {
+    return !topic.equals(PreparedClusters.ORDERS.topic())
+            && scene.terminal.run("command -v kcat", Map.of()).status() == 0
+        ? "kcat"
+        : "console-producer";
+  }
+
+  /** "A disk is filling up", while the broker runs. */
   Answer diskFills(String topic) throws Exception {
     return follow(ask("usage " + ownFiles(cluster.broker) + " --topic " + topic + " --plan"));
   }
 
-  /** "A disk fills", if the broker cannot start. */
+  /** "A disk is filling up", if the broker cannot start. */
   Answer diskIsFull() throws Exception {
     return follow(ask("usage " + ownFiles(cluster.broker) + " --make-room --plan"));
   }
 
   /** As {@code docs/salvage.md} begins. */
   void salvage(TopicPartition partition) throws Exception {
+    salvage(List.of(partition), "");
+  }
+
+  /** Salvages all partitions first, and takes each step for all of them before the next. */
+  private void salvage(List<TopicPartition> partitions, String options) throws Exception {
     Server broker = cluster.broker;
-    follow(
-        ask(
-            "salvage %s -p %s --out salvaged/%2$s%s"
-                .formatted(logDirs(broker), partition, beside(broker))));
+    boolean avoidsDowntime = scene.random.nextBoolean();
+    List<List<Step>> plans = new ArrayList<>();
+    for (TopicPartition partition : partitions) {
+      Answer answer =
+          ask(
+              "salvage %s -p %s%s --out salvaged/%2$s%s"
+                  .formatted(logDirs(broker), partition, options, beside(broker)));
+      List<Step> withoutDowntime = answer.stepsWithoutDowntime();
+      plans.add(avoidsDowntime && !withoutDowntime.isEmpty() ? withoutDowntime : answer.steps());
+    }
+    Set<Step> steps = new LinkedHashSet<>();
+    for (int i = 0; i < plans.stream().mapToInt(List::size).max().orElse(0); i++) {
+      for (List<Step> plan : plans) {
+        if (i < plan.size()) {
+          steps.add(plan.get(i));
+        }
+      }
+    }
+    new PlanFollower(scene, this).follow(List.copyOf(steps));
+  }
+
+  /** "May I start this broker?" for each that is stopped, the controller first. */
+  void startStoppedBrokers() throws Exception {
+    for (Server broker : cluster.peers()) {
+      mayIStart(broker);
+    }
+    mayIStart(cluster.broker);
   }
 
   /**
@@ -70,7 +128,11 @@ final class Operator {
   void mayIStart(Server broker) throws Exception {
     while (!broker.isRunning()) {
       Answer answer = askStart(broker);
-      if (isNews(answer)) { follow(answer); } else if (answer.status() == 0) { start(List.of(broker)); } else {
+      if (isNews(answer)) {
+        follow(answer);
+      } else if (answer.status() == 0) {
+        start(List.of(broker));
+      } else {
         scene.failures.add(
             "the plan is carried out, and start still does not let the broker start");
         start(List.of(broker));
@@ -128,6 +190,10 @@ final class Operator {
       }
       forgetAnswers();
       cluster.start(stopped);
+      for (Scene.Act act : afterNextStart) {
+        act.run();
+      }
+      afterNextStart.clear();
     }
   }
 

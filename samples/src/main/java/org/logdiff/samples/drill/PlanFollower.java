@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -33,6 +34,9 @@ final class PlanFollower {
   private static final Pattern ALL_BROKERS =
       Pattern.compile(
           "\\b(each|every broker|the brokers|all nodes|these brokers|stopped brokers)\\b");
+
+  private static final Pattern NAMED_LOG_DIR =
+      Pattern.compile("log dir that was read as (\\S+)\\.");
 
   private final Scene scene;
   private final Cluster cluster;
@@ -62,6 +66,9 @@ final class PlanFollower {
     if (step.type().equals("keep-stopped")) {
       keptStopped.addAll(brokersOf(step, step.title()));
       return;
+    }
+    if (step.title().startsWith("Produce the records")) {
+      operator.startStoppedBrokers();
     }
     boolean startsLast = START.matcher(step.title()).find() && !step.title().startsWith("Start");
     if (!startsLast && !step.type().equals("start-broker")) {
@@ -94,6 +101,13 @@ final class PlanFollower {
 
   private void obey(Step step, String sentence) throws Exception {
     if (NOT_FOR_NOW.matcher(sentence).find()) {
+      return;
+    }
+    if (sentence.contains(BrokerSettings.FIRST_CHECK + "=3600000") && cluster.running().isEmpty()) {
+      cluster.broker.settings.put(BrokerSettings.FIRST_CHECK, "3600000");
+    }
+    if (sentence.startsWith("Start the broker only when logdiff start")) {
+      operator.mayIStart(brokersOf(step, sentence).get(0));
       return;
     }
     List<Server> brokers = new ArrayList<>(brokersOf(step, sentence));
@@ -155,7 +169,7 @@ final class PlanFollower {
       }
     } else if (command.contains("BROKER_LOG_DIR")) {
       List<Server> brokers = brokersOf(step, instruction.text());
-      List<Path> logDirs = logDirsFor(brokers, step, command);
+      List<Path> logDirs = logDirsFor(brokers, step, instruction, command);
       for (Server broker : brokers) {
         for (Path logDir : broker.logDirs()) {
           if (logDirs.contains(logDir)) {
@@ -166,8 +180,11 @@ final class PlanFollower {
     } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
       scene.terminal.note("no broker runs for: " + command);
       scene.expect(
-          command.contains("--describe"),
+          command.contains("--describe") || instruction.text().startsWith("If a broker is running"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
+    } else if (command.contains("--as kcat")) {
+      String topic = command.replaceFirst(".* --out (.*)-export.*", "$1");
+      runOnce(command.replace("--as kcat", "--as " + operator.formFor(topic)), Map.of());
     } else {
       runOnce(command.replace("DIR DIR...", operator.allLogDirs()), Map.of());
     }
@@ -184,11 +201,16 @@ final class PlanFollower {
   }
 
   /**
-   * The log dirs that hold what the command names, or else a partition of the step. If it names
-   * nothing, it is meant for all.
+   * The log dir that the instruction names, else those that hold what the command names, or else a
+   * partition of the step. If it names nothing, it is meant for all.
    */
-  private static List<Path> logDirsFor(List<Server> brokers, Step step, String command)
+  private List<Path> logDirsFor(
+      List<Server> brokers, Step step, Step.Instruction instruction, String command)
       throws IOException {
+    Matcher named = NAMED_LOG_DIR.matcher(instruction.text());
+    if (named.find()) {
+      return List.of(cluster.directory.resolve(named.group(1)));
+    }
     List<Path> entries = new ArrayList<>();
     for (Server broker : brokers) {
       entries.addAll(LogFiles.entries(broker));
@@ -251,7 +273,7 @@ final class PlanFollower {
     }
     for (Answer answer : result.answers()) {
       scene.warnings.read(answer);
-      if (answer.isOf("salvage") || answer.isOf("export")) {
+      if (answer.isOf("salvage") || answer.isOf("export") || answer.isOf("topic-export")) {
         operator.follow(answer);
       }
     }

@@ -35,12 +35,16 @@ final class RetentionLowered implements Mishap {
       }
     }
     if (isPutBack) {
-      cluster.configure(partition.topic(), "retention.ms=-1");
+      putBack(scene);
     }
+  }
+
+  private void putBack(Scene scene) throws Exception {
+    scene.cluster.configure(partition.topic(), "retention.ms=-1");
   }
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    operator.retentionWasLowered(partition.topic());
+    operator.retentionWasLowered(partition.topic(), () -> putBack(scene));
   }
 }
