@@ -93,7 +93,7 @@ class RecordsAccountedForTest {
   void deletedSegmentsAreSalvagedOnRequestAndNoEmptyLogIsOffered() throws IOException {
     Path logDir = afterRetention(30);
     says(salvage(2, logDir), "add --with-deleted");
-    says(salvage(2, file(logDir.resolve(FOO), 0, ".log.deleted")), "one of several segments");
+    says(salvage(2, file(logDir.resolve(FOO), 0, ".log.deleted")), "only a part of a log");
     String report = salvage(0, logDir, "--with-deleted");
     says(
         report,
@@ -105,6 +105,18 @@ class RecordsAccountedForTest {
         List.of("0", "1", "0 0"), Files.readAllLines(out.resolve("leader-epoch-checkpoint")));
     export(0, out);
     assertEquals(30, Files.readAllLines(out).size());
+  }
+
+  @Test
+  void deletedSegmentsThatWereSavedAloneAreExported() throws IOException {
+    Path replica = afterRetention(20).resolve(FOO);
+    Path saved = Files.createDirectories(temporary.resolve("backup/saved"));
+    for (long base : new long[] {0, 10}) {
+      Files.copy(file(replica, base, ".log.deleted"), file(saved, base, ".log.deleted"));
+    }
+    says(export(0, saved), "20 records");
+    says(export(0, Files.move(saved, saved.resolveSibling(FOO)), "--with-deleted"), "20 records");
+    says(salvage(2, saved.resolveSibling(FOO)), "only a part of a log");
   }
 
   @Test

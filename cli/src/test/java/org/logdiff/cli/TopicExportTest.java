@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -84,6 +85,21 @@ class TopicExportTest {
     Path backup = deletedInto(Files.createDirectory(temporary.resolve("backup")));
     // Without metadata nothing says how many partitions it had.
     export(3, backup, "-t", "events");
+    Path described = temporary.resolve("topics.txt");
+    Files.writeString(
+        described, "Topic: events\tPartitionCount: 3\tReplicationFactor: 1\tConfigs: \n");
+    for (int partition = 0; partition < 4; partition++) {
+      Files.writeString(
+          described,
+          "\tTopic: events\tPartition: " + partition + "\tLeader: 2\tReplicas: 2\tIsr: 2\n",
+          StandardOpenOption.APPEND);
+      if (partition >= 2) {
+        export(partition == 2 ? 0 : 3, backup, "-t", "events", "--config", described);
+      }
+    }
+    says(
+        console.err(),
+        "NOT EXPORTED: events-3, which none of the directories has. Add the log dirs of broker 2.");
     assertEquals(
         export(0, USAGE, "-t", "events"), export(0, backup, "-t", "events", "-p", "0,1,2"));
     JsonNode report =

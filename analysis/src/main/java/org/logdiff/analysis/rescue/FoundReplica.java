@@ -140,7 +140,11 @@ record FoundReplica(
       SlimCopies.admit(parent);
       partition = named.or(() -> nameOf(parent).map(PartitionDirectoryName::partition));
     } else if (nameOf(path).isPresent()
-        || PartitionDirectory.list(path).filter(files -> !files.segments().isEmpty()).isEmpty()) {
+        || PartitionDirectory.list(path)
+            .filter(
+                files ->
+                    !files.segments().isEmpty() || !LooseSegments.onlyDeletedIn(files).isEmpty())
+            .isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

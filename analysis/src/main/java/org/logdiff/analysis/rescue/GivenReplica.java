@@ -29,6 +29,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
 
 /** An opened replica that somebody wants records from, with the account of its offsets. */
 final class GivenReplica implements Closeable {
@@ -53,9 +54,11 @@ final class GivenReplica implements Closeable {
     this.found = found;
     this.cluster = cluster;
     this.progress = progress;
+    List<SegmentFiles> deleted = new ArrayList<>(extent.deletedSegments());
+    files.map(LooseSegments::onlyDeletedIn).ifPresent(deleted::addAll);
     aborts =
         files.isPresent()
-            ? new IndexedAborts(replica(), files.get(), extent.deletedSegments(), notes)
+            ? new IndexedAborts(replica(), files.get(), deleted, notes)
             : new IndexedAborts();
     topicId =
         files.isPresent()
@@ -110,18 +113,21 @@ final class GivenReplica implements Closeable {
         return Optional.empty();
       }
       boolean isSegment = !ReadOnlyFile.describe(path).isDirectory();
+      Optional<PartitionDirectory> files =
+          isSegment ? Optional.empty() : PartitionDirectory.list(path);
+      List<SegmentFiles> loose = files.map(LooseSegments::onlyDeletedIn).orElse(List.of());
       Optional<Replica> replica =
           isSegment
-              ? LoneSegment.open(path, failures)
-              : ReplicaOpener.openLean(found.source(), notes, failures);
+              ? LooseSegments.open(path, failures)
+              : loose.isEmpty()
+                  ? ReplicaOpener.openLean(found.source(), notes, failures)
+                  : Optional.of(LooseSegments.openDeleted(path, loose));
       if (replica.isEmpty()) {
         if (!isSegment) {
           failures.add(path + ": holds no .log file");
         }
         return Optional.empty();
       }
-      Optional<PartitionDirectory> files =
-          isSegment ? Optional.empty() : PartitionDirectory.list(path);
       LogExtent extent =
           new LogExtent(
               cluster.accountOf(found.logDirs()),

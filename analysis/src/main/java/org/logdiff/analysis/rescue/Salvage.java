@@ -92,12 +92,12 @@ public final class Salvage {
         failures.add(
             "the metadata log cannot be salvaged, since a node cannot replay it across a hole;"
                 + " logdiff start says how to get it back from the other voters");
-      } else if (isOneOfSeveralSegments(given)) {
+      } else if (isPartOfLog(given)) {
         failures.add(
             given.name()
-                + " is one of several segments, and a directory made of it alone would lack the others;"
-                + " give the partition directory, with --with-deleted for its .log.deleted files."
-                + " logdiff export reads a single segment");
+                + " is only a part of a log, and a directory made of it would lack the rest;"
+                + " give the whole partition directory, with --with-deleted for its .log.deleted files."
+                + " logdiff export reads any part");
       } else {
         others.addAll(
             OtherReplica.open(
@@ -120,13 +120,17 @@ public final class Salvage {
     }
   }
 
-  private static boolean isOneOfSeveralSegments(GivenReplica given) throws IOException {
+  private static boolean isPartOfLog(GivenReplica given) throws IOException {
     Path path = given.replica().directory().toAbsolutePath();
-    return !ReadOnlyFile.describe(path).isDirectory()
-        && PartitionDirectory.list(path.getParent())
-            .filter(files -> files.name().isPresent())
-            .filter(files -> files.segments().size() + files.leftoverSegments().size() > 1)
-            .isPresent();
+    if (ReadOnlyFile.describe(path).isDirectory()) {
+      return PartitionDirectory.list(path)
+          .filter(files -> !LooseSegments.onlyDeletedIn(files).isEmpty())
+          .isPresent();
+    }
+    return PartitionDirectory.list(path.getParent())
+        .filter(files -> files.name().isPresent())
+        .filter(files -> files.segments().size() + files.leftoverSegments().size() > 1)
+        .isPresent();
   }
 
   private Optional<SalvageReport> write(

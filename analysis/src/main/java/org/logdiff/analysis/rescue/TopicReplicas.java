@@ -251,7 +251,15 @@ final class TopicReplicas {
     }
     int highest =
         partitionsOf(topic).keySet().stream().mapToInt(TopicPartition::partition).max().orElse(-1);
-    int count = history.map(known -> known.partitions().size()).orElse(0);
+    int count =
+        history
+            .map(known -> known.partitions().size())
+            .orElseGet(
+                () ->
+                    (int)
+                        cluster.config().describedPartitions().stream()
+                            .filter(each -> each.topic().equals(topic))
+                            .count());
     IntStream.range(0, Math.max(count, highest + 1))
         .mapToObj(number -> new TopicPartition(topic, number))
         .filter(partition -> !byPartition.containsKey(partition))
@@ -263,8 +271,14 @@ final class TopicReplicas {
                         history
                             .map(known -> known.partitions().get(partition.partition()))
                             .map(known -> known.last().replicas())
+                            .or(
+                                () ->
+                                    cluster
+                                        .config()
+                                        .described(partition)
+                                        .map(known -> known.replicas()))
                             .orElse(List.of()))));
-    if (history.isEmpty()) {
+    if (count == 0) {
       notes.add(
           new NotExamined(
               null,
@@ -273,7 +287,7 @@ final class TopicReplicas {
                   + " has more than "
                   + (highest + 1)
                   + (highest == 0 ? " partition" : " partitions"),
-              "no metadata log among the directories knows the topic. If it has no more, name its partitions with --partition",
+              "no metadata log among the directories knows the topic. Give the output of kafka-topics.sh --describe with --config, or name its partitions with --partition",
               true));
     }
   }

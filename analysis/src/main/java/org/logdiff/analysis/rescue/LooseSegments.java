@@ -2,6 +2,7 @@ package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,12 +18,42 @@ import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
+import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
 
-/** Opens one segment file as if it were a replica. */
-final class LoneSegment {
-  private LoneSegment() {}
+/** Opens segment files that are no broker's log as if they were a replica. */
+final class LooseSegments {
+  private LooseSegments() {}
 
+  /**
+   * The {@code .deleted} segments of a folder that has no others, as when only these were saved.
+   */
+  static List<SegmentFiles> onlyDeletedIn(PartitionDirectory folder) {
+    return folder.leftoverSegments().stream()
+        .filter(files -> folder.segments().isEmpty())
+        .filter(files -> files.leftover().orElseThrow() == LeftoverSuffix.DELETED)
+        .toList();
+  }
+
+  /**
+   * @param deleted by base offset, at least one
+   */
+  static Replica openDeleted(Path folder, List<SegmentFiles> deleted) throws IOException {
+    List<Segment> segments = new ArrayList<>();
+    for (SegmentFiles files : deleted) {
+      segments.add(
+          new Segment(
+              files.baseOffset(),
+              ReadOnlyFile.open(files.log().path()),
+              Optional.empty(),
+              SegmentExtent.UNKNOWN));
+    }
+    return replica(folder, segments);
+  }
+
+  /** Of one file with any name. */
   static Optional<Replica> open(Path file, List<String> failures) throws IOException {
     ReadOnlyFile log = ReadOnlyFile.open(file);
     LogFileName name = LogFileName.parse(file.getFileName().toString());
@@ -37,24 +68,27 @@ final class LoneSegment {
             ? SegmentOpener.index(
                 file.resolveSibling(file.getFileName().toString().replace(".log", ".index")))
             : Optional.empty();
-    Segment segment = new Segment(base.getAsLong(), log, index, SegmentExtent.UNKNOWN);
     return Optional.of(
-        new Replica(
-            file.getFileName().toString(),
-            file,
-            Optional.empty(),
-            List.of(segment),
-            segment.baseOffset(),
-            LogEnd.of(segment),
-            OptionalLong.empty(),
-            OptionalLong.empty(),
-            Inventory.NOTHING_KNOWN,
-            LeaderEpochs.NONE,
-            List.of(),
-            List.of(),
-            List.of(),
-            new LastStop(Optional.empty(), OptionalLong.empty()),
-            Optional.empty()));
+        replica(file, List.of(new Segment(base.getAsLong(), log, index, SegmentExtent.UNKNOWN))));
+  }
+
+  private static Replica replica(Path path, List<Segment> segments) throws IOException {
+    return new Replica(
+        String.valueOf(path.getFileName()),
+        path,
+        Optional.empty(),
+        segments,
+        segments.get(0).baseOffset(),
+        LogEnd.of(segments.get(segments.size() - 1)),
+        OptionalLong.empty(),
+        OptionalLong.empty(),
+        Inventory.NOTHING_KNOWN,
+        LeaderEpochs.NONE,
+        List.of(),
+        List.of(),
+        List.of(),
+        new LastStop(Optional.empty(), OptionalLong.empty()),
+        Optional.empty());
   }
 
   private static OptionalLong firstOffset(ReadOnlyFile log) throws IOException {
