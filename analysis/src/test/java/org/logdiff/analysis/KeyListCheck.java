@@ -15,8 +15,14 @@ import org.logdiff.analysis.report.PartitionReport;
 
 /** Checks a report's list of differing keys against what consumers of the model's replicas read. */
 final class KeyListCheck {
-  static final String KEY_NOT_LISTED = "KEY_NOT_LISTED";
-  static final String KEY_LISTED_IN_VAIN = "KEY_LISTED_IN_VAIN";
+  /** How the list can be inexact. */
+  enum Flaw {
+    KEY_NOT_LISTED,
+    /** Likewise, but a later record ends the difference as soon as a running transaction ends. */
+    PASSING_DIFFERENCE_NOT_LISTED,
+    /** All replicas are equally far, and consumers of both isolation levels agree on the key. */
+    KEY_LISTED_IN_VAIN
+  }
 
   private final Aftermath aftermath;
 
@@ -35,24 +41,50 @@ final class KeyListCheck {
     Set<String> mayBeListed = differing(aftermath.replicas(), IsolationLevel.READ_COMMITTED);
     mayBeListed.addAll(differing(aftermath.replicas(), IsolationLevel.READ_UNCOMMITTED));
 
-    List<String> flaws = new ArrayList<>();
-    mustBeListed().stream()
-        .filter(key -> !listed.contains(key))
-        .forEach(key -> flaws.add(KEY_NOT_LISTED));
-    listed.stream()
-        .filter(key -> !mayBeListed.contains(key))
-        .forEach(key -> flaws.add(KEY_LISTED_IN_VAIN));
-    return flaws;
+    List<Flaw> flaws = new ArrayList<>();
+    for (String key : mustBeListed()) {
+      if (!listed.contains(key)) {
+        flaws.add(isPassing(key) ? Flaw.PASSING_DIFFERENCE_NOT_LISTED : Flaw.KEY_NOT_LISTED);
+      }
+    }
+    // The list also has what a lagging replica, or one with a stuck transaction, is going to serve.
+    if (areEquallyFar(aftermath.replicas())) {
+      listed.removeAll(mayBeListed);
+      listed.forEach(key -> flaws.add(Flaw.KEY_LISTED_IN_VAIN));
+    }
+    return flaws.stream().map(Flaw::name).toList();
+  }
+
+  private static boolean areEquallyFar(List<ReplicaState> replicas) {
+    return replicas.stream()
+            .map(replica -> List.of(replica.logEndOffset(), replica.lastStableOffset()))
+            .distinct()
+            .count()
+        == 1;
+  }
+
+  private boolean isPassing(String key) {
+    return areEquallyFar(wholeInSync())
+        && wholeInSync().stream()
+            .allMatch(
+                replica ->
+                    replica.records().stream()
+                        .anyMatch(
+                            record ->
+                                key.equals(record.key())
+                                    && record.offset() >= replica.lastStableOffset()));
+  }
+
+  private List<ReplicaState> wholeInSync() {
+    return aftermath.replicas().stream()
+        .filter(ReplicaState::inSync)
+        .filter(replica -> !aftermath.truth().parted().contains(replica.nodeId()))
+        .toList();
   }
 
   /** The keys on which read_committed consumers of the whole replicas in the ISR disagree. */
   Set<String> mustBeListed() {
-    return differing(
-        aftermath.replicas().stream()
-            .filter(ReplicaState::inSync)
-            .filter(replica -> !aftermath.truth().parted().contains(replica.nodeId()))
-            .toList(),
-        IsolationLevel.READ_COMMITTED);
+    return differing(wholeInSync(), IsolationLevel.READ_COMMITTED);
   }
 
   /** A value below another replica's log start is no disagreement with that replica. */

@@ -83,7 +83,10 @@ final class RealLivesCampaign {
         tallies.values().forEach(tally -> tally.addThrown(seed, e));
       }
       if (done % LIVES_PER_STEP == 0) {
-        System.out.println("up to seed " + seed + ": " + tallies);
+        tallies.forEach(
+            (knowledge, tally) ->
+                System.out.printf(
+                    "up to seed %d, %s: %s; %s%n", seed, knowledge, tally, tally.counts()));
       }
     }
     return tallies;

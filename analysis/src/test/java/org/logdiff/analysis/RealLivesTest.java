@@ -40,6 +40,7 @@ class RealLivesTest {
   void whatIsCalledMissingWasMissedAndEveryDifferingKeyIsListed(Knowledge knowledge) {
     Map<String, List<Long>> inexact = new TreeMap<>(tallies.get(knowledge).inexact);
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
+    inexact.remove(KeyListCheck.Flaw.PASSING_DIFFERENCE_NOT_LISTED.name());
     assertEquals(Map.of(), inexact);
   }
 

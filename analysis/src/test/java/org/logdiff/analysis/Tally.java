@@ -47,6 +47,14 @@ final class Tally {
     seeds.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed);
   }
 
+  /** How often each kind of failure and of inexactness occurred. */
+  SortedMap<String, Integer> counts() {
+    SortedMap<String, Integer> counts = new TreeMap<>();
+    failures.forEach((kind, seeds) -> counts.put(kind, seeds.size()));
+    inexact.forEach((kind, seeds) -> counts.put(kind, seeds.size()));
+    return counts;
+  }
+
   int deadEndCount() {
     return deadEnds.values().stream().mapToInt(List::size).sum();
   }

@@ -14,6 +14,7 @@ import org.logdiff.analysis.evidence.ScanRequest;
 import org.logdiff.analysis.finding.OpenQuestion;
 import org.logdiff.analysis.finding.PartitionFindings;
 import org.logdiff.analysis.finding.StatementCheck;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -50,13 +51,28 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public PartitionReport run() throws IOException {
     PartitionReport report = judge();
-    if (report.findings().isEmpty() && evidence.details().isEmpty()) {
+    if (report.findings().isEmpty() && evidence.details().isEmpty() && !isAnyHeldBack()) {
       return report; // a healthy partition is not read again
     }
     DifferingKeys keys =
         new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
             .run();
     return report.withBackground(report.background().withDifferingKeys(keys));
+  }
+
+  /** Whether a replica has a lower last stable offset than another that ends no later. */
+  private boolean isAnyHeldBack() {
+    List<Replica> replicas = evidence.context().replicas();
+    long[] stable = evidence.context().lastStableOffsets();
+    for (int r = 0; r < stable.length; r++) {
+      for (int other = 0; other < stable.length; other++) {
+        if (stable[r] < stable[other]
+            && replicas.get(r).logEndOffset() >= replicas.get(other).logEndOffset()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private PartitionReport judge() throws IOException {

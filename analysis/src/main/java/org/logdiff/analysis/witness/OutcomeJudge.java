@@ -157,22 +157,26 @@ final class OutcomeJudge {
         break;
       }
       if (txn.mayHold(partition)) {
-        candidates.add(
-            new Candidate(
-                txn, t == 0 ? OptionalLong.empty() : decidedMs(all.get(t - 1)), lastDataMs(txn)));
+        OptionalLong before = t == 0 ? OptionalLong.empty() : decidedMs(all.get(t - 1));
+        candidates.add(new Candidate(txn, before.orElse(longBeforeMs(txn)), lastDataMs(txn)));
       }
     }
     return candidates;
   }
 
+  /** A timestamp from before this time is not when a record of the transaction was sent. */
+  private static long longBeforeMs(CoordinatorTransaction txn) {
+    return beganMs(txn.entries().get(0)) - MOST_CLOCK_TOLERANCE_MS;
+  }
+
   /**
    * A transaction that the data may belong to.
    *
-   * @param beganAfterMs when the end of the one before was decided; empty if that is not known
+   * @param beganAfterMs when the end of the one before was decided, or else long before it began
    * @param lastDataMs until when its data can have been made; empty if that is not known
    */
   private record Candidate(
-      CoordinatorTransaction txn, OptionalLong beganAfterMs, OptionalLong lastDataMs) {}
+      CoordinatorTransaction txn, long beganAfterMs, OptionalLong lastDataMs) {}
 
   private boolean isBumpedEnd(CoordinatorTransaction txn) {
     return txn.isCommit().isPresent()
@@ -234,9 +238,8 @@ final class OutcomeJudge {
    * Whether any of the data can have been made between the end before a transaction and its own.
    */
   private boolean fits(Candidate candidate, long toleranceMs) {
-    OptionalLong after = candidate.beganAfterMs();
     OptionalLong before = candidate.lastDataMs();
-    return (after.isEmpty() || lastTimestampMs >= after.getAsLong() - toleranceMs)
+    return lastTimestampMs >= candidate.beganAfterMs() - toleranceMs
         && (before.isEmpty() || firstTimestampMs <= before.getAsLong() + toleranceMs);
   }
 
