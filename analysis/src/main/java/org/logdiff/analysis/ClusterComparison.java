@@ -20,6 +20,7 @@ import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.job.Capacity;
 import org.logdiff.analysis.job.JobRequest;
 import org.logdiff.analysis.job.PartitionJob;
+import org.logdiff.analysis.job.RefutedStatement;
 import org.logdiff.analysis.job.Sequel;
 import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.plan.words.Remedies;
@@ -228,6 +229,7 @@ public final class ClusterComparison {
               request.outline() && jobs.size() < MOST_OUTLINES));
     }
     WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
+    WorkThreads.workOff(RefutedStatement.replaceDependents(jobs), atOnce, PartitionJob::run);
     List<String> failures = new ArrayList<>();
     List<NotExamined> notes = new ArrayList<>(witnesses.notes());
     List<PartitionReport> reports = jobs.stream().flatMap(job -> job.report().stream()).toList();

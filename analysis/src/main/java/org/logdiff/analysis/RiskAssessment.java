@@ -1,7 +1,7 @@
 package org.logdiff.analysis;
 
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,9 @@ import org.logdiff.format.TopicPartition;
 public final class RiskAssessment {
   private final RiskRequest request;
   private final Progress progress;
-  private final List<PartitionRisk> risks = new ArrayList<>();
+
+  /** By partition. One is compared again if another refutes the statement that it rested on. */
+  private final Map<String, PartitionRisk> risks = new LinkedHashMap<>();
 
   private RiskAssessment(RiskRequest request, Progress progress) {
     this.request = request;
@@ -54,7 +56,9 @@ public final class RiskAssessment {
     return new RiskReport(
         request.atMs(),
         answer(report),
-        risks.stream().map(risk -> withRemedies(risk, compared.get(risk.partition()))).toList(),
+        risks.values().stream()
+            .map(risk -> withRemedies(risk, compared.get(risk.partition())))
+            .toList(),
         report.failures(),
         report.notExamined());
   }
@@ -99,7 +103,8 @@ public final class RiskAssessment {
     TopicConfiguration configuration =
         witnesses.configurationOf(name, partition.topicId(), request.config());
     Placement placement = witnesses.clusterOf(name, partition.topicId()).placement(name);
-    risks.add(
+    risks.put(
+        partition.partition(),
         new PartitionRiskAssessment(
                 report,
                 partition,
@@ -122,7 +127,7 @@ public final class RiskAssessment {
             || report.partitions().size() > risks.size()
             || report.otherReplicasNotCompared() > 0
             || report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
-    return risks.stream()
+    return risks.values().stream()
         .map(PartitionRisk::answer)
         .reduce(
             isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK,

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -239,6 +240,49 @@ class OutagesTest {
     PartitionReport aided = stating(MISSED_ABORT, true, "3");
     assertEquals(List.of("kafka3"), Trust.of(aided).wrong());
     assertEquals(List.of("kafka1", "kafka2"), Trust.of(aided).right());
+  }
+
+  /** Only bar-0 proves that broker 3 had an outage too. That also puts foo-0 in doubt. */
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false"})
+  void aStatementThatOnePartitionContradictsDecidesNoOther(int lateInBar, boolean isUsed) {
+    Map<String, byte[]> files =
+        new RealLife(History.history("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS), SEED)
+            .files(Knowledge.NO_METADATA);
+    String bar = "k=1 | kill %1$d | k=- a=1 | clean 1 | back %1$d from 1".formatted(lateInBar);
+    new RealLife(History.history(bar), SEED)
+        .files(Knowledge.NO_METADATA)
+        .forEach(
+            (path, bytes) -> {
+              if (path.contains("/foo-0/")) {
+                files.put(path.replace("/foo-0/", "/bar-0/"), bytes);
+              }
+            });
+
+    try (MemoryDirectory directory = new MemoryDirectory(files, 0)) {
+      PartitionReport foo =
+          Comparison.run(
+                  new ComparisonRequest(
+                          Stream.of("kafka1", "kafka2", "kafka3")
+                              .map(name -> List.of(directory.path().resolve(name)))
+                              .toList(),
+                          List.of("bar-0", "foo-0"),
+                          List.of(),
+                          1,
+                          1 << 20,
+                          100)
+                      .withStatement(
+                          new OperatorStatement(true, Optional.of(List.of(new Outage("2"))))),
+                  Progress.NONE)
+              .partitions()
+              .get(1);
+      assertEquals(isUsed ? List.of("kafka1", "kafka3") : List.of(), Trust.of(foo).right());
+      assertEquals(
+          isUsed
+              ? List.of()
+              : List.of("in bar-0, kafka3 would have needed an outage, which --away does not name"),
+          premises(foo).contradictions());
+    }
   }
 
   private static Premises premises(PartitionReport report) {

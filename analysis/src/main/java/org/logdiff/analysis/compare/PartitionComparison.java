@@ -47,10 +47,11 @@ public final class PartitionComparison implements AutoCloseable {
    * The files are asked first, so that the report can tell what rests on the operator's statement,
    * and a statement that they contradict decides nothing.
    *
+   * @param refutation how another partition contradicts the statement; empty if none is known to
    * @throws IOException if the medium fails or a file shrinks while it is read
    */
-  public PartitionReport run() throws IOException {
-    PartitionReport report = judge();
+  public PartitionReport run(List<String> refutation) throws IOException {
+    PartitionReport report = judge(refutation);
     if (report.findings().isEmpty() && evidence.details().isEmpty() && !isAnyHeldBack()) {
       return report; // a healthy partition is not read again
     }
@@ -75,11 +76,13 @@ public final class PartitionComparison implements AutoCloseable {
     return false;
   }
 
-  private PartitionReport judge() throws IOException {
+  private PartitionReport judge(List<String> refutation) throws IOException {
     PartitionReport unaided = judge(request.withoutStatement());
     Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
-    if (request.statement().isEmpty() || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
-      return with(unaided, new Premises(List.of(), List.of(), question));
+    if (request.statement().isEmpty()
+        || !refutation.isEmpty()
+        || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
+      return with(unaided, new Premises(List.of(), refutation, question));
     }
     List<OutcomeDecisions.Decision> settledUnaided = settled;
     PartitionReport aided = judge(request);

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -133,18 +135,24 @@ public record PartitionContext(
   }
 
   /**
-   * Whether unclean.leader.election.enable is known to be true, or to be false. It only ranks
-   * causes: it may have been changed and changed back, and an election by hand ignores it.
+   * Whether unclean.leader.election.enable is known to have been true at some time, or to have been
+   * false whenever it is known. It only ranks causes: it may have been changed before the evidence
+   * begins, and an election by hand ignores it.
    */
   public boolean isUncleanElectionSetTo(boolean value) {
-    return replicas.stream()
-        .map(
-            replica ->
-                cluster
-                    .configuration()
-                    .last(replica.nodeId())
-                    .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE))
-        .anyMatch(setting -> setting.isKnown() && setting.asBoolean() == value);
+    List<Boolean> known =
+        replicas.stream()
+            .flatMap(
+                replica ->
+                    cluster
+                        .configuration()
+                        .history(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE, replica.nodeId())
+                        .stream())
+            .map(TopicConfiguration.InForce::value)
+            .filter(ConfigValue::isKnown)
+            .map(ConfigValue::asBoolean)
+            .toList();
+    return !known.isEmpty() && known.contains(true) == value;
   }
 
   /** Whether all replicas are here that the partition has by the metadata. */

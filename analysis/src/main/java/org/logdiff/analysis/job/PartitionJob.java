@@ -59,6 +59,9 @@ public final class PartitionJob {
   private final List<NotExamined> notes = new ArrayList<>();
   private PartitionReport report;
 
+  /** How another partition contradicts the operator's statement; empty if none is known to. */
+  private List<String> refutation = List.of();
+
   /** Told how far each step has come, from several threads. */
   public interface Steps {
     void advanced(String step, long bytesDone, long bytesTotal);
@@ -88,6 +91,13 @@ public final class PartitionJob {
     this.partition = partition;
     this.sources = sources;
     this.isOutlined = isOutlined;
+  }
+
+  /** A new job for the same partition, which ignores the operator's statement and says why. */
+  PartitionJob withoutStatement(List<String> contradictions) {
+    PartitionJob job = new PartitionJob(work, partition, sources, isOutlined);
+    job.refutation = contradictions;
+    return job;
   }
 
   /** After {@link #run}: what could not be done. */
@@ -187,7 +197,7 @@ public final class PartitionJob {
             notes)) {
       PartitionReport compared =
           new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
-              .addedTo(comparison.run());
+              .addedTo(comparison.run(refutation));
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
