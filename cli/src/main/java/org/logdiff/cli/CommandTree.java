@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -34,6 +36,12 @@ final class CommandTree {
   private static final Map<String, Entry> COMMANDS = new LinkedHashMap<>();
 
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
+
+  /**
+   * These commands call a broker after its directory. In the shell that name is a path to type, in
+   * a fleet it is a folder, and verify-evidence holds it against a stored report.
+   */
+  private static final Set<String> KEEP_STORED_NAMES = Set.of("shell", "fleet", "verify-evidence");
 
   static {
     add(
@@ -146,15 +154,20 @@ final class CommandTree {
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
       FormOptions.recogniseStandardOutput(command);
-      return ReadingOptions.atPace(command, console, new Last(parsed));
+      return ReadingOptions.atPace(command, console, new Last(parsed, command));
     }
   }
 
   /** No lambda either. */
-  private record Last(ParseResult parsed) implements IntSupplier {
+  private record Last(ParseResult parsed, ParseResult command) implements IntSupplier {
     @Override
     public int getAsInt() {
-      return new RunLast().execute(parsed);
+      CommandSpec spec = command.commandSpec();
+      boolean isInShell = spec.root().name().isEmpty();
+      return isInShell || KEEP_STORED_NAMES.contains(spec.name())
+          ? new RunLast().execute(parsed)
+          : BrokerNames.during(
+              command.hasMatchedOption("--redact"), () -> new RunLast().execute(parsed));
     }
   }
 }

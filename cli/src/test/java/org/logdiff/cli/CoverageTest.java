@@ -111,7 +111,7 @@ class CoverageTest {
     Path three = copy("kafka3", "zk", "__.*|.*snapshot");
     assertRun(
         0,
-        "compared. Compared without: producer snapshots (kafka3), __cluster_metadata. There may be more replicas",
+        "compared. Compared without: producer snapshots (broker 3), __cluster_metadata. There may be more replicas",
         run(one, three));
     assertRun(3, "their number is unknown", run(one, three, "--require-all-replicas"));
     Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
@@ -161,7 +161,7 @@ class CoverageTest {
     Run known = run(LOST, "--known", report, "--all");
     assertRun(0, "foo-0: no new findings, 1 known", known);
     assertTrue(known.words().startsWith("Verdict: no new"), known.out());
-    assertRun(1, "lost-tombstone: kafka2", run("risk", LOST, "-p", "foo-0"));
+    assertRun(1, "lost-tombstone: broker 2", run("risk", LOST, "-p", "foo-0"));
     assertEquals(0, run("risk", LOST, "-p", "foo-0", "--known", report).status());
   }
 
@@ -247,7 +247,7 @@ class CoverageTest {
   void usageAndExportSayWhichCheckpointsTheyDidWithout() throws IOException {
     Path whole = copy("kafka1", "whole", "");
     Path bare = copy("kafka1", "bare", "[^/]*-checkpoint");
-    assertRun(0, "cleaner-offset-checkpoint (kafka1): missing or unusable", run("usage", bare));
+    assertRun(0, "cleaner-offset-checkpoint (broker 1): missing or unusable", run("usage", bare));
     assertRun(0, "log-start-offset-checkpoint: missing or", run("export", bare, "-p", "foo-0"));
     assertFalse(run("usage", whole).words().contains("in this copy"));
     assertFalse(run("export", whole, "-p", "foo-0").words().contains("in this copy"));

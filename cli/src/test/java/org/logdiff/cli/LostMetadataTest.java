@@ -72,8 +72,8 @@ class LostMetadataTest {
     String controller = state.resolve("controller100").toString();
     for (String screen :
         List.of(screen(broker, controller), screen("start", broker, "--beside", controller))) {
-      assertTrue(screen.contains("The latest metadata log is on kafka1 (epoch"), screen);
-      assertTrue(screen.contains("Can be elected: controller100."), screen);
+      assertTrue(screen.contains("The latest metadata log is on broker 1 (epoch"), screen);
+      assertTrue(screen.contains("Can be elected: node 100."), screen);
     }
   }
 
@@ -124,7 +124,7 @@ class LostMetadataTest {
             .findAny()
             .orElseThrow();
     String remedy = start(state, "kafka1").findValue("remedy").toString();
-    assertTrue(remedy.contains(clusterId + " on controller100"), remedy);
+    assertTrue(remedy.contains(clusterId + " on node 100"), remedy);
     assertTrue(remedy.contains("with those of " + state.resolve("kafka1/" + METADATA)), remedy);
   }
 

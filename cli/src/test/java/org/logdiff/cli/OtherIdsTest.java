@@ -37,7 +37,9 @@ class OtherIdsTest {
     giveOtherId(sample.broker("kafka2").resolve("meta.properties"), "cluster.id=");
     giveOtherId(sample.broker("kafka2").resolve("foo-0/partition.metadata"), "topic_id: ");
     assertSays(
-        1, "lost-tombstone on kafka2", run(sample.brokers(), "--ignore-ids", "--partition=foo-0"));
+        1,
+        "lost-tombstone on broker 2",
+        run(sample.brokers(), "--ignore-ids", "--partition=foo-0"));
   }
 
   @Test
@@ -50,7 +52,7 @@ class OtherIdsTest {
     giveOtherId(sample.broker("kafka2").resolve("meta.properties"), "cluster.id=");
     assertSays(
         3,
-        "kafka2 " + OTHER_ID + ". Their topic ids show that they were one cluster",
+        "broker 2 (kafka2) " + OTHER_ID + ". Their topic ids show that they were one cluster",
         run("check", sample.brokers()));
   }
 

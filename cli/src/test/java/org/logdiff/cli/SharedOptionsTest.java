@@ -208,7 +208,7 @@ class SharedOptionsTest {
     assertEquals(1, first.status);
     Run again = run(words + "--known " + Files.writeString(folder.resolve("report"), first.out));
     assertEquals(0, again.status, again.err);
-    assertTrue(again.out.startsWith("kafka2: no new errors."), again.out);
+    assertTrue(again.out.startsWith("Broker 2 (kafka2): no new errors."), again.out);
     assertFalse(again.out.contains("What to do"), again.out);
   }
 

@@ -227,7 +227,9 @@ class StartCommandTest {
     TestConsole ofWrong = new TestConsole();
     assertEquals(1, Program.run(ofWrong.console, "start", wrong, "--beside", right));
     assertTrue(
-        ofWrong.out().contains("kafka2: NOT SAFE TO START as it is: it has errors in foo-0"),
+        ofWrong
+            .out()
+            .contains("Broker 2 (kafka2): NOT SAFE TO START as it is: it has errors in foo-0"),
         ofWrong.out());
     TestConsole ofRight = new TestConsole();
     assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));

@@ -172,7 +172,7 @@ class TxnsCommandTest {
   void anInternalPartitionIfNamed() {
     String logDir = CAPTURED.resolve("hanging-on-all/kafka1").toString();
     assertEquals(0, run(logDir, "--partition", "__cluster_metadata-0"));
-    assertTrue(test.out().startsWith("__cluster_metadata-0 on kafka1: "), test::out);
+    assertTrue(test.out().startsWith("__cluster_metadata-0 on broker 1 (kafka1): "), test::out);
   }
 
   @ParameterizedTest
@@ -209,7 +209,7 @@ class TxnsCommandTest {
     JsonNode json = new ObjectMapper().readTree(beside.toFile());
     assertEquals("logdiff-transactions/1", json.get("schema").textValue());
     assertEquals("txns", json.get("tool").get("commandLine").get(0).textValue());
-    assertTrue(test.out().startsWith("foo-0 on kafka1: "), test::out);
+    assertTrue(test.out().startsWith("foo-0 on broker 1 (kafka1): "), test::out);
   }
 
   @Test

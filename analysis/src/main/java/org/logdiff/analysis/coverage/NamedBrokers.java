@@ -9,6 +9,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.request.RequestResolver;
 
 /**
@@ -24,9 +25,21 @@ public final class NamedBrokers {
       OperatorStatement statement,
       RequestResolver resolver,
       Collection<List<ReplicaSource>> sources) {
-    this.statement = statement;
     nodeIds = resolver.given().nodeIds();
     sources.forEach(some -> some.forEach(source -> names.add(source.name())));
+    this.statement =
+        new OperatorStatement(
+            statement.hadNoUncleanElection(),
+            statement.outages().map(all -> all.stream().map(this::withNameInReport).toList()));
+  }
+
+  /** The operator may use a broker's stored name, as the JSON and the metrics give it. */
+  private Outage withNameInReport(Outage outage) {
+    return names.stream()
+        .filter(name -> !outage.isByNodeId() && BrokerNames.stored(name).equals(outage.broker()))
+        .findFirst()
+        .map(name -> new Outage(name, outage.fromMs(), outage.untilMs()))
+        .orElse(outage);
   }
 
   /** Without the list, if it has a name that is nobody's. */
@@ -44,7 +57,7 @@ public final class NamedBrokers {
                 "--away "
                     + name
                     + ": no broker has this name, so --away was ignored; use a node id, or one of "
-                    + String.join(", ", names))
+                    + String.join(", ", names.stream().map(BrokerNames::stored).toList()))
         .toList();
   }
 

@@ -19,16 +19,23 @@ public final class DirectoryNames {
    *     host's
    */
   public static List<String> ofBrokers(List<List<Path>> brokers, boolean namesNodes) {
-    return namesNodes
-        ? NodeNames.of(brokers.stream().map(own -> own.get(0)).toList())
-        : ofBrokers(brokers);
+    return BrokerNames.of(
+        brokers,
+        namesNodes
+            ? NodeNames.of(brokers.stream().map(own -> own.get(0)).toList())
+            : afterDirectories(brokers));
+  }
+
+  /** The same where a directory's name may be shown. */
+  public static List<String> ofBrokers(List<List<Path>> brokers) {
+    return ofBrokers(brokers, false);
   }
 
   /**
    * One name per broker. One with several log dirs is called by the folder that holds them and no
    * other broker's, else by its node id.
    */
-  public static List<String> ofBrokers(List<List<Path>> brokers) {
+  private static List<String> afterDirectories(List<List<Path>> brokers) {
     List<Optional<Path>> folders = brokers.stream().map(own -> ownFolder(own, brokers)).toList();
     List<String> names =
         new ArrayList<>(
@@ -66,7 +73,7 @@ public final class DirectoryNames {
                             path -> own.contains(path) || !absolute(path).startsWith(folder)));
   }
 
-  private static Path absolute(Path path) {
+  static Path absolute(Path path) {
     return path.toAbsolutePath().normalize();
   }
 

@@ -26,7 +26,7 @@ final class NodeNames {
     return nodeId(directory).stream().mapToObj(id -> "node-" + id).findFirst();
   }
 
-  private static OptionalInt nodeId(Path directory) {
+  static OptionalInt nodeId(Path directory) {
     try {
       return LogDirectory.nodeIdOf(directory);
     } catch (IOException e) {

@@ -57,7 +57,9 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return Optional.empty();
     }
     List<Path> found = intake.brokers().get(0);
-    Optional<Broker> broker = new BrokerReader(notes, failures).read(nameOf(found.get(0)), found);
+    Optional<Broker> broker =
+        new BrokerReader(notes, failures)
+            .read(BrokerNames.ofOne(found, nameOf(found.get(0))), found);
     if (broker.isEmpty()) {
       return Optional.empty();
     }

@@ -218,8 +218,7 @@ public final class RequestResolver {
   }
 
   private List<Broker> readBrokers() {
-    List<Path> first = directories.stream().map(list -> list.get(0)).toList();
-    List<String> names = namesNodes ? NodeNames.of(first) : DirectoryNames.ofBrokers(directories);
+    List<String> names = DirectoryNames.ofBrokers(directories, namesNodes);
     BrokerReader reader = new BrokerReader(notes, failures);
     List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {

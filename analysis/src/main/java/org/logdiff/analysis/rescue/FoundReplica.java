@@ -10,6 +10,7 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.request.ReplicaChoice;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
@@ -98,7 +99,7 @@ record FoundReplica(
     Path file = parent.resolve(MetaProperties.FILE_NAME);
     Optional<MetaProperties> meta =
         ReadOnlyFile.describe(file) == null ? Optional.empty() : MetaProperties.read(file).value();
-    String name = String.valueOf(parent.getFileName());
+    String name = BrokerNames.ofOne(List.of(directory), String.valueOf(parent.getFileName()));
     return Optional.of(
         new FoundReplica(
             new ReplicaSource(name, LogDir.unknown(directory), directory, held.get()),

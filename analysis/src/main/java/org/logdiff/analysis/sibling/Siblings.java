@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
@@ -132,7 +133,10 @@ public final class Siblings {
             .collect(
                 Collectors.toMap(
                     path -> path,
-                    path -> String.valueOf(path.toAbsolutePath().normalize().getFileName()))));
+                    path ->
+                        BrokerNames.holding(path)
+                            .orElse(
+                                String.valueOf(path.toAbsolutePath().normalize().getFileName())))));
   }
 
   /** Whether a question could find a transaction in a partition. */

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.text.CoverageLines;
 
@@ -65,7 +66,8 @@ public final class JUnitReport {
             case FAILED -> "failure";
             case UNDETERMINED -> "error";
           };
-      cases.add(new Case(subject.group(), subject.name(), result, subject.lines()));
+      cases.add(
+          new Case(BrokerNames.stored(subject.group()), subject.name(), result, subject.lines()));
     }
     cases.add(
         new Case(

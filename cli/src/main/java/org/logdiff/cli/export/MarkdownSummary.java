@@ -8,6 +8,7 @@ import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.text.BrokerMentions;
 import org.logdiff.cli.text.ComparisonSummary;
 import org.logdiff.cli.text.Summary;
 
@@ -20,12 +21,17 @@ public final class MarkdownSummary {
 
   public static void write(ComparisonReport report, Appendable out) throws IOException {
     Summary summary = ComparisonSummary.of(report, null);
-    out.append("**logdiff: " + text(summary.verdict().replaceFirst("^Verdict: ", "")) + "**\n");
+    BrokerMentions brokers = new BrokerMentions();
+    String verdict = brokers.inProse(summary.verdict().replaceFirst("^Verdict: ", ""));
+    out.append("**logdiff: " + text(verdict) + "**\n");
     for (String line : summary.coverage()) {
       out.append(text(line) + "\n");
     }
     for (Summary.Paragraph paragraph : summary.paragraphs()) {
-      out.append("\n" + text(paragraph.text()) + (paragraph.points().isEmpty() ? "\n" : "\n\n"));
+      out.append(
+          "\n"
+              + text(brokers.inProse(paragraph.text()))
+              + (paragraph.points().isEmpty() ? "\n" : "\n\n"));
       items(paragraph.points(), out);
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));

@@ -9,6 +9,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.cli.text.Phrases;
 
 /** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
@@ -39,7 +40,7 @@ public final class Metrics {
           summary.subjects().stream().filter(subject -> subject.result() == result).count());
     }
     for (RunSummary.Subject subject : summary.subjects()) {
-      String group = label("group", subject.group()) + ",";
+      String group = label("group", BrokerNames.stored(subject.group())) + ",";
       subject
           .findings()
           .forEach((id, count) -> findings.merge(group + label("id", id), count, Long::sum));
@@ -81,7 +82,9 @@ public final class Metrics {
             String.join(
                 ",",
                 label("topic", partition.topic()),
-                label("replica", Objects.requireNonNullElse(finding.replica(), "")),
+                label(
+                    "replica",
+                    BrokerNames.stored(Objects.requireNonNullElse(finding.replica(), ""))),
                 label("id", finding.kind().id()),
                 label("severity", Phrases.name(finding.severity()))),
             1L,

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.usage.UsageReport;
 import org.logdiff.analysis.usage.UsageReport.Topic;
 
@@ -19,7 +20,9 @@ public final class UsageMetrics {
         new Metrics(
             out,
             "logdiff_usage_",
-            Metrics.label("broker", report.broker() == null ? "" : report.broker().name())
+            Metrics.label(
+                    "broker",
+                    report.broker() == null ? "" : BrokerNames.stored(report.broker().name()))
                 + ","
                 + Metrics.label("run", run));
     Map<String, Long> bytes = new TreeMap<>();

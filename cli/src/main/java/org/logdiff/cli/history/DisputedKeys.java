@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.cli.key.WellFormedText;
 import org.logdiff.format.Bytes;
@@ -121,7 +122,7 @@ public final class DisputedKeys {
       Optional<KeyHistory.Version> version = versions.get(i);
       replicas
           .addObject()
-          .put("replica", partition.replicas().get(i).name())
+          .put("replica", BrokerNames.stored(partition.replicas().get(i).name()))
           .put("offset", version.map(KeyHistory.Version::offset).orElse(null))
           .put("timestampMs", version.map(KeyHistory.Version::timestampMs).orElse(null))
           .set(

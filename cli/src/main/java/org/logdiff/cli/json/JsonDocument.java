@@ -16,7 +16,9 @@ public final class JsonDocument {
   private JsonDocument() {}
 
   public static void write(Object document, Writer out) throws IOException {
-    WRITER.writeValue(out, document);
+    try (JsonGenerator generator = new StoredBrokerNames(WRITER.createGenerator(out))) {
+      WRITER.writeValue(generator, document);
+    }
     out.write('\n');
   }
 

@@ -21,6 +21,7 @@ import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.intake.PartitionNames;
+import org.logdiff.analysis.request.BrokerNames;
 import org.logdiff.analysis.request.RequestResolver;
 import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -125,6 +126,7 @@ public final class HiddenNames {
                             .noneMatch(path -> path.endsWith(name) && !logDir(path).equals(path))))
         .forEach(name -> names.put(name, "broker-" + salt.digest(name).substring(0, NAME_DIGITS)));
     resolver.namesByNodeId().forEach((id, name) -> names.put(name, "node-" + id));
+    names.keySet().removeIf(BrokerNames::isByNodeId);
     names.forEach(
         (name, hidden) ->
             brokers.put(
@@ -291,7 +293,7 @@ public final class HiddenNames {
     }
     List<String> left = new ArrayList<>();
     if (replica != null) {
-      left.add(replica);
+      left.add(BrokerNames.stored(replica));
     }
     Path parent = path.getParent() == null ? null : path.getParent().getFileName();
     if (parent != null && PartitionDirectoryName.parse(parent.toString()).isPresent()) {

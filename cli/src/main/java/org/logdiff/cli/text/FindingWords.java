@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.request.BrokerNames;
 
 /** The parts of a finding's proof that text and page say alike. */
 public final class FindingWords {
@@ -61,7 +62,7 @@ public final class FindingWords {
   /** Where in its file a piece of evidence is; no position if it is the file as a whole. */
   public static String place(Exhibit evidence) {
     return Stream.of(
-            evidence.replica(),
+            BrokerNames.holding(evidence.file()).orElse(evidence.replica()),
             evidence.offset() == null ? null : "offset " + evidence.offset(),
             evidence.position() == 0 && evidence.length() == 0
                 ? null

@@ -22,6 +22,7 @@ final class Page {
   private final Appendable out;
   private final Paint paint;
   private final Printable printable;
+  private final BrokerMentions brokers = new BrokerMentions();
   private int linesOnTerminal;
   private boolean begun;
   private boolean blankDue;
@@ -52,7 +53,7 @@ final class Page {
     String shownLead = printable.text(lead);
     String before = " ".repeat(indent) + shownLead;
     int from = Printable.columns(before);
-    for (String line : Wrapping.of(printable.text(text), width() - from)) {
+    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - from)) {
       emit(before + line);
       before = " ".repeat(from);
     }
@@ -60,7 +61,7 @@ final class Page {
 
   /** Wrapped text in one style. */
   void heading(int indent, Style style, String text) throws IOException {
-    for (String line : Wrapping.of(printable.text(text), width() - indent)) {
+    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - indent)) {
       emit(" ".repeat(indent) + paint.apply(style, line));
     }
   }

@@ -6,13 +6,16 @@ import org.logdiff.cli.console.Printable;
 
 /** Breaks printable text into lines. */
 public final class Wrapping {
+  /** A broker's name, as in "broker 2", stays on one line. */
+  private static final String BETWEEN_WORDS = "(?<!\\b[Bb]roker) +| +(?!\\d)";
+
   private Wrapping() {}
 
   /** Breaks between words, and within those that are longer than a line. */
   public static List<String> of(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    String[] words = text.trim().split(" +");
+    String[] words = text.trim().split(BETWEEN_WORDS);
     if (Printable.columns(text) <= width) {
       return List.of(String.join(" ", words));
     }

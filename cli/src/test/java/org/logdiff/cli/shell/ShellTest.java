@@ -125,7 +125,7 @@ class ShellTest {
     assertEquals(4, session.path("seen").size());
     assertEquals("kafka2/foo-0@3", session.path("marks").path(0).path("place").asText());
     assertEquals("here it was", session.path("notes").path(0).path("text").asText());
-    assertTrue(result.out().contains("12 against the files"), result.out());
+    assertTrue(result.out().contains("brokers' files: 12 of 12"), result.out());
   }
 
   @Test

@@ -115,7 +115,10 @@ record Subject(Action action, List<Action> alike) {
 
   /** With the id by which Kafka's tools show it. */
   static String withId(Broker broker) {
-    return broker.name() + (broker.nodeId() == null ? "" : " (id " + broker.nodeId() + ")");
+    return broker.name()
+        + (broker.nodeId() == null || broker.name().endsWith(" " + broker.nodeId())
+            ? ""
+            : " (id " + broker.nodeId() + ")");
   }
 
   /** What is said of each partition; once if it is the same for all. */
