@@ -63,6 +63,7 @@ final class Coordinator {
             () -> producer.speaksProtocol2)
         .filter(outcome -> outcome.markerTime().isPresent())
         .filter(outcome -> outcome.markerTime().get().completedMs().isPresent())
+        .filter(outcome -> !mayBeOlderThanData(outcome.markerTime().get(), producer))
         .map(
             outcome ->
                 new Ended(
@@ -85,6 +86,19 @@ final class Coordinator {
                                 false,
                                 null)))
         .or(() -> bySiblings(producer, partition, logEndMs));
+  }
+
+  /**
+   * Data that follows the marker of the coordinator's last transaction may be that of the next one,
+   * unless the coordinator's log goes on after the data.
+   */
+  private boolean mayBeOlderThanData(MarkerTime ended, ProducerReplay.State producer) {
+    return producer.endOffset != ProducerReplay.NONE
+        && producer.endTimestamp >= ended.decidedMs()
+        && log.endOfEpoch(producer.producerId, producer.openEpoch).isEmpty()
+        && log.currentAsOfMs(producer.producerId)
+            <= Math.max(producer.endTimestamp, producer.openLastTimestamp)
+                + TransactionCoordinatorLog.DELIVERY_MS;
   }
 
   /** What of it could not be read. */

@@ -170,8 +170,7 @@ public final class Witnesses {
 
     @Override
     public OptionalLong timeoutAtMs(long producerId, short dataEpoch) {
-      return log.of(producerId).stream()
-          .reduce((earlier, later) -> later)
+      return log.presentEntryOf(producerId)
           .filter(last -> last.isOngoingIn(partition) && last.producerEpoch() == dataEpoch)
           .map(last -> OptionalLong.of(last.timeoutAtMs()))
           .orElse(OptionalLong.empty());

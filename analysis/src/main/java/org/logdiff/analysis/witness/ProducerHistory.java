@@ -14,6 +14,7 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param byDataEpoch numbers of the transactions whose data can have an epoch, ascending
  * @param readable offsets of that partition at which some broker has a record that was read
  * @param isEndKnown whether that partition is known not to go on after the entries
+ * @param isLastReplaced whether compaction has removed the last entry from the longest copies
  * @param currentAsOfMs up to when all records of that partition are known; -1 if unknown
  * @param isConsistent whether the entries follow each other as a coordinator writes them
  */
@@ -24,6 +25,7 @@ record ProducerHistory(
     Map<Short, List<Integer>> byDataEpoch,
     ReadableOffsets readable,
     boolean isEndKnown,
+    boolean isLastReplaced,
     long currentAsOfMs,
     boolean isConsistent) {
   ProducerHistory {
@@ -42,6 +44,7 @@ record ProducerHistory(
         builder.byDataEpoch,
         log.readable(),
         !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
+        !entries.isEmpty() && log.hasReplaced(entries.get(entries.size() - 1)),
         log.currentAsOfMs(),
         builder.isConsistent);
   }
@@ -55,7 +58,8 @@ record ProducerHistory(
   ProducerHistory inconsistent(ProducerHistory other) {
     List<CoordinatorEntry> all = new ArrayList<>(entries);
     all.addAll(other.entries);
-    return new ProducerHistory(producerId, all, List.of(), Map.of(), readable, false, -1, false);
+    return new ProducerHistory(
+        producerId, all, List.of(), Map.of(), readable, false, false, -1, false);
   }
 
   /** Gathers entries that belong to one transaction. */

@@ -53,8 +53,13 @@ record StateLog(
    * one of them must have the entry: else it was compacted away for later ones, or for a tombstone.
    */
   boolean endsWith(CoordinatorEntry last) {
-    return whole.size() >= 2
-        && last.sightings().stream().map(Sighting::logDir).anyMatch(whole::contains);
+    return whole.size() >= 2 && !hasReplaced(last);
+  }
+
+  /** Whether only copies that are behind have an entry, so that a later record has replaced it. */
+  boolean hasReplaced(CoordinatorEntry entry) {
+    return !whole.isEmpty()
+        && entry.sightings().stream().map(Sighting::logDir).noneMatch(whole::contains);
   }
 
   private static Set<Path> whole(List<StateLogCopy> copies, LogLineage authority) {

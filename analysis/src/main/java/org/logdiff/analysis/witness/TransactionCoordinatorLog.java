@@ -203,6 +203,17 @@ public final class TransactionCoordinatorLog {
     return history == null ? List.of() : history.entries();
   }
 
+  /**
+   * The last entry about a producer id; empty if none is left, or if it is known not to be the
+   * coordinator's present state because the transactional id has expired or has another producer
+   * id.
+   */
+  public Optional<CoordinatorEntry> presentEntryOf(long producerId) {
+    return Optional.ofNullable(histories.get(producerId))
+        .filter(history -> !history.isLastReplaced())
+        .map(history -> history.entries().get(history.entries().size() - 1));
+  }
+
   /** The transactions of a producer id, in order, as far as entries are left. */
   public List<CoordinatorTransaction> transactionsOf(long producerId) {
     ProducerHistory history = histories.get(producerId);

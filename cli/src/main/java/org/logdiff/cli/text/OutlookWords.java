@@ -95,7 +95,8 @@ final class OutlookWords {
                   : "The coordinator's log in these directories is too old to decide.")
               + outcome(outlook);
       case REPLICAS_DIFFER ->
-          UNKNOWN + "it has ended on another replica, so this one may have missed the marker.";
+          UNKNOWN
+              + "it is not open on another replica. This one may be behind, or may have missed the marker.";
       case ENDED_AFTER_COPY ->
           UNKNOWN
               + ended(outlook)

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
@@ -32,7 +31,7 @@ public final class OutlookJudge {
   private final Evidence evidence;
   private final OpenData data;
 
-  /** The coordinator's last entry about the producer; null if there is none. */
+  /** The coordinator's present entry about the producer; null if there is none. */
   private final CoordinatorEntry entry;
 
   private final Optional<CoordinatorOutcome> outcome;
@@ -62,8 +61,7 @@ public final class OutlookJudge {
   public OutlookJudge(Evidence evidence, OpenData data) {
     this.evidence = evidence;
     this.data = data;
-    List<CoordinatorEntry> entries = evidence.coordinator().of(data.producerId());
-    entry = entries.isEmpty() ? null : entries.get(entries.size() - 1);
+    entry = evidence.coordinator().presentEntryOf(data.producerId()).orElse(null);
     outcome = provenOutcome();
     cameLate =
         data.markerBefore() != null
@@ -153,10 +151,20 @@ public final class OutlookJudge {
     Optional<Long> completedMs =
         outcome.flatMap(CoordinatorOutcome::markerTime).isPresent()
             ? last.filter(each -> each.status().isComplete()).map(CoordinatorEntry::timestampMs)
-            : outcome.filter(each -> entry.status().isComplete()).map(each -> entry.timestampMs());
+            : outcome
+                .filter(each -> entry != null && entry.status().isComplete())
+                .map(each -> entry.timestampMs());
     return completedMs
-        .or(() -> endOfEpoch().map(CoordinatorEntry::timestampMs))
+        .or(() -> endOfEpoch().or(this::completionAfterData).map(CoordinatorEntry::timestampMs))
         .map(ms -> new End(outcome.map(CoordinatorOutcome::isCommit).orElse(null), ms));
+  }
+
+  /** An older client has finished some transaction of the data's epoch since, and runs none now. */
+  private Optional<CoordinatorEntry> completionAfterData() {
+    return Optional.ofNullable(entry)
+        .filter(last -> last.status().isComplete() && last.producerEpoch() == data.epoch())
+        .filter(last -> !last.speaksProtocol2() && isCurrent())
+        .filter(last -> last.lastUpdateMs() > data.last().earliestMs());
   }
 
   private Optional<CoordinatorEntry> endOfEpoch() {
@@ -174,7 +182,10 @@ public final class OutlookJudge {
   /** By the brokers' clocks alone. */
   private boolean endedBeforeData(CoordinatorOutcome proven) {
     return data.first().markerBeforeMs()
-        >= proven.markerTime().map(MarkerTime::decidedMs).orElse(entry.lastUpdateMs());
+        >= proven
+            .markerTime()
+            .map(MarkerTime::decidedMs)
+            .orElseGet(() -> proven.entries().get(proven.entries().size() - 1).lastUpdateMs());
   }
 
   /** Whether the coordinator's log goes on after the data was written. */
@@ -252,7 +263,10 @@ public final class OutlookJudge {
     return new Outlook(
         data,
         reason,
-        entry == null ? null : entry.transactionalId(),
+        evidence.coordinator().of(data.producerId()).stream()
+            .findFirst()
+            .map(CoordinatorEntry::transactionalId)
+            .orElse(null),
         known(isThisOne ? entry.startMs() : data.first().shownMs()),
         known(openUntilMs()),
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,

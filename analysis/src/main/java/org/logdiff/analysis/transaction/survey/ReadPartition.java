@@ -66,11 +66,20 @@ record ReadPartition(Placement placement, List<ReadReplica> replicas) {
   }
 
   /**
-   * Row q. Empty if the replica is only behind another one that has the marker. A replica whose log
-   * starts above the data may have forgotten the transaction, and shows nothing.
+   * Row q. That the coordinator no longer runs a transaction says nothing about a replica that is
+   * far behind. Empty if the replica is only behind another one that has the marker. A replica
+   * whose log starts above the data may have forgotten the transaction, and shows nothing.
    */
   private Optional<Outlook> withOtherReplicas(ReadReplica replica, Outlook outlook) {
     OpenData data = outlook.data();
+    boolean isByAbsence =
+        outlook.reason() == Outlook.Reason.FORGOTTEN
+            || outlook.reason() == Outlook.Reason.NOT_RUNNING;
+    if (isByAbsence
+        && replicas.stream()
+            .anyMatch(other -> !other.hasOpen(data) && other.isFarAheadOf(replica))) {
+      return Optional.of(outlook.because(Outlook.Reason.REPLICAS_DIFFER));
+    }
     List<ReplicaFacts> ended =
         replicas.stream()
             .filter(other -> !other.hasOpen(data))

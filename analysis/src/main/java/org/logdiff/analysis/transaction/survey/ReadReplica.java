@@ -14,6 +14,7 @@ import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
 
@@ -71,6 +72,12 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
 
   ReadReplica onlyOpen() {
     return new ReadReplica(source, broker, facts.onlyOpen());
+  }
+
+  /** By more than two copies of running brokers differ. */
+  boolean isFarAheadOf(ReadReplica other) {
+    return facts.logEndOffset() > other.facts.logEndOffset()
+        && facts.asOfMs() > other.facts.asOfMs() + OutlookJudge.GRACE_MS;
   }
 
   boolean hasOpen(OpenData transaction) {

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.survey;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.transaction.survey.WrittenBroker.OTHER;
@@ -23,6 +24,8 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -79,6 +82,15 @@ class TransactionSurveyTest {
         new ComparisonRequest(
             write(broker, broker), List.of("foo-0"), List.of(), 1, 64L << 20, 100),
         Progress.NONE);
+  }
+
+  private boolean hangsByCheck(WrittenBroker broker) throws IOException {
+    return Checkup.run(
+            CheckRequest.builder().broker(write(broker).get(0).get(0)).build(), Progress.NONE)
+        .partitions()
+        .stream()
+        .flatMap(partition -> partition.findings().stream())
+        .anyMatch(finding -> finding.kind() == FindingKind.HANGING_TRANSACTION);
   }
 
   private static List<ActionType> steps(Plan plan) {
@@ -180,6 +192,7 @@ class TransactionSurveyTest {
         assertOutlook(Reason.ENTRY_OLDER, WAIT, broker);
         assertOutlook(Reason.ENTRY_OLDER, WAIT, broker, broker);
         assertEquals(List.of(), compare(broker).partitions().get(0).findings());
+        assertFalse(hangsByCheck(broker));
       }
     }
     assertOutlook(
@@ -198,6 +211,7 @@ class TransactionSurveyTest {
   void lateDataShowsOnceTheCoordinatorsLogGoesOn() throws IOException {
     WrittenBroker broker = ended(true).data(0, 11.5).goesOn(HOUR).coordinatorGoesOn(HOUR);
     assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker);
+    assertTrue(hangsByCheck(broker));
     assertEquals(List.of(ClusterAction.ABORT_TRANSACTION), steps(Plans.of(compare(broker))));
     assertOutlook(
         Reason.LATE_DATA,
@@ -265,6 +279,33 @@ class TransactionSurveyTest {
         List.of(ClusterAction.COMPARE_FIRST),
         new WrittenBroker().data(0, 11).gap().goesOn(HOUR),
         new WrittenBroker().data(0, 11).marker(PRODUCER, 0, 12, true).goesOn(HOUR));
+  }
+
+  @Test
+  void theOngoingEntryOfAStoppedBrokerIsNotTheCoordinatorsState() throws IOException {
+    WrittenBroker running =
+        new WrittenBroker()
+            .compactedEntries(5)
+            .coordinatorGoesOn(HOUR)
+            .data(0, 11)
+            .marker(PRODUCER, 1, 12, true)
+            .goesOn(HOUR);
+    assertOutlook(
+        Reason.REPLICAS_DIFFER,
+        List.of(ClusterAction.COMPARE_FIRST),
+        begun(2).allStatePartitions(),
+        running);
+  }
+
+  @Test
+  void anOlderClientThatFinishedAfterTheCopyIsNotStuck() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .compactedEntries(5)
+            .data(0, 11)
+            .entry(ONGOING, 0, 200)
+            .decided(true, 0, 201);
+    assertOutlook(Reason.ENDED_AFTER_COPY, List.of(ClusterAction.COMPARE_FIRST), broker);
   }
 
   @Test

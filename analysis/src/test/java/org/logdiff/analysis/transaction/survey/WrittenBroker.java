@@ -90,6 +90,11 @@ final class WrittenBroker {
     return this;
   }
 
+  WrittenBroker compactedEntries(int count) {
+    nextStateOffset += count;
+    return this;
+  }
+
   WrittenBroker protocol(int clientVersion) {
     version = clientVersion;
     return this;
