@@ -6,6 +6,7 @@ import org.logdiff.samples.capture.FullDisk;
 import org.logdiff.samples.capture.OversizedBatch;
 import org.logdiff.samples.capture.RepairTrial;
 import org.logdiff.samples.capture.SecuredRepairTrial;
+import org.logdiff.samples.capture.TransactionTrial;
 import org.logdiff.samples.capture.WholeQuorums;
 import org.logdiff.samples.capture.WholeStarts;
 
@@ -45,6 +46,11 @@ final class Trials {
               "[SMALL_VOLUME]",
               "sees each remedy of usage free its space",
               FullDisk::main),
+          new Trial(
+              "transactions",
+              "[4.4.0] [3.9.1]",
+              "holds txns against Kafka's tools, a timeout and a known schedule",
+              TransactionTrial::main),
           new Trial(
               "oversized-batch",
               "",
