@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.BatchEncoding;
@@ -368,11 +369,17 @@ final class HistoryCheck {
 
   /** The model's transactions have no timeout. */
   private static boolean isTrulyOpenOnAll(Aftermath aftermath, Finding finding) {
-    return finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
-        && aftermath.replicas().stream()
-                .mapToLong(ReplicaState::lastStableOffset)
-                .max()
-                .orElseThrow()
-            == finding.offset();
+    if (finding.kind() != FindingKind.OPEN_ON_ALL_REPLICAS) {
+      return false;
+    }
+    long stable =
+        aftermath.replicas().stream().mapToLong(ReplicaState::lastStableOffset).max().orElseThrow();
+    // A transaction whose first batch is gone begins below the last stable offset.
+    return stable == finding.offset()
+        || aftermath.replicas().stream()
+            .filter(replica -> replica.lastStableOffset() == stable && finding.offset() < stable)
+            .flatMap(replica -> replica.snapshots().values().stream().flatMap(List::stream))
+            .anyMatch(
+                entry -> entry.currentTxnFirstOffset().equals(OptionalLong.of(finding.offset())));
   }
 }

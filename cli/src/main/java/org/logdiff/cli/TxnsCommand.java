@@ -266,7 +266,7 @@ final class TxnsCommand extends ConsoleCommand {
     if (found.failures().isEmpty() && found.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be incomplete");
     }
-    Redaction redaction = privacy.redaction(request, found);
+    Redaction redaction = privacy.redaction(brokers, partitions.given(spec.commandLine()), found);
     SurveyReport report = redaction.of(found, SurveyReport.class);
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
     boolean written =

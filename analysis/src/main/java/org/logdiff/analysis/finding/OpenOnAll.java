@@ -83,8 +83,7 @@ public record OpenOnAll(
     } else {
       prospect = overdue(transaction, latestMs, detail);
     }
-    return Optional.of(
-        finding(transaction.producerId(), offset, sinceMs, latestMs, prospect, ended));
+    return Optional.of(finding(transaction, offset, sinceMs, latestMs, prospect, ended));
   }
 
   /**
@@ -224,13 +223,14 @@ public record OpenOnAll(
   }
 
   private Finding finding(
-      long producerId,
+      OpenAtLogEnd transaction,
       long offset,
       long sinceMs,
       long latestMs,
       Prospect prospect,
       Optional<CoordinatorWord.Ended> ended) {
     FindingKind kind = FindingKind.OPEN_ON_ALL_REPLICAS;
+    long producerId = transaction.producerId();
     long seconds = Math.max(0, latestMs - sinceMs) / 1000;
     return new FindingBuilder(
             kind,
@@ -239,12 +239,13 @@ public record OpenOnAll(
             "a transaction of producer %d is open from offset %d on all replicas, since %s; that is %s before the last write to the log; %s"
                 .formatted(
                     producerId,
-                    offset,
+                    transaction.firstOffset(),
                     Instant.ofEpochMilli(sinceMs),
                     seconds < 120 ? seconds + " s" : seconds / 60 + " minutes",
                     prospect.verdict()))
         .confidence(Confidence.INFERRED)
-        .at(offset)
+        // An abort needs the first offset, which can be below the last stable offset.
+        .at(transaction.firstOffset())
         .producerId(producerId)
         .reasoning(
             List.of(

@@ -2,6 +2,7 @@ package org.logdiff.cli.option;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,11 +16,11 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
-import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.key.Salt;
 import org.logdiff.cli.redact.HiddenNames;
 import org.logdiff.cli.redact.Redaction;
+import org.logdiff.format.TopicPartition;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -108,11 +109,17 @@ public final class RedactOptions {
           transactionalId);
     }
 
-    /** Likewise, of a broker or a cluster. */
-    public Redaction redaction(SurveyRequest request, SurveyReport report) {
+    /** Likewise, of a broker or a cluster. Its notes can name partitions that have no directory. */
+    public Redaction redaction(
+        List<List<Path>> directories, PartitionSelection selection, SurveyReport report) {
+      List<String> partitions = new ArrayList<>(selection.partitions());
+      report.notExamined().stream()
+          .map(NotExamined::what)
+          .filter(what -> TopicPartition.parse(what).isPresent())
+          .forEach(partitions::add);
       return redaction(
-          request.directories(),
-          request.selection(),
+          directories,
+          new PartitionSelection(partitions, selection.topicGlobs()),
           brokers(report.notExamined()),
           Optional.empty());
     }
