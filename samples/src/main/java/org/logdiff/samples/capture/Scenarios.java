@@ -35,6 +35,7 @@ final class Scenarios {
     all.add(new TimedOutProducer());
     all.add(new LostAbortOfOlderClient());
     all.add(new LostInStreams());
+    all.add(new LostUnderFlink());
     all.add(new LostWithZooKeeper());
     for (int transactionVersion : new int[] {2, 0}) {
       all.add(new HealthyTransactions(transactionVersion));
