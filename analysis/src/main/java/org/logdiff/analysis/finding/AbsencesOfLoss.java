@@ -30,9 +30,14 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * offset's leader epoch began. Timestamps choose among the others. The time of a marker or
  * tombstone is its own timestamp, which a gravestone keeps, or else that of the coordinator's
  * decision. A metadata snapshot shows that a node was out of the ISR, but not since when.
+ * Timestamps that lie before their leader epoch began are not times of writing, and are left out of
+ * the finding.
  */
 public final class AbsencesOfLoss {
   private static final int TOLD = 3;
+
+  /** A record can be this much older than its leader: producers retry for delivery.timeout.ms. */
+  private static final long CLOCK_SKEW_MS = 120_000;
 
   /** What is missing lies beyond the replica's log end, so the replica is still out of the ISR. */
   private static final Set<FindingKind> NOT_YET_FETCHED =
@@ -48,10 +53,11 @@ public final class AbsencesOfLoss {
     this.context = context;
   }
 
-  Finding addedTo(Finding finding) throws IOException {
+  Finding addedTo(Finding found) throws IOException {
     List<TimelineEntry> timeline = new ArrayList<>();
-    List<Exhibit> exhibits = new ArrayList<>(finding.exhibits());
-    int r = context.replicas().stream().map(Replica::name).toList().indexOf(finding.replica());
+    List<Exhibit> exhibits = new ArrayList<>(found.exhibits());
+    int r = context.replicas().stream().map(Replica::name).toList().indexOf(found.replica());
+    Finding finding = r >= 0 && isDatedTooEarly(found, r) ? found.with(List.of(), exhibits) : found;
     List<ClusterWord.Absence> absences = r < 0 ? List.of() : likeliest(finding, r);
     for (ClusterWord.Absence absence : absences) {
       timeline.add(
@@ -71,6 +77,15 @@ public final class AbsencesOfLoss {
             && !absences.isEmpty()
             && absences.get(0).isMadeAnew();
     return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding).with(timeline, exhibits);
+  }
+
+  /** Whether it would have been written before its leader epoch began, as mirrored records seem. */
+  private boolean isDatedTooEarly(Finding finding, int r) {
+    long electedMs = electedMs(finding, r);
+    return finding.timeline().stream()
+        .limit(1)
+        .map(written -> Objects.requireNonNullElse(written.untilMs(), written.fromMs()))
+        .anyMatch(writtenMs -> writtenMs < electedMs && electedMs - writtenMs > CLOCK_SKEW_MS);
   }
 
   /**
@@ -121,25 +136,39 @@ public final class AbsencesOfLoss {
 
   /** Not those that were over before the leader epoch of the first candidate offset began. */
   private List<ClusterWord.Absence> possible(Finding finding, int r) {
-    Replica replica = context.replicas().get(r);
-    int epoch =
-        finding.candidateOffsets().isEmpty()
-            ? -1
-            : replica.leaderEpochs().epochAt(finding.candidateOffsets().get(0).first()).orElse(-1);
-    long electedMs =
-        context.cluster().leadership().events().stream()
-            .filter(event -> event.leaderEpoch() == epoch)
-            .findFirst()
-            .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
-            .map(PartitionEvent::timestampMs)
-            .orElse(Long.MIN_VALUE);
-    return replica.nodeId().map(context.cluster()::absences).orElse(List.of()).stream()
+    long electedMs = electedMs(finding, r);
+    return context
+        .replicas()
+        .get(r)
+        .nodeId()
+        .map(context.cluster()::absences)
+        .orElse(List.of())
+        .stream()
         .filter(
             absence ->
                 absence.isOver()
                     ? !NOT_YET_FETCHED.contains(finding.kind()) && absence.untilMs() > electedMs
                     : context.isBehind(r))
         .toList();
+  }
+
+  /** When the leader epoch of the first candidate offset began; MIN_VALUE if that is not known. */
+  private long electedMs(Finding finding, int r) {
+    int epoch =
+        finding.candidateOffsets().isEmpty()
+            ? -1
+            : context
+                .replicas()
+                .get(r)
+                .leaderEpochs()
+                .epochAt(finding.candidateOffsets().get(0).first())
+                .orElse(-1);
+    return context.cluster().leadership().events().stream()
+        .filter(event -> event.leaderEpoch() == epoch)
+        .findFirst()
+        .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
+        .map(PartitionEvent::timestampMs)
+        .orElse(Long.MIN_VALUE);
   }
 
   /** Of the replica's nearest known batch below what it lacks; -1 if there is none. */

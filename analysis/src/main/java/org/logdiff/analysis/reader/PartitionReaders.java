@@ -54,7 +54,12 @@ final class PartitionReaders implements Consumer<GroupPosition> {
 
   PartitionReaders(PartitionReport report, List<PartitionEvent> events) {
     this.report = report;
-    events.forEach(event -> leaders.put(event.timestampMs(), event.leader()));
+    for (PartitionEvent event : events) {
+      if (event.kind() == PartitionEvent.Kind.CREATED) {
+        leaders.putIfAbsent(Long.MIN_VALUE, -1); // nobody led before the partition existed
+      }
+      leaders.put(event.timestampMs(), event.leader());
+    }
     ahead = new AheadOfLog(report, events);
     for (ReplicaSummary replica : report.replicas()) {
       report.findings().stream()

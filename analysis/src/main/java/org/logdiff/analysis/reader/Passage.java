@@ -17,6 +17,7 @@ import org.logdiff.analysis.witness.GroupPosition;
  *
  * <ul>
  *   <li>None lies beyond the records. The group: not yet.
+ *   <li>The replica's log still ends below the missing record. The group: spared.
  *   <li>The later is from before the loss; or the wrong replica did not lead from 5 minutes before
  *       the earlier until the later. The group: spared.
  *   <li>Both are from after the loss, and the wrong replica led all that time. The group: has read.
@@ -50,11 +51,20 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
       GroupPosition after,
       NavigableMap<Long, Integer> leaders) {
     String replica = records.finding().replica();
-    long earliestMs =
-        Math.max(records.wrongFromMs(), before == null ? 0 : before.atMs() - FETCHED_AHEAD_MS);
-    if (after.atMs() < records.wrongFromMs()) {
+    if (records.isReplicaStillBehind()) {
+      return new Passage(
+          Standing.SPARED,
+          before,
+          after,
+          replica + " has been stopped or behind since before the tombstone was written");
+    }
+    if (records.isBeforeFault(after.offset(), after.atMs())) {
       return new Passage(Standing.SPARED, before, after, "before the fault on " + replica);
     }
+    long earliestMs =
+        Math.max(
+            after.atMs() < records.wrongFromMs() ? 0 : records.wrongFromMs(),
+            before == null ? 0 : before.atMs() - FETCHED_AHEAD_MS);
     Set<Integer> possible = during(leaders, earliestMs, after.atMs());
     if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
       return records.sources().stream()
@@ -98,11 +108,13 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
         Standing.MAY_HAVE_READ,
         before,
         after,
-        possible.isEmpty()
+        leaders.isEmpty()
             ? "there is no metadata log to tell who was the leader"
-            : before == null
-                ? "no earlier commit is left, and " + replica + " had been the leader by then"
-                : replica + " was the leader at about that time");
+            : possible.isEmpty()
+                ? "the metadata log does not reach back far enough to tell who was the leader"
+                : before == null
+                    ? "no earlier commit is left, and " + replica + " had been the leader by then"
+                    : replica + " was the leader at about that time");
   }
 
   /** Empty if unknown. */

@@ -20,6 +20,9 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * @param sources other nodes that may have served them wrongly before the replica copied the log
  * @param wrongFromMs before this all of these served them rightly
  * @param surelyWrongFromMs from this on the replica served them wrongly
+ * @param isByRecordTimestamps whether {@code wrongFromMs} rests on producers' timestamps alone
+ * @param isReplicaStillBehind whether the replica's log ends below the missing record. It has not
+ *     been in the ISR since that was written, and so has served nothing wrongly yet
  */
 record WrongRecords(
     Finding finding,
@@ -27,7 +30,9 @@ record WrongRecords(
     List<OffsetRange> batches,
     Set<Integer> sources,
     long wrongFromMs,
-    long surelyWrongFromMs) {
+    long surelyWrongFromMs,
+    boolean isByRecordTimestamps,
+    boolean isReplicaStillBehind) {
   /**
    * Empty if the finding is about no such records, or if consumers are stuck before them.
    *
@@ -39,11 +44,9 @@ record WrongRecords(
     if (batches.isEmpty()) {
       return Optional.empty();
     }
-    List<TimelineEntry> observed =
-        finding.timeline().stream()
-            .filter(entry -> entry.confidence() == Confidence.OBSERVED && entry.rule() == null)
-            .toList();
-    List<TimelineEntry> times = observed.isEmpty() ? finding.timeline() : observed;
+    List<TimelineEntry> byBrokers =
+        finding.timeline().stream().filter(entry -> isByBrokers(entry, finding)).toList();
+    List<TimelineEntry> times = byBrokers.isEmpty() ? finding.timeline() : byBrokers;
     Optional<TimelineEntry> written =
         finding.timeline().stream().filter(entry -> !entry.isAbsence()).findFirst();
     long writtenMs = written.map(TimelineEntry::fromMs).orElse(0L);
@@ -53,14 +56,43 @@ record WrongRecords(
             && ((finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW)
                 || (written.isPresent() && isAwayOnlyAfter(finding, endMs(written.get())))
                 || CopySources.isAssignedAfter(replica.nodeId(), writtenMs, events));
+    Set<Integer> sources =
+        mayBeCopied ? CopySources.of(replica.nodeId(), writtenMs, events) : Set.of();
     return Optional.of(
         new WrongRecords(
             finding,
             replica.nodeId(),
             batches,
-            mayBeCopied ? CopySources.of(replica.nodeId(), writtenMs, events) : Set.of(),
-            mayBeCopied ? Math.min(writtenMs, firstMs) : firstMs,
-            times.stream().mapToLong(WrongRecords::endMs).max().orElse(Long.MAX_VALUE)));
+            sources,
+            sources.isEmpty() ? firstMs : Math.min(writtenMs, firstMs),
+            byBrokers.stream().mapToLong(WrongRecords::endMs).max().orElse(Long.MAX_VALUE),
+            byBrokers.isEmpty(),
+            finding.kind() == FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP
+                && finding.candidateOffsets().stream()
+                    .allMatch(range -> range.first() >= replica.logEndOffset())));
+  }
+
+  /**
+   * Whether an entry tells the time of the fault by the clock of a controller or a coordinator. The
+   * timestamp of a tombstone, like those around a gap, is whatever its producer has set.
+   */
+  private static boolean isByBrokers(TimelineEntry entry, Finding finding) {
+    if (entry.isAbsence()) {
+      return true;
+    }
+    boolean isOfMarker = finding.key() == null;
+    boolean hasAbsence = finding.timeline().stream().anyMatch(TimelineEntry::isAbsence);
+    return isOfMarker
+        && (entry.rule() == null
+            ? entry.confidence() == Confidence.OBSERVED
+            : !hasAbsence && entry == finding.timeline().get(0));
+  }
+
+  /** Whether a group that committed an offset at some time did so before the fault. */
+  boolean isBeforeFault(long committedOffset, long atMs) {
+    boolean isPastMissingRecord =
+        finding.candidateOffsets().stream().allMatch(range -> range.last() < committedOffset);
+    return atMs < wrongFromMs && !(isByRecordTimestamps && isPastMissingRecord);
   }
 
   /** Empty as above. */

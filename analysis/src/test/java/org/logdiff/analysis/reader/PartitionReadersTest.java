@@ -21,11 +21,14 @@ import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.evidence.ExhibitReader;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -34,6 +37,7 @@ import org.logdiff.samples.Samples;
 
 /** Positions that no capture has, in partitions that real brokers wrote. */
 class PartitionReadersTest {
+  private static final long DAY_MS = 86_400_000;
   private static final long AFTER_ALL_CAPTURES_MS = 4_000_000_000_000L;
 
   @Test
@@ -174,6 +178,68 @@ class PartitionReadersTest {
 
   private static PartitionReport result(PartitionReaders readers) {
     return readers.result(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+  }
+
+  /** Broker 2 never leads after it missed the tombstone; broker 1 was restarted in between. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, -400 * DAY_MS, 400 * DAY_MS})
+  void recordTimestampsAreNotTheTimeOfTheFault(long clocksAheadMs) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + clocksAheadMs
+                    + " | k=1 a=1 | leader 3 | away 1 | back 1 | leader 1 | wait 900000 | away 2 | k=- a=2 b=1 | clean 1 3 | back 2"),
+            events);
+    PartitionReaders readers = new PartitionReaders(report, events);
+    readers.accept(position(5, -1, events.get(events.size() - 1).timestampMs() + 1000));
+    assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
+  }
+
+  /** The group read the value before it was deleted, but nothing shows that without metadata. */
+  @ParameterizedTest
+  @CsvSource({"-400, 1", "400, 5"})
+  void withoutMetadataRecordTimestampsProveNothing(long daysAhead, long committed) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + daysAhead * DAY_MS
+                    + " | k=1 | a=1 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            events);
+    List<Finding> undated =
+        report.findings().stream()
+            .map(
+                finding ->
+                    finding.with(
+                        List.of(
+                            new TimelineEntry(
+                                Confidence.INFERRED,
+                                "by timestamps",
+                                null,
+                                events.get(0).timestampMs() + daysAhead * DAY_MS)),
+                        List.of()))
+            .toList();
+    PartitionReaders readers =
+        new PartitionReaders(report.with(report.evidence(), undated, null), List.of());
+    readers.accept(position(0, -1, events.get(0).timestampMs()));
+    readers.accept(position(committed, -1, events.get(0).timestampMs() + 1000));
+    assertEquals(List.of(GroupStanding.Standing.MAY_HAVE_READ), standings(readers));
+  }
+
+  @Test
+  void nobodyHasReadFromAReplicaThatIsStoppedSinceBeforeTheFault() throws IOException {
+    assertEquals(
+        List.of(GroupStanding.Standing.SPARED),
+        with("tombstone-gone-before-catch-up", 3, -1).background().readers().stream()
+            .map(GroupStanding::standing)
+            .toList());
+  }
+
+  private static List<GroupStanding.Standing> standings(PartitionReaders readers) {
+    return result(readers).background().readers().stream().map(GroupStanding::standing).toList();
   }
 
   @Test
