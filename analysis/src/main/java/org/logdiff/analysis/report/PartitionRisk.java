@@ -143,9 +143,33 @@ public record PartitionRisk(
    * @param losesEarlierFromMs the same for what was written right after it left; null if that time
    *     is not known, or the replica was given, so that its needs are listed
    * @param assumes the setting in words, if the times rest on one that is not known; else null
+   * @param isGiven whether its replica was examined, so that the report has what it has missed
    */
   public record AbsentReplica(
-      String name, boolean isOutOfIsr, long losesFromMs, Long losesEarlierFromMs, String assumes) {}
+      String name,
+      boolean isOutOfIsr,
+      long losesFromMs,
+      Long losesEarlierFromMs,
+      String assumes,
+      boolean isGiven) {
+    /** One that was given, unless the time since it left is stated. */
+    public AbsentReplica(
+        String name,
+        boolean isOutOfIsr,
+        long losesFromMs,
+        Long losesEarlierFromMs,
+        String assumes) {
+      this(name, isOutOfIsr, losesFromMs, losesEarlierFromMs, assumes, losesEarlierFromMs == null);
+    }
+
+    /** Whether the others may have removed something that it needs, and the report cannot tell. */
+    public boolean mayBeTooLate(long atMs) {
+      return !isGiven
+          && (losesEarlierFromMs == null
+              || losesEarlierFromMs <= atMs
+              || losesEarlierFromMs == Long.MAX_VALUE);
+    }
+  }
 
   /** Whether anything is at risk. */
   public enum Answer {

@@ -42,7 +42,7 @@ final class AbsentReplicas {
     if (outOfIsr.isEmpty() || isShutDown) {
       return replicas.stream()
           .filter(replica -> isBehind(replica) || (isShutDown(replica) && isAnyRunning()))
-          .map(replica -> absent(replica.name(), false, OptionalLong.empty()))
+          .map(replica -> given(replica, false))
           .toList();
     }
     List<AbsentReplica> absent = new ArrayList<>();
@@ -54,8 +54,8 @@ final class AbsentReplicas {
                     replicas.stream()
                         .filter(replica -> replica.nodeId().equals(Optional.of(node)))
                         .findFirst()
-                        .map(replica -> absent(replica.name(), true, OptionalLong.empty()))
-                        .orElseGet(() -> absent("node " + node, true, leftMs))));
+                        .map(replica -> given(replica, true))
+                        .orElseGet(() -> absent("node " + node, true, leftMs, false))));
     return absent;
   }
 
@@ -77,7 +77,12 @@ final class AbsentReplicas {
                     && replica.inventory().lacks(EvidenceKind.CLEAN_SHUTDOWN_MARKER));
   }
 
-  private AbsentReplica absent(String name, boolean isOutOfIsr, OptionalLong leftMs) {
+  private AbsentReplica given(Replica replica, boolean isOutOfIsr) {
+    return absent(replica.name(), isOutOfIsr, OptionalLong.empty(), true);
+  }
+
+  private AbsentReplica absent(
+      String name, boolean isOutOfIsr, OptionalLong leftMs, boolean isGiven) {
     ReplicaConfig quickest =
         configs.stream()
             .min(Comparator.comparingLong(config -> RemovalTimes.earliestOfWrittenAt(atMs, config)))
@@ -88,6 +93,7 @@ final class AbsentReplicas {
         isOutOfIsr,
         RemovalTimes.earliestOfWrittenAt(atMs, quickest),
         leftMs.isPresent() ? RemovalTimes.earliestOfWrittenAt(leftMs.getAsLong(), quickest) : null,
-        retention.isKnown() ? null : retention.inWords());
+        retention.isKnown() ? null : retention.inWords(),
+        isGiven);
   }
 }

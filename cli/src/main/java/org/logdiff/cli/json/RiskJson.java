@@ -142,7 +142,8 @@ public record RiskJson(
                           each.name(),
                           each.isOutOfIsr(),
                           orNever(each.losesFromMs()),
-                          each.assumes()))
+                          each.assumes(),
+                          each.mayBeTooLate(atMs)))
               .toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
@@ -153,7 +154,8 @@ public record RiskJson(
   }
 
   /** A replica that does not get what is written now. */
-  record AbsentJson(String replica, boolean outOfIsr, Long losesFromMs, String assumes) {}
+  record AbsentJson(
+      String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate) {}
 
   /** One replica and its bounds. */
   @JsonPropertyOrder({

@@ -1,8 +1,10 @@
 package org.logdiff.cli.text;
 
 import java.io.IOException;
+import java.util.Comparator;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
@@ -11,6 +13,16 @@ import org.logdiff.cli.key.KeyDisclosure;
 
 /** What is about to be lost, for people: one screen, or that and each partition. */
 public final class RiskRenderer {
+  private static final Comparator<PartitionRisk> WORST_FIRST =
+      Comparator.comparing((PartitionRisk risk) -> risk.errorsElsewhere() == 0)
+          .thenComparing(PartitionRisk::answer)
+          .thenComparingLong(
+              risk ->
+                  risk.atRisk().stream()
+                      .mapToLong(RecordAtRisk::earliestRemovalMs)
+                      .min()
+                      .orElse(Long.MAX_VALUE));
+
   private final Paint paint;
   private final Printable printable;
   private final KeyDisclosure keys;
@@ -33,7 +45,7 @@ public final class RiskRenderer {
     page.blank();
     RiskSection sections = new RiskSection(page, new KeyLine(printable, keys), report.atMs());
     boolean several = report.partitions().size() > 1;
-    for (PartitionRisk partition : report.partitions()) {
+    for (PartitionRisk partition : report.partitions().stream().sorted(WORST_FIRST).toList()) {
       if (several && hasNothingToTell(partition)) {
         sections.renderInShort(partition);
       } else {

@@ -47,13 +47,21 @@ final class RiskSection {
 
   /** What is lost already is no risk any more, but is not fine either. */
   static String name(PartitionRisk.Answer answer, long errors) {
-    return errors == 0 || answer == PartitionRisk.Answer.AT_RISK
-        ? name(answer)
-        : "the replicas already have "
-            + Phrases.count(errors, "ERROR", "ERRORS")
-            + (answer == PartitionRisk.Answer.NOT_AT_RISK
-                ? "; nothing more is at risk"
-                : "; the further risk is undetermined");
+    if (errors == 0) {
+      return name(answer);
+    }
+    return "the replicas already have "
+        + Phrases.count(errors, "ERROR", "ERRORS")
+        + further(answer);
+  }
+
+  /** What follows the errors. */
+  static String further(PartitionRisk.Answer answer) {
+    return switch (answer) {
+      case AT_RISK -> "; more is at risk";
+      case UNDETERMINED -> "; the further risk is undetermined";
+      case NOT_AT_RISK -> "; nothing more is at risk";
+    };
   }
 
   /**
@@ -65,22 +73,39 @@ final class RiskSection {
             + (absent.isOutOfIsr() ? " is out of the ISR" : " is behind or shut down")
             + of
             + ". ";
-    if (absent.losesFromMs() == Long.MAX_VALUE) {
-      return who + "The current settings keep new tombstones and markers until it is back.";
+    String assumes = absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".";
+    String written =
+        absent.losesFromMs() == Long.MAX_VALUE
+            ? "The current settings keep new tombstones and markers until it is back."
+            : "Unless it catches up by "
+                + Times.readable(absent.losesFromMs())
+                + " (in "
+                + Figures.duration(absent.losesFromMs() - atMs)
+                + "), it can miss the tombstones and markers that are written now"
+                + assumes;
+    if (absent.isGiven()) {
+      return who + written;
+    }
+    Long earlierMs = absent.losesEarlierFromMs();
+    if (!absent.mayBeTooLate(atMs)) {
+      return who
+          + "Unless it catches up by "
+          + Times.readable(earlierMs)
+          + " (in "
+          + Figures.duration(earlierMs - atMs)
+          + "), it can miss the tombstones and markers that were written since it left"
+          + assumes;
     }
     return who
-        + "Unless it catches up by "
-        + Times.readable(absent.losesFromMs())
-        + " (in "
-        + Figures.duration(absent.losesFromMs() - atMs)
-        + "), it can miss the tombstones and markers that are written now"
-        + (absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".")
-        + (absent.losesEarlierFromMs() == null
-            ? ""
-            : " For those written since it left, the deadline "
-                + (absent.losesEarlierFromMs() <= atMs ? "was " : "is ")
-                + Times.readable(absent.losesEarlierFromMs())
-                + ".");
+        + "It may be too late already: "
+        + (earlierMs == null
+            ? "it is not known since when it has been out"
+            : earlierMs == Long.MAX_VALUE
+                ? "compaction may have been paused only after it left"
+                : "what was written when it left can have been compacted away since "
+                    + Times.readable(earlierMs))
+        + ", and its replica was not examined. Add its log dir to see what it has missed. "
+        + written;
   }
 
   void renderInFull(PartitionRisk risk) throws IOException {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.config.ConfigKey;
@@ -94,16 +95,7 @@ final class RiskSummary {
 
   private String verdict(long errors) {
     String answer = RiskSection.name(report.answer(), errors);
-    String urgency =
-        soonestFirst.isEmpty() || isTooLate()
-            ? causes.consequence()
-            : " "
-                + soonestFirst.get(0).need().replica()
-                + " needs "
-                + RiskSection.what(soonestFirst.get(0).record().kind())
-                + " that "
-                + removal(soonestFirst.get(0).record())
-                + ".";
+    String urgency = urgency(errors);
     if (!namesPartitions) {
       PartitionRisk only = partitions.get(0);
       return only.partition()
@@ -116,12 +108,52 @@ final class RiskSummary {
           + urgency;
     }
     long affected = partitions.stream().filter(risk -> risk.answer() == report.answer()).count();
+    boolean isAtRisk = report.answer() == PartitionRisk.Answer.AT_RISK;
+    if (errors > 0) {
+      return "Verdict: the replicas already have %s, in %d of %d partitions%s.%s"
+          .formatted(
+              Phrases.count(errors, "ERROR", "ERRORS"),
+              partitions.stream().filter(risk -> risk.errorsElsewhere() > 0).count(),
+              partitions.size(),
+              RiskSection.further(report.answer())
+                  + (isAtRisk ? " in " + Phrases.count(affected, "partition", "partitions") : ""),
+              urgency);
+    }
     return "Verdict: "
         + answer
-        + (report.answer() == PartitionRisk.Answer.AT_RISK
+        + (isAtRisk
             ? " in " + affected + " of " + partitions.size() + " partitions."
             : ". " + partitions.size() + " partitions assessed.")
         + urgency;
+  }
+
+  /** The worst: what is lost, then what may be lost already, then the nearest deadline. */
+  private String urgency(long errors) {
+    if (errors > 0 || isTooLate()) {
+      return causes.consequence();
+    }
+    List<String> late =
+        partitions.stream()
+            .flatMap(risk -> risk.absent().stream())
+            .filter(absent -> absent.mayBeTooLate(report.atMs()))
+            .map(PartitionRisk.AbsentReplica::name)
+            .distinct()
+            .sorted()
+            .toList();
+    String tooLate =
+        late.isEmpty()
+            ? ""
+            : " It may be too late already for " + Words.some(late, MOST_BROKERS) + ".";
+    if (soonestFirst.isEmpty()) {
+      return tooLate + causes.consequence();
+    }
+    Needed first = soonestFirst.get(0);
+    return "%s %s needs %s that %s."
+        .formatted(
+            tooLate,
+            first.need().replica(),
+            RiskSection.what(first.record().kind()),
+            removal(first.record()));
   }
 
   /** Whether a replica can no longer catch up without diverging. */
@@ -215,12 +247,16 @@ final class RiskSummary {
 
   /** For each broker that is out of the ISR or behind, its earliest time. */
   private List<String> absences() {
+    Comparator<PartitionRisk.AbsentReplica> worstFirst =
+        Comparator.comparing(
+                (PartitionRisk.AbsentReplica absent) -> !absent.mayBeTooLate(report.atMs()))
+            .thenComparingLong(PartitionRisk.AbsentReplica::losesFromMs);
     Map<String, List<String>> names = new TreeMap<>();
     Map<String, PartitionRisk.AbsentReplica> earliest = new TreeMap<>();
     for (PartitionRisk partition : partitions) {
       for (PartitionRisk.AbsentReplica absent : partition.absent()) {
         names.computeIfAbsent(absent.name(), name -> new ArrayList<>()).add(partition.partition());
-        earliest.merge(absent.name(), absent, (a, b) -> a.losesFromMs() <= b.losesFromMs() ? a : b);
+        earliest.merge(absent.name(), absent, BinaryOperator.minBy(worstFirst));
       }
     }
     // For these the screen has a nearer deadline already, or says that it has passed.
@@ -230,6 +266,7 @@ final class RiskSummary {
         .filter(finding -> KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP)
         .forEach(finding -> earliest.remove(finding.replica()));
     return earliest.values().stream()
+        .sorted(worstFirst)
         .map(
             absent ->
                 RiskSection.absence(
