@@ -17,6 +17,7 @@ import org.logdiff.analysis.cluster.Witnesses;
 import org.logdiff.analysis.coverage.MissingReplicas;
 import org.logdiff.analysis.coverage.NamedBrokers;
 import org.logdiff.analysis.evidence.ExhibitReader;
+import org.logdiff.analysis.finding.LikeliestAnswer;
 import org.logdiff.analysis.job.Capacity;
 import org.logdiff.analysis.job.JobRequest;
 import org.logdiff.analysis.job.PartitionJob;
@@ -241,7 +242,8 @@ public final class ClusterComparison {
               witnesses::eventsOf,
               new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
     }
-    Iterator<PartitionReport> next = reports.iterator();
+    Iterator<PartitionReport> next =
+        LikeliestAnswer.addedTo(reports, request.statement()).iterator();
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       PartitionJob job = jobs.get(i);

@@ -37,6 +37,7 @@ import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.redact.Redaction;
 import org.logdiff.cli.text.StartRenderer;
 import picocli.CommandLine.Command;
@@ -100,6 +101,7 @@ final class StartCommand extends ConsoleCommand {
   @Mixin private ClusterOptions cluster;
 
   @Mixin private ConfigOption config;
+  @Mixin private StatementOptions statement;
   @Mixin private DetailOptions details;
 
   @Mixin private FormOptions form;
@@ -199,18 +201,19 @@ final class StartCommand extends ConsoleCommand {
 
   private ComparisonRequest comparison(List<List<Path>> brokers, GivenConfig given) {
     return new ComparisonRequest(
-        brokers,
-        List.of(),
-        List.of(),
-        Runtime.getRuntime().availableProcessors(),
-        new MemoryBudget().convert(MemoryBudget.AUTO),
-        LISTED_FINDINGS,
-        false,
-        false,
-        false,
-        redact.redacts(),
-        given,
-        false);
+            brokers,
+            List.of(),
+            List.of(),
+            Runtime.getRuntime().availableProcessors(),
+            new MemoryBudget().convert(MemoryBudget.AUTO),
+            LISTED_FINDINGS,
+            false,
+            false,
+            false,
+            redact.redacts(),
+            given,
+            false)
+        .withStatement(statement.given(spec.commandLine()));
   }
 
   private ComparisonReport compare(ComparisonRequest request) {

@@ -164,6 +164,15 @@ public record Placement(
     return !replicas.isEmpty();
   }
 
+  /**
+   * The node ids of those that can be elected cleanly when they start; empty if it has a leader.
+   */
+  public List<Integer> awaitedLeaders() {
+    return leader >= 0
+        ? List.of()
+        : replicas.stream().filter(node -> isr.contains(node) || elr.contains(node)).toList();
+  }
+
   public boolean isLeader(Broker broker) {
     return broker.nodeId() != null && broker.nodeId() == leader;
   }

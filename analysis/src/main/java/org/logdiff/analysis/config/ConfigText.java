@@ -37,7 +37,7 @@ final class ConfigText {
 
   private static final Pattern PARTITION =
       Pattern.compile(
-          "\\s*Partition:\\s*(\\d{1,9})\\s+Leader:\\s*(none|-1|\\d{1,9})\\s+Replicas:\\s*([\\d,]*)\\s+Isr:[ ]*([\\d,]*).*");
+          "\\s*Partition:\\s*(\\d{1,9})\\s+Leader:\\s*(none|-1|\\d{1,9})\\s+Replicas:\\s*([\\d,]*)\\s+Isr:[ ]*([\\d,]*)(?:.*?\\sElr:[ ]*([\\d,]*))?.*");
 
   /**
    * What kafka-configs.sh begins an entity with; the older one has its settings in the same line.
@@ -180,7 +180,9 @@ final class ConfigText {
           new DescribedPartition(
               partition.group(2).equals("none") ? -1 : Integer.parseInt(partition.group(2)),
               nodeIds(partition.group(3)),
-              nodeIds(partition.group(4))));
+              nodeIds(partition.group(4)),
+              partition.group(5) == null ? List.of() : nodeIds(partition.group(5)),
+              null));
     } else if (configs >= 0) {
       pairs(
           rest.substring(configs + "Configs:".length()).replaceFirst("\\s+MarkedForDeletion.*", ""),

@@ -9,15 +9,33 @@ import java.util.Optional;
  *
  * @param hadNoUncleanElection there was no unclean leader election, and no leader lost data
  * @param outages all of them; empty if nothing is stated, and an empty list if no broker was away
+ * @param cannotAnswer the operator cannot find out more, so the plan must do without an answer
+ * @param commandLine the arguments of this run, without those of this statement, for a question to
+ *     repeat with its answer; empty if there are none to show
  */
-public record OperatorStatement(boolean hadNoUncleanElection, Optional<List<Outage>> outages) {
+public record OperatorStatement(
+    boolean hadNoUncleanElection,
+    Optional<List<Outage>> outages,
+    boolean cannotAnswer,
+    List<String> commandLine) {
   public static final OperatorStatement NONE = new OperatorStatement(false, Optional.empty());
 
   public OperatorStatement {
     outages = outages.map(List::copyOf);
+    commandLine = List.copyOf(commandLine);
   }
 
-  /** Whether nothing is stated. */
+  /** Of an operator who may still be asked, and has no command line. */
+  public OperatorStatement(boolean hadNoUncleanElection, Optional<List<Outage>> outages) {
+    this(hadNoUncleanElection, outages, false, List.of());
+  }
+
+  /** The same without the list of outages. */
+  public OperatorStatement withoutOutages() {
+    return new OperatorStatement(hadNoUncleanElection, Optional.empty(), cannotAnswer, commandLine);
+  }
+
+  /** Whether nothing is stated about the past. */
   public boolean isEmpty() {
     return !hadNoUncleanElection && outages.isEmpty();
   }

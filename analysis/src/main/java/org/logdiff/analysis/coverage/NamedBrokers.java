@@ -2,7 +2,6 @@ package org.logdiff.analysis.coverage;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.config.OperatorStatement;
@@ -30,7 +29,9 @@ public final class NamedBrokers {
     this.statement =
         new OperatorStatement(
             statement.hadNoUncleanElection(),
-            statement.outages().map(all -> all.stream().map(this::withNameInReport).toList()));
+            statement.outages().map(all -> all.stream().map(this::withNameInReport).toList()),
+            statement.cannotAnswer(),
+            statement.commandLine());
   }
 
   /** The operator may use a broker's stored name, as the JSON and the metrics give it. */
@@ -44,9 +45,7 @@ public final class NamedBrokers {
 
   /** Without the list, if it has a name that is nobody's. */
   public OperatorStatement usable() {
-    return failures().isEmpty()
-        ? statement
-        : new OperatorStatement(statement.hadNoUncleanElection(), Optional.empty());
+    return failures().isEmpty() ? statement : statement.withoutOutages();
   }
 
   public List<String> failures() {

@@ -16,20 +16,17 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises.Answer;
 import org.logdiff.analysis.report.Premises.Question;
 import org.logdiff.analysis.report.Reading;
 
 /** The one question that would decide who is right, where no replica is called right. */
 public final class OpenQuestion {
   private static final String HOW_ELECTIONS =
-      "The controllers count unclean elections in the metric UncleanLeaderElectionsPerSec."
-          + " unclean.leader.election.enable=false proves nothing: it may have been changed, and"
-          + " a manual election ignores it.";
+      "The controllers count unclean elections in the metric UncleanLeaderElectionsPerSec. unclean.leader.election.enable=false proves nothing: it may have been changed, and a manual election ignores it.";
   private static final String HOW_OUTAGES =
-      "This means out of the ISR for delete.retention.ms or longer, or fetched from"
-          + " scratch: after a reassignment, on a new disk, or because its directory was"
-          + " removed. See the metric UnderReplicatedPartitions and \"Shrinking ISR\" in the"
-          + " brokers' logs.";
+      "A broker has had an outage if it was out of the ISR for delete.retention.ms or longer, or if it fetched its replica from scratch: after a reassignment, on a new disk, or because its directory was removed. See the metric UnderReplicatedPartitions and \"Shrinking ISR\" in the brokers' logs.";
+
   private static final Question FOR_OWNER =
       new Question(
           "What should the keys of the findings hold?",
@@ -121,7 +118,9 @@ public final class OpenQuestion {
           "On ZooKeeper, controller.log and state-change.log of the brokers that were the controller have each election.");
     } else if (context.cluster().leadership().events().isEmpty()) {
       how.add(
-          "On KRaft, __cluster_metadata-0 of any broker can answer this, if it reaches back that far: give it with the log dirs.");
+          isFetched()
+              ? "On KRaft, fetching with --bootstrap-controller HOST:PORT makes this question unnecessary, if the metadata log reaches back that far. It needs the ClusterAction permission on the cluster."
+              : "On KRaft, __cluster_metadata-0 of any broker makes this question unnecessary, if it reaches back that far: give it with the log dirs.");
     }
     String text =
         !asksOutages
@@ -129,7 +128,20 @@ public final class OpenQuestion {
             : asksElections
                 ? "which brokers had an outage, and was there an unclean leader election?"
                 : "which brokers had an outage?";
-    return new Question("Since offset " + lowestOffset + " was written, " + text, how, options);
+    boolean mayControllersKnow =
+        isFetched()
+            && !context.cluster().isOnZooKeeper()
+            && context.cluster().leadership().events().isEmpty();
+    return new Question(
+        "Since offset " + lowestOffset + " was written, " + text,
+        how,
+        options,
+        false,
+        new Answer(List.of(), false, List.of(), List.of(), mayControllersKnow));
+  }
+
+  private boolean isFetched() {
+    return context.replicas().stream().anyMatch(replica -> replica.fetched().isPresent());
   }
 
   private boolean areElectionsKnown() {

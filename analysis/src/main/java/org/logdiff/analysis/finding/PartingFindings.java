@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.align.BatchLocator;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.evidence.Leadership;
 import org.logdiff.analysis.evidence.Lineage;
 import org.logdiff.analysis.evidence.Offsets;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Tells of logs that part, and of unclean elections that have left no parting (docs/semantics.md,
@@ -101,11 +103,7 @@ public final class PartingFindings {
     }
     FindingKind kind = kind(parting.fate());
     Finding finding =
-        builder(
-                kind,
-                parting,
-                "%s truncates %s (%s) when it starts, because a later leader lacks them"
-                    .formatted(holder.name(), records, offsets))
+        builder(kind, parting, atStart(parting, "%s (%s)".formatted(records, offsets)))
             .reasoning(steps)
             .effects(
                 List.of(
@@ -133,6 +131,33 @@ public final class PartingFindings {
                 "they were never committed, and only producers with acks=1 got an acknowledgement"));
     return finding.with(
         kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
+  }
+
+  /**
+   * A replica truncates only as a follower. While a partition has no leader, the controller elects
+   * the first member of the ISR or the ELR that registers after a clean shutdown ({@code
+   * PartitionChangeBuilder.electAnyLeader}, Kafka 4.4.0).
+   */
+  private String atStart(Lineage.Parting parting, String records) {
+    Replica holder = context.replicas().get(parting.one());
+    Placement placement =
+        context.cluster().placement(TopicPartition.parse(context.partition()).orElseThrow());
+    List<Integer> eligible = placement.awaitedLeaders();
+    if (holder.nodeId().filter(eligible::contains).isPresent()) {
+      return eligible.size() == 1
+          ? "%s has %s, which a later leader lacks; it keeps them, because no other replica can be elected cleanly"
+              .formatted(holder.name(), records)
+          : "%s has %s, which a later leader lacks; it keeps them if it starts first and is elected, and truncates them if another broker is"
+              .formatted(holder.name(), records);
+    }
+    // Once the later leader has committed a record without it, it cannot be elected cleanly.
+    boolean mayBeEligible =
+        !placement.isKnown()
+            && context.replicas().stream()
+                .allMatch(replica -> replica.highWatermark().orElse(0) <= parting.offset());
+    return "%s truncates %s when it starts%s, because a later leader lacks them"
+            .formatted(holder.name(), records, mayBeEligible ? " as a follower" : "")
+        + (mayBeEligible ? "; if it is elected first, it keeps them" : "");
   }
 
   private static FindingKind kind(TailFate fate) {

@@ -25,9 +25,11 @@ public enum ClusterAction implements ActionType {
   COPY_AGAIN(Phase.COPY_AGAIN, Effect.NONE),
   /** Strimzi's Topic Operator would revert the pause, and notice the missing replica. */
   PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
+  /** No broker runs, and the order of starting decides which records are kept. */
+  START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),
   /** Answer the question that tells which replica is correct. */
-  DECIDE(Phase.DECIDE, Effect.NONE),
+  DECIDE(Phase.QUESTION, Effect.NONE),
   /** Only one replica was examined. */
   COMPARE_FIRST(Phase.DECIDE, Effect.NONE),
   /** What was not examined keeps a replica from being called correct. */

@@ -32,6 +32,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
 
@@ -239,8 +240,7 @@ final class PartitionPlanner {
 
   /** No replica is known to be correct. */
   private void decide(List<Finding> findings) {
-    boolean hasQuestion =
-        assessment.question().filter(question -> !question.options().isEmpty()).isPresent();
+    boolean hasQuestion = assessment.question().filter(Premises.Question::awaitsAnswer).isPresent();
     if (hasQuestion) { // j
       actions.add(DECIDE, null, findings);
     } else if (assessment.hasGaps()) {

@@ -4,6 +4,7 @@ package org.logdiff.analysis.plan;
 public enum Phase {
   KEEP_STOPPED,
   COPY_AGAIN,
+  START_CLUSTER,
   PAUSE_OPERATOR,
   MOVE_LEADERSHIP,
   DECIDE,
@@ -16,7 +17,9 @@ public enum Phase {
   START,
   WRITE,
   FINISH,
-  REMARKS;
+  REMARKS,
+  /** The question on which the rest of the repair depends. */
+  QUESTION;
 
   /** Whether its actions make one step. */
   boolean isOneStep() {

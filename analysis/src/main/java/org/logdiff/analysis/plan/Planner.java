@@ -47,7 +47,9 @@ public final class Planner {
     for (Assessment partition : partitions) {
       actions.addAll(new PartitionPlanner(partition).actions());
     }
-    return actions.isEmpty() ? Plan.NONE : new Planner(actions).plan();
+    return actions.isEmpty()
+        ? Plan.NONE
+        : new Planner(UntilAnswered.of(StartOrder.addedTo(actions, partitions))).plan();
   }
 
   public static Plan of(Assessment partition) {

@@ -23,11 +23,51 @@ public record Premises(List<String> stated, List<String> contradictions, Questio
    *
    * @param howToFindOut where to look, in sentences
    * @param options of logdiff that take the answer; empty if there is none
+   * @param isDeclined whether the operator has said that it cannot be answered
    */
-  public record Question(String text, List<String> howToFindOut, List<String> options) {
+  public record Question(
+      String text,
+      List<String> howToFindOut,
+      List<String> options,
+      boolean isDeclined,
+      Answer likeliest) {
     public Question {
       howToFindOut = List.copyOf(howToFindOut);
       options = List.copyOf(options);
+    }
+
+    /** Without an answer to suggest. */
+    public Question(String text, List<String> howToFindOut, List<String> options) {
+      this(text, howToFindOut, options, false, Answer.NONE);
+    }
+
+    /** Whether options take its answer, and the operator has not said that it cannot be had. */
+    public boolean awaitsAnswer() {
+      return !options.isEmpty() && !isDeclined;
+    }
+  }
+
+  /**
+   * The answer that the whole run makes likeliest. The operator has yet to confirm it.
+   *
+   * @param brokersAway as {@code --away} takes them; empty if there are none to suggest
+   * @param hadNoUncleanElection whether {@code --no-unclean-election} is suggested
+   * @param commandLine the arguments of the run, without any answer; empty if they are not known
+   * @param stated the options of the operator's earlier answer that still hold
+   * @param mayControllersKnow whether the evidence was fetched without the metadata log
+   */
+  public record Answer(
+      List<String> brokersAway,
+      boolean hadNoUncleanElection,
+      List<String> commandLine,
+      List<String> stated,
+      boolean mayControllersKnow) {
+    public static final Answer NONE = new Answer(List.of(), false, List.of(), List.of(), false);
+
+    public Answer {
+      brokersAway = List.copyOf(brokersAway);
+      commandLine = List.copyOf(commandLine);
+      stated = List.copyOf(stated);
     }
   }
 

@@ -201,7 +201,9 @@ public final class PartitionRiskAssessment {
             || notes.stream().anyMatch(NotExamined::leavesVerdictOpen)
             || partition.ranges().stream().anyMatch(r -> r.partsAtEnd() || !r.unknown().isEmpty());
     PartitionRisk.Answer answer =
-        !records.isEmpty() || !ofReplicas.isEmpty()
+        !records.isEmpty()
+                || ofReplicas.stream()
+                    .anyMatch(finding -> finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL)
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
     List<Finding> errors =

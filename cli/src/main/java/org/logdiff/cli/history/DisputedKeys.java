@@ -46,7 +46,8 @@ public final class DisputedKeys {
         Plans.of(report).actions().stream()
             .filter(
                 action ->
-                    action.type() == ClusterAction.CHOOSE_VALUES
+                    action.type() == ClusterAction.DECIDE
+                        || action.type() == ClusterAction.CHOOSE_VALUES
                         || action.type() == ClusterAction.CHOOSE_REPLICA)
             .flatMap(action -> action.targets().stream())
             .filter(target -> !target.assessment().isInternal())

@@ -1,8 +1,10 @@
 package org.logdiff.cli.option;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import picocli.CommandLine;
@@ -13,15 +15,18 @@ import picocli.CommandLine.TypeConversionException;
 /** What the operator knows of the cluster's past: the same for every command that compares. */
 public final class StatementOptions {
   private static final String NOBODY = "none";
+  private static final String AWAY = "--away";
+  private static final String NO_UNCLEAN_ELECTION = "--no-unclean-election";
+  private static final String CANNOT_ANSWER = "--cannot-answer";
 
   @Option(
-      names = "--no-unclean-election",
+      names = NO_UNCLEAN_ELECTION,
       description =
           "State that there was no unclean leader election, and that no leader lost data.")
   private boolean hadNoUncleanElection;
 
   @Option(
-      names = "--away",
+      names = AWAY,
       paramLabel = "BROKER",
       split = ",",
       description =
@@ -29,6 +34,12 @@ public final class StatementOptions {
               + " that fetched a replica from scratch. Use node ids or names, with times if known:"
               + " 2, 2=2026-11-30T21:00Z..2026-12-02T08:00Z, or none. May be repeated.")
   private List<String> away = new ArrayList<>();
+
+  @Option(
+      names = CANNOT_ANSWER,
+      description =
+          "State that you cannot answer the question with which the plan ends. The plan then goes on with steps that can lose data.")
+  private boolean cannotAnswer;
 
   /**
    * What was stated.
@@ -49,7 +60,30 @@ public final class StatementOptions {
       }
     }
     return new OperatorStatement(
-        hadNoUncleanElection, away.isEmpty() ? Optional.empty() : Optional.of(outages));
+        hadNoUncleanElection,
+        away.isEmpty() ? Optional.empty() : Optional.of(outages),
+        cannotAnswer,
+        otherArguments(command));
+  }
+
+  /** None under --redact, since they hold paths and names. */
+  private static List<String> otherArguments(CommandLine command) {
+    if (command.getParseResult().hasMatchedOption("--redact")) {
+      return List.of();
+    }
+    List<String> others = new ArrayList<>();
+    Iterator<String> arguments =
+        command.getCommandSpec().root().commandLine().getParseResult().originalArgs().iterator();
+    while (arguments.hasNext()) {
+      String argument = arguments.next();
+      if (argument.equals(AWAY) && arguments.hasNext()) {
+        arguments.next();
+      } else if (!Set.of(AWAY, NO_UNCLEAN_ELECTION, CANNOT_ANSWER)
+          .contains(argument.split("=", 2)[0])) {
+        others.add(argument);
+      }
+    }
+    return others;
   }
 
   /** What a recorded command line states; nothing if that cannot be read. */

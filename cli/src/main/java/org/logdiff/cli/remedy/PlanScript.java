@@ -129,7 +129,19 @@ public final class PlanScript {
               .toList();
       boolean isPauseDue = !paused.isEmpty();
       script.line("steps() {");
+      boolean endsWithQuestion =
+          plan.actions().stream().anyMatch(action -> action.type() == ClusterAction.DECIDE);
       for (Action action : plan.actions()) {
+        if (endsWithQuestion && action.type() instanceof ClusterAction) {
+          // The round that follows the answer compares them all, and only then undoes the changes.
+          for (Target target : targetsOfTopics(action)) {
+            partitions.add(target.assessment());
+            repaired.add(target.assessment());
+          }
+          if (action.phase() == Phase.FINISH) {
+            continue;
+          }
+        }
         if (isPauseDue && isDuringPause(action)) {
           isPauseDue = false;
           write(
@@ -260,7 +272,8 @@ public final class PlanScript {
       function =
           switch (type) {
             // The rebuild checks the ISR, and the comparison at the end finds what is undecided.
-            case KEEP_STOPPED, WIDEN_ISR, DECIDE, COMPLETE_EVIDENCE -> "remark";
+            case KEEP_STOPPED, START_IN_ORDER, WIDEN_ISR, COMPLETE_EVIDENCE -> "remark";
+            case DECIDE -> "ask_question";
             case COPY_AGAIN -> "for_next_round";
             case SAVE_COPIES -> "save_copies";
             case COMPARE -> "compare";

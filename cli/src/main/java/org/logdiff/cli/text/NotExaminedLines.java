@@ -79,6 +79,33 @@ public final class NotExaminedLines {
     return this;
   }
 
+  /** What the user asked for with --bootstrap-controller and did not get, as sentences. */
+  List<String> controllerRefusals() {
+    return skipped.keySet().stream()
+        .filter(this::isControllerRefusal)
+        .map(
+            why ->
+                "--bootstrap-controller gave no metadata log, so less can be decided: " + why + ".")
+        .limit(1)
+        .toList();
+  }
+
+  /** The same without those. */
+  NotExaminedLines withoutControllerRefusals() {
+    NotExaminedLines others = new NotExaminedLines();
+    others.open.putAll(open);
+    others.skipped.putAll(skipped);
+    others.remarks.putAll(remarks);
+    others.skipped.keySet().removeIf(this::isControllerRefusal);
+    return others;
+  }
+
+  /** As {@code ClusterFetch} notes it, also in the manifests of stored copies. */
+  private boolean isControllerRefusal(String why) {
+    return why.startsWith("the controller ")
+        && skipped.get(why).items.contains("__cluster_metadata");
+  }
+
   /** What a fault could hide behind. */
   public List<String> open() {
     return lines("", open);

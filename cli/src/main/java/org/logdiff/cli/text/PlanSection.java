@@ -11,6 +11,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.QuestionWords;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
@@ -55,6 +56,8 @@ final class PlanSection {
       page.item(INDENT, lead, PlanWords.title(step) + ".");
       if (isFull) {
         inFull(step, INDENT + lead.length());
+      } else if (step.phase() == Phase.QUESTION) {
+        answer(step.actions().get(0), INDENT + lead.length());
       }
     }
     if (steps.size() < plan.steps().size()) {
@@ -68,6 +71,16 @@ final class PlanSection {
       pauseInForce(plan);
     }
     page.blank();
+  }
+
+  /** The question is of no use without the command that takes its answer. */
+  private void answer(Action question, int indent) throws IOException {
+    for (Advice.Instruction instruction : QuestionWords.inShort(question)) {
+      page.paragraph(indent, instruction.text());
+      for (Command command : instruction.commands()) {
+        page.command(indent + INDENT, command);
+      }
+    }
   }
 
   private void pauseInForce(Plan plan) throws IOException {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.text;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.cli.console.Paint.Style;
 
 /**
@@ -20,6 +21,10 @@ public record Summary(
     Causes causes,
     List<String> failures,
     NotExaminedLines notExamined) {
+  public Summary {
+    coverage = Stream.concat(notExamined.controllerRefusals().stream(), coverage.stream()).toList();
+    notExamined = notExamined.withoutControllerRefusals();
+  }
 
   /**
    * Sentences, and a list below them.

@@ -10,6 +10,12 @@ for_next_round() {
   leave_out 'this step. Do it, and compare again for a new script.'
 }
 
+# The last step of a plan that waits for an answer. Nothing is undone before the next round.
+ask_question() {
+  remark
+  stop 'the rest of the repair depends on the answer. Run the command above with --plan-script FILE for the next round.'
+}
+
 by_hand() {
   remark
   confirm 'The script can neither do this nor see it. Have you done it?'

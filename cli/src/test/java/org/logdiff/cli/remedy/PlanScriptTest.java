@@ -30,7 +30,11 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.remedy.ModelCluster.Answer;
 import org.logdiff.cli.remedy.StandIns.Run;
@@ -153,6 +157,42 @@ class PlanScriptTest {
     write("second", Plans.of(Reports.of(lostTombstone("bar"))));
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
     assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aQuestionEndsTheRoundWithCompactionPaused() throws Exception {
+    ModelCluster.Topic bar = cluster.topic("bar");
+    String before = cluster.state();
+    Finding lost = Reports.lostTombstone().with(List.of());
+    PartitionReport open =
+        Compared.of(
+            "bar",
+            9,
+            0,
+            List.of(
+                lost.with(
+                    List.of(
+                        new Reading(FindingKind.LOST_TOMBSTONE, List.of()),
+                        new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka1", List.of()),
+                        new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka3", List.of())))));
+    Premises asking =
+        new Premises(
+            List.of(),
+            List.of(),
+            new Premises.Question("Who was away?", List.of(), List.of("--away")));
+    write(
+        "first",
+        Planner.of(
+            List.of(
+                Assessment.of(lostTombstone("foo")),
+                Assessment.of(open.withBackground(open.background().withPremises(asking))))));
+    tools.run("first", "", "--execute", SERVER).ends(1, "depends on the answer", "Who was away?");
+    assertTrue(bar.settings.containsKey(MIN_LAG));
+    assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("logdiff compare")));
+
+    write("second", Plans.of(Reports.of(lostTombstone("bar"))));
+    tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");
     assertEquals(before, cluster.state());
   }
 

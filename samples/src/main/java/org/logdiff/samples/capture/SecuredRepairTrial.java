@@ -216,7 +216,7 @@ public final class SecuredRepairTrial {
     stage.awaitIsr(ACCOUNTS, 1, 2, 3);
     long seconds = (System.currentTimeMillis() - startMs) / 1000;
     String said = again.ends(1, "Compaction is still paused");
-    expect(1, said.split(QUESTION, -1).length - 1, "the questions, of which one is the owner's");
+    expect(false, said.contains(QUESTION), "whether the first round asks for a confirmation");
     pass(
         "killed between its two reassignments and run again, it copies %d MB at 256 KiB/s in %d s"
             .formatted(MEGABYTES, seconds));

@@ -18,7 +18,6 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.slim.SlimCopies;
@@ -27,15 +26,14 @@ import org.logdiff.format.TopicPartition;
 /** The words for what is done to the replicas of partitions. */
 record ClusterWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
-  private static final String OUTAGES = "which brokers were out of the ISR";
-  private static final String ELECTIONS = "whether there was an unclean leader election";
 
   Advice of(ClusterAction type) {
     return switch (type) {
       case KEEP_STOPPED -> keepStopped();
       case COPY_AGAIN -> copyAgain();
       case MOVE_LEADERSHIP -> new RebuildWords(subject).moveLeadership();
-      case DECIDE -> decide();
+      case START_IN_ORDER -> new StartOrderWords(subject).advice();
+      case DECIDE -> new QuestionWords(subject).advice();
       case COMPARE_FIRST ->
           new AdviceBuilder("Compare " + subject.partitions() + " with the other replicas")
               .say(
@@ -224,37 +222,13 @@ record ClusterWords(Subject subject) {
         .build();
   }
 
-  private Advice decide() {
-    List<Premises.Question> questions =
-        subject.targets().stream().flatMap(each -> each.assessment().question().stream()).toList();
-    List<String> options =
-        questions.stream().flatMap(each -> each.options().stream()).distinct().sorted().toList();
-    AdviceBuilder advice =
-        new AdviceBuilder(
-            "Find out "
-                + (!options.contains("--away")
-                    ? ELECTIONS
-                    : options.size() == 1 ? OUTAGES : OUTAGES + " and " + ELECTIONS)
-                + (options.contains("--away") ? ", and compare " : "; if there was none, compare ")
-                + subject.partitions()
-                + " again with "
-                + Words.and(options));
-    advice.say(questions.get(0).text());
-    questions.stream()
-        .flatMap(question -> question.howToFindOut().stream())
-        .distinct()
-        .forEach(advice::say);
-    return advice
-        .say(
-            "Then compare again, and follow the new plan. Rebuild no replica before: the better data may be lost with it.")
-        .risk("An answer that is not true can make a wrong replica look correct.");
-  }
-
   private Advice exportRecords() {
     return new AdviceBuilder(
             "Export the records that are only on "
                 + subject.broker()
-                + " (logdiff export), for their owner to produce again")
+                + (subject.hasApplicationTopic()
+                    ? " (logdiff export), for their owner to produce again"
+                    : " (logdiff export), to see what Kafka's coordinators lose"))
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -272,8 +246,13 @@ record ClusterWords(Subject subject) {
                                     .toList())
                             .and("--out " + Shell.path(target.partition() + ".jsonl")))
                 .toList())
-        .say("Ask the application's owner which of them are still wanted, and write these again.")
-        .risk("A record that is written again supersedes newer ones of its key.");
+        .say(
+            subject.writingAgain(
+                "Ask the application's owner which of them are still wanted, and write these again."))
+        .risk(
+            subject.hasApplicationTopic()
+                ? "A record that is written again supersedes newer ones of its key."
+                : null);
   }
 
   static Command export(Target target) {
@@ -338,10 +317,7 @@ record ClusterWords(Subject subject) {
                 .toList())
         .say(
             "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.")
-        .say(
-            subject.targets().stream().allMatch(target -> target.assessment().isInternal())
-                ? "Write nothing to Kafka's own topics by hand. Set lost group offsets with kafka-consumer-groups.sh --reset-offsets."
-                : "Write again what is still wanted of the others' records.")
+        .say(subject.writingAgain("Write again what is still wanted of the others' records."))
         .risk("What only the other replicas have is gone from the cluster afterwards.");
   }
 

@@ -86,7 +86,8 @@ record FileWords(Subject subject) {
                   BrokerFiles.moveAway(
                       subject.files().isEmpty() ? subject.directories() : subject.files()))
               .say(
-                  "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export, and write again what is still wanted.")
+                  "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export. "
+                      + subject.writingAgain("Write again what is still wanted."))
               .build();
       case MOVE_FUTURE_DIRECTORY ->
           move(

@@ -65,7 +65,7 @@ record NoteWords(Subject subject) {
                       + broker
                       + " starts")
               .say(
-                  "They were never committed, and the broker truncates them. It is safe to start.",
+                  "They were never committed, and the broker truncates them unless it is elected the leader. It is safe to start.",
                   BrokerFiles.copy(subject.directories()))
               .build();
       case KEEP_COMMITTED_TRANSACTION ->
@@ -120,8 +120,14 @@ record NoteWords(Subject subject) {
               "Look into the logs of the broker and of its host. Keep the damaged files.");
       case ASK_ABOUT_LOST_RECORDS ->
           note(
-              "Find out from the producers what " + partitions + " may have lost",
-              "If a broker has been down since then, copy its directory before it starts: it may still have the records. Write again what is missing, and then give the fingerprint to --known.");
+              "Find out "
+                  + (subject.hasApplicationTopic() ? "from the producers " : "")
+                  + "what "
+                  + partitions
+                  + " may have lost",
+              "If a broker has been down since then, copy its directory before it starts: it may still have the records. "
+                  + subject.writingAgain("Write again what is missing.")
+                  + " Then give the fingerprint to --known.");
       case ASK_ABOUT_TRANSACTION ->
           note(
               "Check how applications were affected by the transactions in " + partitions,

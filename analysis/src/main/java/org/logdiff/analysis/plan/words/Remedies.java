@@ -57,6 +57,11 @@ public final class Remedies {
           .collect(Collectors.joining(" "));
     }
     Subject subject = new Subject(action);
+    if (action.type() == ClusterAction.DECIDE) {
+      return "Give the answer with "
+          + Words.and(action.targets().get(0).assessment().question().orElseThrow().options())
+          + ".";
+    }
     List<String> checks =
         action.preconditions().stream()
             .filter(each -> each != Precondition.SAME_TOPIC_ID)

@@ -137,6 +137,31 @@ record Subject(Action action, List<Action> alike) {
             .collect(Collectors.joining("; "));
   }
 
+  /** Whether any of its partitions is of a topic that applications may write to. */
+  boolean hasApplicationTopic() {
+    return targets().stream().anyMatch(target -> !target.assessment().isInternal());
+  }
+
+  /** Advice to produce records again, which never applies to Kafka's own topics. */
+  String writingAgain(String advice) {
+    List<String> internal =
+        targets().stream()
+            .filter(target -> target.assessment().isInternal())
+            .map(target -> target.assessment().topic())
+            .distinct()
+            .toList();
+    if (internal.isEmpty()) {
+      return advice;
+    }
+    return (hasApplicationTopic() ? advice + " " : "")
+        + "Never produce records to "
+        + Words.and(internal)
+        + ": only Kafka itself may write there."
+        + (internal.contains("__consumer_offsets")
+            ? " Set lost group offsets with kafka-consumer-groups.sh --reset-offsets."
+            : "");
+  }
+
   /** The sentences for those of the preconditions that the action has. */
   String checks(Precondition... preconditions) {
     return Stream.of(preconditions)

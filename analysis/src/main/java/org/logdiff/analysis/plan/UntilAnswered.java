@@ -1,0 +1,81 @@
+package org.logdiff.analysis.plan;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Row j of docs/plan.md: while a question waits for its answer, a plan has only what is safe under
+ * every answer. The plan that the answer gives has the rest.
+ */
+final class UntilAnswered {
+  /** The partitions whose repair waits. */
+  private final Set<String> partitions = new HashSet<>();
+
+  /** The brokers that stay stopped, since a start would change a replica that is in question. */
+  private final Set<String> brokers;
+
+  /** The topics whose compaction stays paused. */
+  private final Set<String> topics;
+
+  private UntilAnswered(List<Action> actions) {
+    targets(actions, action -> action.type() == ClusterAction.DECIDE)
+        .forEach(target -> partitions.add(target.partition()));
+    brokers =
+        targets(
+                actions,
+                action ->
+                    action.type() == ClusterAction.KEEP_STOPPED
+                        || action.type() == ClusterAction.START_BROKER)
+            .filter(target -> partitions.contains(target.partition()))
+            .map(target -> target.replica().name())
+            .collect(Collectors.toSet());
+    targets(actions, this::needsStoppedBroker).forEach(each -> partitions.add(each.partition()));
+    topics =
+        targets(actions, action -> true)
+            .filter(target -> partitions.contains(target.partition()))
+            .map(target -> target.assessment().topic())
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * @param actions each for one partition
+   */
+  static List<Action> of(List<Action> actions) {
+    UntilAnswered waiting = new UntilAnswered(actions);
+    return actions.stream().filter(waiting::isSafe).toList();
+  }
+
+  private static Stream<Target> targets(List<Action> actions, Predicate<Action> which) {
+    return actions.stream().filter(which).flatMap(action -> action.targets().stream());
+  }
+
+  /** A broker starts with all its partitions. */
+  private boolean needsStoppedBroker(Action action) {
+    return action.broker() != null
+        && brokers.contains(action.broker().name())
+        && (action.type() == ClusterAction.START_BROKER
+            || action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+            || action.type() == ClusterAction.CATCH_UP);
+  }
+
+  private boolean isSafe(Action action) {
+    Target target = action.targets().get(0);
+    if (needsStoppedBroker(action)) {
+      return false;
+    }
+    if (action.type() == ClusterAction.RESUME_COMPACTION
+        || action.type() == ClusterAction.RESUME_RECONCILIATION) {
+      return !topics.contains(target.assessment().topic());
+    }
+    return !partitions.contains(target.partition())
+        || target.assessment().isLogDir()
+        || action.phase().isUrgent()
+        || action.type() instanceof Note
+        || action.type() == ClusterAction.CATCH_UP
+        || action.type() == ClusterAction.DECIDE;
+  }
+}

@@ -1,0 +1,217 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** What the plan does while something is not known, on captures without their metadata log. */
+class QuestionInPlanTest {
+  private static final String VANISHED_ABORT = "vanished-abort-tv2-killed-cleaned";
+
+  @TempDir Path folder;
+  private final List<String> brokers = new ArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"compare", "risk", "start"})
+  void thePlanEndsWithACommandThatDecides(String command) throws IOException {
+    copy(VANISHED_ABORT);
+    List<JsonNode> asking = actions(run(command, "--json", "-"));
+    assertEquals("decide", asking.get(asking.size() - 1).at("/type").asText());
+    assertTrue(asking.stream().noneMatch(each -> each.at("/effect").asText().equals("destroys")));
+    assertTrue(types(asking).stream().noneMatch(type -> type.startsWith("choose-")));
+
+    List<String> answer =
+        List.of(
+            asking.get(asking.size() - 1).findValue("instructions").findValues("commands").stream()
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElseThrow()
+                .get(0)
+                .asText()
+                .split(" "));
+    assertEquals(List.of("logdiff", command), answer.subList(0, 2));
+    assertEquals("2", answer.get(answer.indexOf("--away") + 1));
+    List<JsonNode> answered = actions(run(answer.subList(1, answer.size())));
+    assertFalse(types(answered).contains("decide"));
+    assertEquals(
+        List.of("kafka2"),
+        answered.stream()
+            .filter(each -> each.at("/type").asText().startsWith("rebuild-"))
+            .map(each -> each.at("/broker").asText())
+            .toList());
+  }
+
+  @Test
+  void theScreenHasTheCommand() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare");
+    assertTrue(
+        screen.contains("logdiff compare " + String.join(" ", brokers) + " --away 2"), screen);
+    assertTrue(screen.contains("--cannot-answer"), screen);
+  }
+
+  @Test
+  void stepsThatLoseDataComeOnceTheUserCannotAnswer() throws IOException {
+    copy(VANISHED_ABORT);
+    List<String> types = types(actions(run("compare", "--cannot-answer", "--json", "-")));
+    assertTrue(types.contains("choose-values"), types::toString);
+
+    assertFalse(types.contains("decide"), types::toString);
+  }
+
+  @Test
+  void anAnswerThatTheFilesContradictIsReplaced() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare", "--away=1");
+    assertTrue(screen.contains(brokers.get(2) + " --away 2"), screen);
+    assertFalse(screen.contains("--away=1"), screen);
+  }
+
+  @Test
+  void aRedactedReportDoesNotRepeatThePaths() throws IOException {
+    copy(VANISHED_ABORT);
+    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123");
+    String plan = run("compare", "--redact", secret.toString(), "--plan");
+    assertTrue(plan.contains("logdiff DIR DIR... --away 2"), plan);
+    assertFalse(plan.contains(folder.toString()), plan);
+  }
+
+  @Test
+  void aBrokerThatWouldTruncateIsNotStartedBeforeTheAnswer() throws IOException {
+    copy("diverged-tail");
+    List<String> asking = types(actions(run("compare", "--json", "-")));
+    assertEquals("keep-stopped", asking.get(0));
+    assertEquals("decide", asking.get(asking.size() - 1));
+    assertFalse(asking.contains("start-broker"), asking::toString);
+    assertTrue(
+        types(actions(run("compare", "--cannot-answer", "--json", "-"))).contains("start-broker"));
+    assertEquals(3, Program.run(new TestConsole().console, words("risk").toArray(String[]::new)));
+  }
+
+  @Test
+  void aRefusedControllerIsReportedAtTheTop() throws IOException {
+    copy(VANISHED_ABORT);
+    FetchManifest.Note refusal =
+        new FetchManifest.Note("__cluster_metadata", "the controller refused the request", false);
+    Files.write(
+        Path.of(brokers.get(0), FetchManifest.FILE_NAME),
+        new FetchManifest(
+                FetchManifest.VERSION,
+                null,
+                1,
+                0,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of(refusal),
+                List.of())
+            .toJson());
+    List<String> lines = run("compare").lines().toList();
+    assertTrue(
+        lines.get(1).contains("--bootstrap-controller gave no metadata log"), lines::toString);
+    assertEquals(1, lines.stream().filter(line -> line.contains("refused the request")).count());
+  }
+
+  /** Broker 1 has the tail, and the description has no leader. */
+  @Test
+  void whatAStartTruncatesDependsOnWhoCanBeElected() throws IOException {
+    copy("diverged-tail");
+    String either = withEligible("1,2");
+    assertTrue(either.contains("it keeps them if it starts first and is elected"), either);
+    assertTrue(either.contains("start broker 1, then broker 3, then broker 2"), either);
+    assertTrue(either.indexOf("copy foo-0") < either.indexOf("start broker 1, then"), either);
+    assertTrue(
+        withEligible("1").contains("it keeps them, because no other replica can be elected"));
+    String others = withEligible("2,3");
+    assertTrue(others.contains("truncates records that were never committed"), others);
+    assertFalse(others.contains("still down"), others);
+  }
+
+  @Test
+  void aWrongReplicaThatCanBeElectedStartsLast() throws IOException {
+    copy("lost-tombstone");
+    String screen = withEligible("2,3");
+    assertTrue(screen.contains("start broker 3, then broker 1, then broker 2"), screen);
+  }
+
+  @Test
+  void recordsOfKafkasOwnTopicsAreNeverToBeProduced() throws IOException {
+    copy("unclean-election");
+    for (String broker : brokers) {
+      Files.move(Path.of(broker, "foo-0"), Path.of(broker, "__consumer_offsets-7"));
+    }
+    String plan = run("compare", "-p", "__consumer_offsets-7", "--cannot-answer", "--plan");
+    assertTrue(plan.contains("Export the records that are only on broker 1"), plan);
+    assertTrue(plan.contains("Never produce records to __consumer_offsets"), plan);
+    assertFalse(plan.matches("(?is).*(produce|write)( these)? again.*"), plan);
+  }
+
+  private String withEligible(String elr) throws IOException {
+    Path description =
+        Files.writeString(
+            folder.resolve("topics.txt"),
+            "\tTopic: foo\tPartition: 0\tLeader: none\tReplicas: 1,2,3\tIsr: \tElr: "
+                + elr
+                + "\tLastKnownElr: \n");
+    return run("compare", "--config", description.toString(), "--no-unclean-election")
+        .replaceAll(" \\(kafka\\d\\)", "");
+  }
+
+  private void copy(String sample) throws IOException {
+    Sample copy = Samples.named(sample).copyTo(folder.resolve("copy"));
+    for (Path broker : copy.brokers()) {
+      Files.move(broker.resolve("__cluster_metadata-0"), folder.resolve(broker.getFileName()));
+      brokers.add(broker.toString());
+    }
+  }
+
+  private List<String> words(String command, String... options) {
+    List<String> words = new ArrayList<>(List.of(command));
+    words.addAll(
+        command.equals("start")
+            ? List.of(brokers.get(1), "--beside", brokers.get(0), brokers.get(2))
+            : brokers);
+    words.addAll(List.of(options));
+    return words;
+  }
+
+  private String run(String command, String... options) {
+    return run(words(command, options));
+  }
+
+  private static String run(List<String> words) {
+    TestConsole test = TestConsole.pipe();
+    int status = Program.run(test.console, words.toArray(String[]::new));
+    assertTrue(status != 2, test::err);
+    return test.out();
+  }
+
+  private static List<JsonNode> actions(String json) throws IOException {
+    List<JsonNode> actions = new ArrayList<>();
+    new ObjectMapper()
+        .readTree(json)
+        .at("/plan/steps")
+        .forEach(step -> step.at("/actions").forEach(actions::add));
+    return actions;
+  }
+
+  private static List<String> types(List<JsonNode> actions) {
+    return actions.stream().map(action -> action.at("/type").asText()).toList();
+  }
+}
