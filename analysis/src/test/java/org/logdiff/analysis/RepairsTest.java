@@ -172,6 +172,8 @@ class RepairsTest {
   @Test
   void everyPreconditionIsTried() {
     Set<Precondition> untried = EnumSet.allOf(Precondition.class);
+    // The model has one partition; WholeBrokerPlanTest and the drills have several.
+    untried.remove(Precondition.START_SIMULATED);
     for (Method test : RepairsTest.class.getDeclaredMethods()) {
       CsvSource rows = test.getAnnotation(CsvSource.class);
       for (String row : rows == null ? new String[0] : rows.value()) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.advice.PlannedStarts;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -108,7 +109,12 @@ final class CheckCommand extends ConsoleCommand {
     found.failures().forEach(console::complain);
     Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
     CheckReport redacted =
-        redaction.of(new KnownInReport(fingerprints).without(found), CheckReport.class);
+        redaction.of(
+            PlannedStarts.addedTo(
+                new KnownInReport(fingerprints).without(found),
+                new PlannedStarts.Given(request.paths(), request.config(), request.namesNodes()),
+                fingerprints),
+            CheckReport.class);
     // A redacted report has fingerprints of its own.
     CheckReport report = new KnownInReport(fingerprints).without(redacted);
     boolean written =

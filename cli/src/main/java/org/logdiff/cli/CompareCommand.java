@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.PlannedStarts;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -205,6 +206,11 @@ final class CompareCommand extends ConsoleCommand {
     }
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
     ComparisonReport unknown = fingerprints.isEmpty() ? report : report.without(fingerprints);
+    unknown =
+        PlannedStarts.addedTo(
+            unknown,
+            new PlannedStarts.Given(request.directories(), request.config(), request.namesNodes()),
+            fingerprints);
     evidence.unrevealed(unknown, keys).ifPresent(console::complain);
     Redaction redaction =
         privacy.redaction(request.directories(), partitions.given(spec.commandLine()));

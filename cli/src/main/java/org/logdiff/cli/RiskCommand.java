@@ -10,6 +10,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
+import org.logdiff.analysis.advice.PlannedStarts;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.RiskReport;
@@ -162,6 +163,12 @@ final class RiskCommand extends ConsoleCommand {
       report = assessment.apply(request, progress);
     }
     report.failures().forEach(console::complain);
+    ComparisonRequest given = request.comparison();
+    report =
+        PlannedStarts.addedTo(
+            report,
+            new PlannedStarts.Given(given.directories(), request.config(), given.namesNodes()),
+            request.known());
     Redaction redaction =
         privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
     KeyDisclosure keys = new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt());

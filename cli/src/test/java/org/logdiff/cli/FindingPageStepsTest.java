@@ -164,8 +164,12 @@ class FindingPageStepsTest {
                     ? new KeyEvidence(Bytes.ofUtf8("k"))
                     : null)
             .exhibits(
-                List.of(new Exhibit("kafka2", Path.of("00000000000000000000.log"), 0, 0, 0L, "")))
-            .detail(Detail.ofOpenTransaction(isHanging, isHanging, false))
+                filesOf(kind)
+                    .map(file -> new Exhibit("kafka2", Path.of(file), 0, 0, 0L, ""))
+                    .toList())
+            .detail(
+                Detail.ofOpenTransaction(isHanging, isHanging, false)
+                    .with(Detail.Fact.FIRST_WAS_USED_LAST, true))
             .readings(
                 kind == FindingKind.MISSING_SEGMENT
                     ? List.of(new Reading(kind, List.of()))
@@ -194,5 +198,13 @@ class FindingPageStepsTest {
         new PartitionReport(
                 "foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
             .withBackground(PartitionBackground.NONE.withPlacement(placement)));
+  }
+
+  private static Stream<String> filesOf(FindingKind kind) {
+    return switch (kind) {
+      case DUPLICATE_PARTITION_DIRECTORY -> Stream.of("disk1/foo-0", "disk2/foo-0");
+      case TOPIC_ID_MISMATCH -> Stream.of("disk1/foo-0/partition.metadata");
+      default -> Stream.of("00000000000000000000.log");
+    };
   }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -210,5 +211,41 @@ class StartAccountTest {
         JsonRun.of(
             "start", Samples.named("healthy").broker("kafka1"), copy("healthy").broker("kafka1"));
     assertTrue(started.at("/failures/0").asText().endsWith("give each broker once"));
+  }
+
+  @Test
+  void thePlanPutsAStrayDirectoryBackWithItsTopicId() throws Exception {
+    Path logDir = copy("healthy").broker("kafka2");
+    Files.delete(logDir.resolve("foo-0/partition.metadata"));
+    carryOut(JsonRun.of("start", logDir), "write-partition-metadata", logDir);
+    assertEquals("safe", answer("start", logDir));
+
+    Files.delete(logDir.resolve("foo-0/partition.metadata"));
+    Files.move(logDir.resolve("foo-0"), logDir.resolve("foo-0." + "0".repeat(32) + "-stray"));
+    Files.createFile(Files.createDirectory(logDir.resolve("foo-0")).resolve(base(0) + ".log"));
+    carryOut(JsonRun.of("start", logDir), "restore-stray-directory", logDir);
+    assertEquals("safe", answer("start", logDir));
+  }
+
+  @Test
+  void theStepForADuplicateNamesTheDirectoryToMove() throws IOException {
+    Path first = copy("not-compacted").broker("kafka1");
+    Path second = Files.createDirectory(first.resolveSibling("disk2"));
+    Files.writeString(
+        second.resolve("meta.properties"),
+        Files.readString(first.resolve("meta.properties")).replaceAll("directory.id=.*", ""));
+    Path older = Files.createDirectory(second.resolve("foo-0"));
+    for (Path file : files(first.resolve("foo-0"), base(0), "partition.metadata")) {
+      Files.copy(file, older.resolve(file.getFileName()));
+    }
+    for (String command : List.of("start", "check")) {
+      String plan = JsonRun.of(command, first, second).path("plan").toString();
+      assertTrue(plan.contains("Move disk2/foo-0 on "), command);
+    }
+    for (Path file : files(first.resolve("foo-0"), "")) {
+      Files.copy(file, older.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    }
+    String plan = JsonRun.of("start", first, second).path("plan").toString();
+    assertTrue(plan.contains("Choose kafka1/foo-0 or disk2/foo-0") && !plan.contains(" mv "), plan);
   }
 }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.WholeBrokerPlanner;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.start.StartReport;
@@ -20,15 +21,16 @@ public final class Plans {
   private Plans() {}
 
   public static Plan of(ComparisonReport report) {
-    return Planner.of(
+    return WholeBrokerPlanner.of(
         report.partitions().stream()
             .map(Assessment::of)
             .filter(partition -> !partition.findings().isEmpty() || partition.isPausedByPlan())
-            .toList());
+            .toList(),
+        report.ofStarts());
   }
 
   public static Plan of(RiskReport report) {
-    return Planner.of(
+    return WholeBrokerPlanner.of(
         report.partitions().stream()
             .filter(partition -> partition.compared() != null)
             .map(
@@ -37,7 +39,8 @@ public final class Plans {
                         .withNeeded(
                             Stream.concat(partition.atRisk().stream(), partition.kept().stream())
                                 .toList()))
-            .toList());
+            .toList(),
+        report.ofStarts());
   }
 
   public static Plan of(CheckReport report) {
@@ -64,7 +67,7 @@ public final class Plans {
                         partition.replica(),
                         partition.findings(),
                         partition.placement())));
-    return Planner.of(assessments);
+    return WholeBrokerPlanner.of(assessments, report.ofStarts());
   }
 
   public static Plan of(StartReport report) {

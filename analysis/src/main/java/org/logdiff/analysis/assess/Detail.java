@@ -41,6 +41,10 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     INDEX_IS_BUILT_AT_START,
     /** A start without the clean shutdown file costs no other partition anything. */
     MAY_START_UNCLEAN,
+    /** The report does not list it: it was found by simulating a start that the plan has. */
+    FOUND_FOR_PLAN,
+    /** Of several directories of one partition, the first that is named was in use last. */
+    FIRST_WAS_USED_LAST,
     /** The cleaner waits for an open transaction. */
     CLEANER_WAITS_FOR_TRANSACTION,
     /** The cleaner has met a damaged batch. */

@@ -20,6 +20,9 @@ public record Hazard(
     String seen,
     List<String> details,
     Restore restore) {
+  /** Precedes, in {@link #seen}, the topic id that a directory should have. */
+  public static final String TOPIC_ID_IN_METADATA = "; the topic id in the metadata is ";
+
   public Hazard {
     details = details == null ? List.of() : List.copyOf(details); // null in older slim copies
   }
@@ -118,6 +121,7 @@ public record Hazard(
     NOT_LOADED(Result.UNACCOUNTED),
     MAY_LEAD_WITHOUT_LOG(Result.UNACCOUNTED),
     OLDER_THAN_METADATA(Result.UNACCOUNTED),
+    PARTITIONS_NOT_GIVEN(Result.UNACCOUNTED),
     UNEXPLAINED_STRAY(Result.UNACCOUNTED),
     STRAY_HOLDS_RECORDS(Result.RECORDS_SET_ASIDE),
     STRAY_OF_UNKNOWN_TOPIC(Result.RECORDS_SET_ASIDE),

@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.util.List;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
 
 /**
  * The result of a check.
@@ -10,17 +11,31 @@ import org.logdiff.analysis.report.NotExamined;
  * @param partitions every replica that was checked
  * @param failures what was asked for and could not be done
  * @param notExamined beyond what the partitions list themselves
+ * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
+ *     steps to the plan, and does not count for the result
  */
 public record CheckReport(
     CheckLevel level,
     List<CheckedLogDir> logDirs,
     List<CheckedPartition> partitions,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    List<PartitionReport> ofStarts) {
   public CheckReport {
+    ofStarts = List.copyOf(ofStarts);
     logDirs = List.copyOf(logDirs);
     partitions = List.copyOf(partitions);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** With no start simulated. */
+  public CheckReport(
+      CheckLevel level,
+      List<CheckedLogDir> logDirs,
+      List<CheckedPartition> partitions,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(level, logDirs, partitions, failures, notExamined, List.of());
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
@@ -194,7 +195,11 @@ final class LogDirCheckup {
                     .about(partition.toString().hashCode())
                     .effect("the broker does not start while it has both");
             List<PartitionCopy> copies =
-                paths.stream().map(path -> PartitionCopy.of(path, partition)).toList();
+                PartitionCopy.latestFirst(
+                    paths.stream().map(path -> PartitionCopy.of(path, partition)).toList());
+            draft.detail(
+                Detail.NONE.with(
+                    Detail.Fact.FIRST_WAS_USED_LAST, PartitionCopy.usedLast(copies).isPresent()));
             copies.forEach(
                 copy ->
                     draft

@@ -15,6 +15,7 @@ import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
 import static org.logdiff.analysis.plan.Precondition.REPLICAS_AS_LISTED;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.SOURCE_LEADS;
+import static org.logdiff.analysis.plan.Precondition.START_SIMULATED;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
 import java.util.List;
@@ -26,7 +27,7 @@ public enum ClusterAction implements ActionType {
   /** Strimzi's Topic Operator would revert the pause, and notice the missing replica. */
   PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
   /** No broker runs, and the order of starting decides which records are kept. */
-  START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES),
+  START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),
   /** Answer the question that tells which replica is correct. */
   DECIDE(Phase.QUESTION, Effect.NONE),
@@ -37,7 +38,7 @@ public enum ClusterAction implements ActionType {
   PAUSE_COMPACTION(Phase.PRESERVE, Effect.CHANGES),
   SAVE_COPIES(Phase.PRESERVE, Effect.NONE),
   EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
-  CATCH_UP(Phase.CATCH_UP, Effect.CHANGES),
+  CATCH_UP(Phase.CATCH_UP, Effect.CHANGES, START_SIMULATED),
   /** The rebuild would leave fewer in-sync replicas than min.insync.replicas. */
   WIDEN_ISR(Phase.CATCH_UP, Effect.CHANGES),
   REBUILD_BY_REASSIGNMENT(
@@ -56,10 +57,11 @@ public enum ClusterAction implements ActionType {
       SAME_TOPIC_ID,
       MIN_ISR_HOLDS,
       BROKER_STOPPED,
+      START_SIMULATED,
       SOURCE_LEADS,
       NOT_IN_ISR_OR_ELR),
   /** With the files that it has. It truncates what the leader lacks. */
-  START_BROKER(Phase.START, Effect.DESTROYS),
+  START_BROKER(Phase.START, Effect.DESTROYS, START_SIMULATED),
   WRITE_TOMBSTONES(
       Phase.WRITE,
       Effect.DESTROYS,

@@ -22,6 +22,8 @@ public enum Precondition {
   /** Between the two reassignments: the broker has deleted its directory. */
   DIRECTORY_DROPPED,
   BROKER_STOPPED,
+  /** The simulated start of the whole broker drops no records but those that the plan names. */
+  START_SIMULATED,
   /** Before it starts without its directory (KIP-966). */
   NOT_IN_ISR_OR_ELR,
   WRITERS_STOPPED,

@@ -50,10 +50,15 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
    * tell.
    */
   public static Optional<PartitionCopy> usedLast(List<PartitionCopy> copies) {
-    List<PartitionCopy> sorted = copies.stream().sorted(BY_LAST_USE.reversed()).toList();
+    List<PartitionCopy> sorted = latestFirst(copies);
     return BY_LAST_USE.compare(sorted.get(0), sorted.get(1)) > 0
         ? Optional.of(sorted.get(0))
         : Optional.empty();
+  }
+
+  /** The same, with the one that was in use last first. */
+  public static List<PartitionCopy> latestFirst(List<PartitionCopy> copies) {
+    return copies.stream().sorted(BY_LAST_USE.reversed()).toList();
   }
 
   /** Which of several counts, in words. */

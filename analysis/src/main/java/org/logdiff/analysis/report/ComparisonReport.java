@@ -11,18 +11,32 @@ import java.util.Set;
  * @param notExamined beyond what the partitions list themselves, as partitions that only one
  *     directory has
  * @param otherReplicasNotCompared beyond those that the partitions count themselves
+ * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
+ *     steps to the plan, and does not count for the result
  */
 public record ComparisonReport(
     Verdict verdict,
     List<PartitionReport> partitions,
     List<String> failures,
     List<NotExamined> notExamined,
-    long otherReplicasNotCompared) {
+    long otherReplicasNotCompared,
+    List<PartitionReport> ofStarts) {
 
   public ComparisonReport {
+    ofStarts = List.copyOf(ofStarts);
     partitions = List.copyOf(partitions);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** With no start simulated. */
+  public ComparisonReport(
+      Verdict verdict,
+      List<PartitionReport> partitions,
+      List<String> failures,
+      List<NotExamined> notExamined,
+      long otherReplicasNotCompared) {
+    this(verdict, partitions, failures, notExamined, otherReplicasNotCompared, List.of());
   }
 
   /** With no replicas left out but those that the partitions count. */
@@ -56,7 +70,12 @@ public record ComparisonReport(
               true));
     }
     return new ComparisonReport(
-        verdict(others, failures, notes), others, failures, notes, otherReplicasNotCompared);
+        verdict(others, failures, notes),
+        others,
+        failures,
+        notes,
+        otherReplicasNotCompared,
+        ofStarts);
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
@@ -68,7 +87,8 @@ public record ComparisonReport(
         others,
         failures,
         notExamined,
-        otherReplicasNotCompared);
+        otherReplicasNotCompared,
+        ofStarts.stream().map(each -> each.without(knownFingerprints)).toList());
   }
 
   /** What partitions, failures, and what was given and not used come to. */

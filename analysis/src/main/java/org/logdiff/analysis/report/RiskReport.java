@@ -7,16 +7,30 @@ import java.util.List;
  *
  * @param atMs the time that it speaks about; milliseconds since 1970
  * @param failures what was asked for and could not be done
+ * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
+ *     steps to the plan, and does not count for the result
  */
 public record RiskReport(
     long atMs,
     PartitionRisk.Answer answer,
     List<PartitionRisk> partitions,
     List<String> failures,
-    List<NotExamined> notExamined) {
+    List<NotExamined> notExamined,
+    List<PartitionReport> ofStarts) {
   public RiskReport {
+    ofStarts = List.copyOf(ofStarts);
     partitions = List.copyOf(partitions);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** With no start simulated. */
+  public RiskReport(
+      long atMs,
+      PartitionRisk.Answer answer,
+      List<PartitionRisk> partitions,
+      List<String> failures,
+      List<NotExamined> notExamined) {
+    this(atMs, answer, partitions, failures, notExamined, List.of());
   }
 }

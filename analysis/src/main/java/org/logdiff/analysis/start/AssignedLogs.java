@@ -24,7 +24,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>no directory, and another replica in the ISR is empty too</td><td>nothing</td></tr>
+ * <tr><td>a</td><td>no directory, and it was empty at a clean shutdown, or another replica in the ISR is empty</td><td>nothing</td></tr>
  * <tr><td>b</td><td>no directory, and the only replica, or the first to be elected</td><td>error</td></tr>
  * <tr><td>c</td><td>no directory, and it can be elected</td><td>undetermined</td></tr>
  * <tr><td>d</td><td>the first to be elected, and it has led in a later epoch than its log knows</td><td>undetermined</td></tr>
@@ -80,7 +80,9 @@ final class AssignedLogs {
     ShortLogs.Roles roles = elections.roles(partition).orElseThrow();
     boolean isOnly = roles.replicas().size() == 1;
     Optional<String> leads = elections.whyItCanLead(partition, roles);
-    if (leads.isEmpty() || isEmptyInIsr(partition, roles)) {
+    boolean wasEmpty =
+        own.wasClean() && own.hasRecoveryPoint(partition) && own.recoveryPoint(partition) == 0;
+    if (leads.isEmpty() || wasEmpty || isEmptyInIsr(partition, roles)) {
       return Optional.empty();
     }
     boolean isFirst = isOnly || elections.isElectedFirst(roles);

@@ -297,16 +297,30 @@ final class BrokerStart {
   private void requireOne(TopicPartition partition, List<LoadedLog> same) {
     if (same.size() > 1) {
       List<PartitionCopy> copies =
-          same.stream().map(log -> PartitionCopy.of(log.directory(), partition)).toList();
-      tell(
+          PartitionCopy.latestFirst(
+              same.stream().map(log -> PartitionCopy.of(log.directory(), partition)).toList());
+      Hazard hazard =
           new Hazard(
               Hazard.Cause.DUPLICATE_DIRECTORY,
               same.get(0).directory(),
+              null,
               "the broker has it more than once: "
                   + copies
                   + "; "
-                  + PartitionCopy.whichCounts(copies)),
-          partition.toString());
+                  + PartitionCopy.whichCounts(copies),
+              copies.stream().map(copy -> copy.directory().toString()).toList(),
+              null);
+      hazards.add(hazard);
+      Finding finding =
+          new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
+      add(
+          partition.toString(),
+          finding.withDetail(
+              finding
+                  .detail()
+                  .with(
+                      Detail.Fact.FIRST_WAS_USED_LAST,
+                      PartitionCopy.usedLast(copies).isPresent())));
     }
   }
 

@@ -136,6 +136,10 @@ final class HazardWords {
       case OLDER_THAN_METADATA ->
           hazard.seen()
               + ". It may be an old snapshot of the disk; any later records are lost, and their offsets are used again";
+      case PARTITIONS_NOT_GIVEN ->
+          "the given log dirs lack "
+              + hazard.seen()
+              + " that this broker can lead; unless they were only left out of this copy, it creates them empty";
       case UNEXPLAINED_STRAY ->
           "stray directories hold "
               + hazard.seen()

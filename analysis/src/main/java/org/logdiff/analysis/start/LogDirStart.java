@@ -295,7 +295,7 @@ public final class LogDirStart {
                 entry.why(),
                 metadata
                     .topic(partition.topic())
-                    .map(topic -> "; the topic id in the metadata is " + topic.topicId())
+                    .map(topic -> Hazard.TOPIC_ID_IN_METADATA + topic.topicId())
                     .orElse("")));
   }
 }

@@ -284,7 +284,7 @@ public record PartitionStart(
     String known =
         metadata
             .topic(partition.topic())
-            .map(topic -> "; the topic id in the metadata is " + topic.topicId())
+            .map(topic -> Hazard.TOPIC_ID_IN_METADATA + topic.topicId())
             .orElse("");
     return topicId.flatMap(metadata::topic).isPresent()
         ? Optional.empty()

@@ -14,13 +14,13 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * A broker can lose one {@code partition.metadata} (KAFKA-16814). If none of its directories has
  * the file, not even that of the metadata log, it is the way of copying that has left it out.
  */
-final class TopicIdsLeftOut {
+public final class TopicIdsLeftOut {
   /** This is asked for each partition of a broker. */
   private static final int MOST_ASKED = 20;
 
   private TopicIdsLeftOut() {}
 
-  static boolean explains(Hazard hazard) {
+  public static boolean explains(Hazard hazard) {
     if (hazard.cause() != Hazard.Cause.NO_TOPIC_ID) {
       return false;
     }

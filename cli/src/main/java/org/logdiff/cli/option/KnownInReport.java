@@ -30,11 +30,19 @@ public final class KnownInReport {
   public CheckReport without(CheckReport report) {
     List<CheckedLogDir> logDirs =
         report.logDirs().stream()
-            .map(dir -> new CheckedLogDir(dir.name(), dir.path(), unknown(dir.findings())))
+            .map(
+                dir ->
+                    new CheckedLogDir(
+                        dir.name(), dir.path(), unknown(dir.findings()), dir.nodeId()))
             .toList();
     List<CheckedPartition> partitions = report.partitions().stream().map(this::without).toList();
     return new CheckReport(
-        report.level(), logDirs, partitions, report.failures(), withCount(report.notExamined()));
+        report.level(),
+        logDirs,
+        partitions,
+        report.failures(),
+        withCount(report.notExamined()),
+        report.ofStarts().stream().map(each -> each.without(known)).toList());
   }
 
   /** Likewise. They get no step of the plan, but still keep a replica from being called correct. */

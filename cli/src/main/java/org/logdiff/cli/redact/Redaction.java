@@ -81,7 +81,8 @@ public final class Redaction {
         report.partitions().stream().map(this::of).toList(),
         texts(report.failures()),
         report.notExamined().stream().map(this::of).toList(),
-        report.otherReplicasNotCompared());
+        report.otherReplicasNotCompared(),
+        report.ofStarts().stream().map(this::of).toList());
   }
 
   /** A report of {@code risk}, {@code check}, {@code start} or {@code txns}. */

@@ -13,6 +13,12 @@ import java.util.Map;
 final class BrokerFiles {
   static final String LOG_DIR = "\"${BROKER_LOG_DIR:?}\"";
 
+  /** All log dirs of the broker, with its metadata.log.dir. */
+  static final String LOG_DIRS = "\"${BROKER_LOG_DIRS:-${BROKER_LOG_DIR:?}}\"";
+
+  /** The simulation that precedes every start of a broker. */
+  static final Command SIMULATE_START = Command.of("logdiff start", LOG_DIRS);
+
   private BrokerFiles() {}
 
   /**
@@ -42,6 +48,25 @@ final class BrokerFiles {
                 .toList())
         .and("; do")
         .and("mv -n \"$file\" \"${file%.deleted}\" || exit; done)");
+  }
+
+  /** Gives a directory the name of a partition, and keeps the one that had that name. */
+  static Command putInPlace(String directory, String partition) {
+    String name = Shell.path(partition);
+    return Command.of(
+        "(cd " + LOG_DIR + " &&",
+        "[ -d " + Shell.path(directory) + " ] &&",
+        "{ [ ! -e " + name + " ] ||",
+        "mv " + name,
+        "\"$(mktemp -d \"${BACKUP_DIR:?}\"/moved.XXXXXX)\"; } &&",
+        "mv " + Shell.path(directory),
+        name + ")");
+  }
+
+  static Command writeTopicId(String partition, String topicId) {
+    return Command.of(
+        "printf 'version: 0\\ntopic_id: %s' " + Shell.word(topicId),
+        ">" + LOG_DIR + "/" + Shell.word(partition + "/partition.metadata"));
   }
 
   /** Each partition gets a folder of its own, as the names of their files repeat. */

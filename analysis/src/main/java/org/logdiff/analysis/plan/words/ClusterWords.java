@@ -11,6 +11,8 @@ import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.obstacle.Figures;
@@ -140,10 +142,46 @@ record ClusterWords(Subject subject) {
         subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList());
   }
 
+  private static boolean isFoundForPlan(Finding finding) {
+    return finding.detail().has(Detail.Fact.FOUND_FOR_PLAN);
+  }
+
+  private String alsoAtStake(List<Finding> findings) {
+    String partitions =
+        subject.partitions(
+            target ->
+                !target.assessment().isLogDir()
+                    && target.findings().stream().anyMatch(ClusterWords::isFoundForPlan));
+    String what = partitions.isEmpty() ? "other partitions" : partitions;
+    if (findings.stream().anyMatch(each -> each.kind() == FindingKind.START_LOSES_RECORDS)) {
+      return "its start would lose records of " + what;
+    }
+    return findings.stream().anyMatch(each -> each.kind().isOfStart())
+        ? "its start would fail"
+        : "records of " + what + " are not accounted for";
+  }
+
+  /** The report has no other place for them. */
+  private static String listed(List<Finding> unlisted) {
+    int shown = 5;
+    return unlisted.isEmpty()
+        ? ""
+        : "The simulated start of the whole broker also finds this. "
+            + unlisted.stream()
+                .limit(shown)
+                .map(each -> each.summary() + " (fingerprint " + each.fingerprint() + ").")
+                .collect(Collectors.joining(" "))
+            + (unlisted.size() > shown
+                ? " logdiff start lists " + (unlisted.size() - shown) + " more."
+                : "");
+  }
+
   private Advice keepStopped() {
     boolean mayRun =
         subject.findings().stream()
             .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START);
+    List<Finding> unlisted =
+        subject.findings().stream().filter(ClusterWords::isFoundForPlan).toList();
     String onlyHere = subject.partitions(target -> target.replica().is(ReplicaState.ONLY_COPY));
     String wrong = subject.partitions(target -> target.replica().lacksSomething());
     String behind =
@@ -155,7 +193,8 @@ record ClusterWords(Subject subject) {
             "Do not start "
                 + (mayRun ? "or restart " : "")
                 + (isOfQuorum() ? "any node" : subject.broker())
-                + " yet")
+                + " yet"
+                + (unlisted.isEmpty() ? "" : ": " + alsoAtStake(unlisted)))
         .say(
             wrong.isEmpty() || !behind.isEmpty()
                 ? ""
@@ -168,6 +207,7 @@ record ClusterWords(Subject subject) {
                     .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
                 ? "Some of its records are not accounted for, and a start may make their loss final."
                 : "")
+        .say(listed(unlisted))
         .say(
             onlyHere.isEmpty()
                 ? ""
@@ -271,6 +311,9 @@ record ClusterWords(Subject subject) {
             .orElse(Long.MAX_VALUE);
     return new AdviceBuilder("Let " + broker + " catch up with " + subject.partitions())
         .say(
+            "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
+            BrokerFiles.SIMULATE_START)
+        .say(
             (untilMs == Long.MAX_VALUE
                     ? ""
                     : "Unless compaction is paused, the others may remove what it needs from "
@@ -294,8 +337,8 @@ record ClusterWords(Subject subject) {
                         + subject.broker()
                         + (truncates ? ", which deletes the records that only it has" : ""))
         .say(
-            "Simulate its start first, with the other nodes' log dirs after --beside. That must report nothing but what you have accepted above.",
-            Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+            "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything but what you have accepted above, follow its plan first.",
+            BrokerFiles.SIMULATE_START)
         .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
         .risk(
             truncates

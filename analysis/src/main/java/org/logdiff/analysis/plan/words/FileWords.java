@@ -15,7 +15,7 @@ import org.logdiff.analysis.slim.SlimCopies;
 record FileWords(Subject subject) {
   private static final String KEEP_METADATA =
       "Do not clear __cluster_metadata-0 or format a node to make it start: it may be the last copy of the metadata.";
-  private static final String WRITE_TOPIC_ID =
+  static final String WRITE_TOPIC_ID =
       "Copy partition.metadata from another replica of the topic, or write its two lines: 'version: 0' and 'topic_id: ID'.";
 
   Advice of(FileAction type) {
@@ -76,29 +76,9 @@ record FileWords(Subject subject) {
       case MOVE_FOREIGN_DIRECTORY ->
           move("Move " + files() + " out of the log dir of " + broker, "It is not a partition.")
               .build();
-      case MOVE_DUPLICATE_DIRECTORY ->
-          stopped(
-                  "Move the directory that was not in use last on "
-                      + broker
-                      + " away, and keep it: its records may be nowhere else")
-              .say(
-                  "The finding says which was in use last. That one stays, as the other replicas follow its leader epochs. Move the other out of its log dir.",
-                  BrokerFiles.moveAway(
-                      subject.files().isEmpty() ? subject.directories() : subject.files()))
-              .say(
-                  "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export. "
-                      + subject.writingAgain("Write again what is still wanted."))
-              .build();
-      case MOVE_FUTURE_DIRECTORY ->
-          move(
-                  "Move the -future directory of " + broker + " away",
-                  "Leave the replica itself where it is.")
-              .build();
-      case MOVE_DIRECTORY_OF_OTHER_TOPIC ->
-          stopped("Move the directory with the wrong topic id on " + broker + " away")
-              .say(
-                  "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
-              .build();
+      case MOVE_DUPLICATE_DIRECTORY -> new DirectoryWords(subject).moveDuplicate();
+      case MOVE_FUTURE_DIRECTORY -> new DirectoryWords(subject).moveFuture();
+      case MOVE_DIRECTORY_OF_OTHER_TOPIC -> new DirectoryWords(subject).moveOfOtherTopic();
       case MOVE_CHECKPOINT ->
           move(
                   "While " + broker + " is stopped, move " + files() + " out of its log dir",
@@ -118,7 +98,7 @@ record FileWords(Subject subject) {
           stopped("Restore partition.metadata of " + subject.partitions() + " on " + broker)
               .say(
                   "If this is a copy, see first whether the broker's own file is intact. If the records are of an earlier topic of that name, do nothing.")
-              .say(WRITE_TOPIC_ID)
+              .say(WRITE_TOPIC_ID, new DirectoryWords(subject).writeTopicIds())
               .risk("Do not only delete the file: the directory would be taken for stray.");
       case RESTORE_MISSING_FILES -> restoreMissingFiles();
       case MOVE_CLEAN_SHUTDOWN_FILE ->
@@ -126,15 +106,7 @@ record FileWords(Subject subject) {
                   "If the records cannot be put back, make " + broker + " leave the ELR",
                   "Without .kafka_cleanshutdown the broker leaves every ELR, and recovers all logs. By the replay, no other partition loses records or its last eligible leader.")
               .build();
-      case RESTORE_STRAY_DIRECTORY ->
-          new AdviceBuilder("Keep " + files() + " on " + broker + ", and put it back if needed")
-              .say("If a leader has the records, the broker copies them by itself.")
-              .say(
-                  "If none has: "
-                      + subject.checks(BROKER_STOPPED)
-                      + " Move the directory in use out of the log dir, and give this one its name. "
-                      + WRITE_TOPIC_ID)
-              .build();
+      case RESTORE_STRAY_DIRECTORY -> new DirectoryWords(subject).restoreStray();
       case SAVE_DELETED_SEGMENTS ->
           new AdviceBuilder(
                   "Save the .log.deleted files of " + subject.partitions() + " on " + broker)

@@ -45,6 +45,10 @@ final class PreconditionWords {
       case DIRECTORY_DROPPED ->
           broker + " no longer has " + subject.one("the directory", "any of the directories");
       case BROKER_STOPPED -> broker + " is stopped";
+      case START_SIMULATED ->
+          "logdiff start, on all log dirs of "
+              + broker
+              + ", reports nothing that this plan does not deal with";
       case NOT_IN_ISR_OR_ELR -> broker + " has left both the ISR and the ELR";
       case WRITERS_STOPPED -> "the applications that write these keys are stopped";
       case KEYS_NOT_WRITTEN_SINCE -> "none of the keys was written since the evidence was taken";

@@ -58,7 +58,7 @@ record RebuildWords(Subject subject) {
         .say(
             away.isEmpty()
                 ? ""
-                : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+                : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start says that this is safe. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
@@ -192,6 +192,11 @@ record RebuildWords(Subject subject) {
                 + " if it runs. "
                 + subject.checks(BROKER_STOPPED)
                 + " The leader must still be the same.")
+        .say(
+            "Simulate its start, since it starts with all its partitions. If that reports anything about others than "
+                + subject.partitions()
+                + ", follow its plan for them first.",
+            BrokerFiles.SIMULATE_START)
         .say(
             "On its host, move " + subject.one("the directory", "the directories") + " away.",
             BrokerFiles.moveAway(subject.directories()))

@@ -260,7 +260,7 @@ public final class RescueWords {
                     ? "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
                         + " this says that the directory becomes a stray."
                     : "Once all have the new directory, check each, and do what the answer says first.",
-                Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+                BrokerFiles.SIMULATE_START)
             .say("Start the brokers.");
     if (replacement.expires() && replacement.topic() != Replacement.Topic.DELETED) {
       advice.say(

@@ -31,10 +31,8 @@ final class SpaceWords {
   private static final String NOT_BY_HAND =
       "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.";
   private static final String DELETED_FOR_GOOD = "The expired records are deleted for good.";
-  private static final String LOG_DIRS = "\"${BROKER_LOG_DIRS:-${BROKER_LOG_DIR:?}}\"";
   private static final String CHECK_START =
       "Check the start of the whole broker, with the same --config and --beside, and follow the plan that this prints.";
-  private static final Command START = Command.of("logdiff start", LOG_DIRS);
 
   private final Subject subject;
 
@@ -57,7 +55,7 @@ final class SpaceWords {
                           ? ""
                           : " (takes up to " + expiredRecords() + " out of its logs)"),
                   "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete.")
-              .say(CHECK_START, START)
+              .say(CHECK_START, BrokerFiles.SIMULATE_START)
               .say("Start the broker only when logdiff start says that this is safe.")
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
@@ -76,7 +74,7 @@ final class SpaceWords {
               .say(
                   "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
               .say("Stop the broker with a clean shutdown.")
-              .say(CHECK_START, START)
+              .say(CHECK_START, BrokerFiles.SIMULATE_START)
               .say("Start the broker only when logdiff start says that this is safe.")
               .risk(
                   DELETED_FOR_GOOD
@@ -108,7 +106,7 @@ final class SpaceWords {
           new AdviceBuilder(
                   "Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
-              .say(CHECK_START, START)
+              .say(CHECK_START, BrokerFiles.SIMULATE_START)
               .say("Start the broker only when logdiff start says that this is safe.")
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
@@ -122,7 +120,7 @@ final class SpaceWords {
                   TOOLS.describe(subject.topicNames()).and(">topics.txt"),
                   Command.of(
                       "logdiff usage",
-                      LOG_DIRS,
+                      BrokerFiles.LOG_DIRS,
                       "--config topics.txt",
                       "--config server.properties"))
               .build();
@@ -131,7 +129,7 @@ final class SpaceWords {
                   "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
               .say(
                   "Compaction goes on once the replica is repaired and the broker has been restarted.",
-                  Command.of("logdiff check", LOG_DIRS, "--deep")
+                  Command.of("logdiff check", BrokerFiles.LOG_DIRS, "--deep")
                       .and(
                           subject.directories().stream()
                               .map(name -> "-p " + Shell.word(name))
@@ -241,7 +239,7 @@ final class SpaceWords {
                 + " holds records that it does not serve, and that may be needed");
     remarks().forEach(advice::say);
     return advice
-        .say("That plan saves the records, or brings them back.", START)
+        .say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START)
         .risk(
             "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
   }
@@ -330,7 +328,7 @@ final class SpaceWords {
                     each ->
                         Command.of(
                             "logdiff export",
-                            LOG_DIRS,
+                            BrokerFiles.LOG_DIRS,
                             "-p " + Shell.word(each.getKey().toString()),
                             "--offsets .." + (each.getValue() - 1),
                             "--out " + Shell.path(each.getKey() + ".jsonl")))

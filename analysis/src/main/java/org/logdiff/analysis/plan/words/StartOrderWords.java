@@ -33,6 +33,9 @@ record StartOrderWords(Subject subject) {
                     + " are kept only if the broker that has them is elected. They were never committed, so any order is safe for producers with acks=all.")
         .say(wrong.isEmpty() ? "" : "This order keeps a wrong replica from leading " + wrong + ".")
         .say(
+            "Simulate the start of each broker on its host. If that is not safe, follow its plan first.",
+            BrokerFiles.SIMULATE_START)
+        .say(
             "Start separate controllers first. If the brokers are also controllers, nobody is elected until a majority of them runs, so start that many together, in this order. Start each further broker only when the partitions have a leader.",
             KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
         .build();

@@ -1,0 +1,329 @@
+package org.logdiff.analysis.advice;
+
+import static org.logdiff.analysis.assess.Hazard.Cause.DELETED_SEGMENTS;
+import static org.logdiff.analysis.assess.Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS;
+import static org.logdiff.analysis.assess.Hazard.Cause.LEADS_WITH_SHORT_LOG;
+import static org.logdiff.analysis.assess.Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG;
+import static org.logdiff.analysis.assess.Hazard.Cause.META_PROPERTIES;
+import static org.logdiff.analysis.assess.Hazard.Cause.MISSING_END;
+import static org.logdiff.analysis.assess.Hazard.Cause.OLDER_THAN_METADATA;
+import static org.logdiff.analysis.assess.Hazard.Cause.RETENTION_LOWERED;
+import static org.logdiff.analysis.assess.Hazard.Cause.TRUNCATED_SEGMENTS;
+import static org.logdiff.analysis.assess.Hazard.Cause.UNEXPLAINED_STRAY;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.intake.Intake;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.WholeBrokerPlanner;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.start.MetadataVersions;
+import org.logdiff.analysis.start.StartFindings;
+import org.logdiff.analysis.start.StartReport;
+import org.logdiff.analysis.start.StartRequest;
+import org.logdiff.analysis.start.Starts;
+import org.logdiff.analysis.start.TopicIdsLeftOut;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * Simulates the start of each whole broker that a plan starts. A broker starts with all its
+ * partitions, also those that the command did not select or could not compare.
+ *
+ * <p>This needs the broker's log dirs. Where they were not given, or the broker runs, the plan
+ * relies on its step that runs {@code logdiff start} on the broker.
+ */
+public final class PlannedStarts {
+  /** Recovery reads at least every active segment; beyond this, the report would wait minutes. */
+  private static final long MOST_RECOVERED_BYTES = 8L << 30;
+
+  /** What the account finds in a partition, and the command that examined it does not. */
+  private static final Set<Hazard.Cause> BEYOND_EXAMINATION =
+      EnumSet.of(
+          DELETED_SEGMENTS, DOUBTFUL_DELETED_SEGMENTS, TRUNCATED_SEGMENTS, RETENTION_LOWERED);
+
+  /** A copy of a running broker has these, since its files are copied one after the other. */
+  private static final Set<Hazard.Cause> OF_RUNNING_COPY =
+      EnumSet.of(LEADS_WITH_SHORT_LOG, MAY_LEAD_WITH_SHORT_LOG, MISSING_END, OLDER_THAN_METADATA);
+
+  /** The first is usual in a copy, and a start does not change the second. */
+  private static final Set<Hazard.Cause> IRRELEVANT =
+      EnumSet.of(META_PROPERTIES, UNEXPLAINED_STRAY);
+
+  private final Plan plan;
+
+  /** The replicas that the command has examined, each as its partition and node id. */
+  private final Set<String> examined;
+
+  private final Set<String> known;
+
+  private PlannedStarts(Plan plan, Set<String> examined, Set<String> known) {
+    this.plan = plan;
+    this.examined = examined;
+    this.known = known;
+  }
+
+  /**
+   * The report with what else goes wrong when the brokers of its plan start.
+   *
+   * @param known fingerprints of findings that need no step
+   */
+  public static ComparisonReport addedTo(ComparisonReport report, Given given, Set<String> known) {
+    return new ComparisonReport(
+        report.verdict(),
+        report.partitions(),
+        report.failures(),
+        report.notExamined(),
+        report.otherReplicasNotCompared(),
+        of(Plans.of(report), among(report.partitions()), given, known));
+  }
+
+  /** Likewise. */
+  public static RiskReport addedTo(RiskReport report, Given given, Set<String> known) {
+    List<PartitionReport> compared =
+        report.partitions().stream().map(PartitionRisk::compared).filter(Objects::nonNull).toList();
+    return new RiskReport(
+        report.atMs(),
+        report.answer(),
+        report.partitions(),
+        report.failures(),
+        report.notExamined(),
+        of(Plans.of(report), among(compared), given, known));
+  }
+
+  /** Likewise. */
+  public static CheckReport addedTo(CheckReport report, Given given, Set<String> known) {
+    Set<String> checked =
+        report.partitions().stream()
+            .filter(each -> each.replica() != null)
+            .map(each -> key(each.partition(), each.replica().nodeId()))
+            .collect(Collectors.toSet());
+    return new CheckReport(
+        report.level(),
+        report.logDirs(),
+        report.partitions(),
+        report.failures(),
+        report.notExamined(),
+        of(Plans.of(report), checked, given, known));
+  }
+
+  private static String key(String partition, Integer nodeId) {
+    return partition + " " + nodeId;
+  }
+
+  private static Set<String> among(List<PartitionReport> compared) {
+    return compared.stream()
+        .flatMap(
+            partition ->
+                partition.replicas().stream()
+                    .map(replica -> key(partition.partition(), replica.nodeId())))
+        .collect(Collectors.toSet());
+  }
+
+  private static List<PartitionReport> of(
+      Plan plan, Set<String> examined, Given request, Set<String> known) {
+    if (!WholeBrokerPlanner.needsRunningBrokers(plan)) {
+      return List.of();
+    }
+    try {
+      return new PlannedStarts(plan, examined, known).simulate(request);
+    } catch (IOException e) {
+      return List.of(); // the command has reported what it cannot read
+    }
+  }
+
+  /** The directories and settings that a command was given. */
+  public record Given(List<List<Path>> directories, GivenConfig config, boolean namesNodes) {}
+
+  private List<PartitionReport> simulate(Given given) throws IOException {
+    List<List<Path>> started = new ArrayList<>();
+    List<List<Path>> beside = new ArrayList<>();
+    for (List<Path> paths : Intake.of(given.directories()).brokers()) {
+      List<LogDirectory> logDirs = new ArrayList<>();
+      for (Path path : paths) {
+        LogDirectory.list(path).filter(LogDirectory::hasMetaProperties).ifPresent(logDirs::add);
+      }
+      if (logDirs.size() == paths.size() && !FetchManifest.isIn(paths.get(0))) {
+        (isStarted(logDirs) && isAffordable(logDirs) ? started : beside).add(paths);
+      }
+    }
+    if (started.isEmpty()) {
+      return List.of();
+    }
+    StartReport report =
+        new Starts(
+                new StartRequest(
+                    started,
+                    beside,
+                    given.config(),
+                    System.currentTimeMillis(),
+                    MetadataVersions.any(),
+                    given.namesNodes()))
+            .replay(
+                () -> new ComparisonReport(Verdict.UNDETERMINED, List.of(), List.of(), List.of()));
+    List<PartitionReport> found = new ArrayList<>();
+    for (StartReport.StartedBroker broker : report.brokers()) {
+      addFindingsOf(broker, report, found);
+    }
+    return found;
+  }
+
+  private boolean isStarted(List<LogDirectory> logDirs) throws IOException {
+    if (logDirs.stream().allMatch(logDir -> logDir.stoppedCleanly().isEmpty())) {
+      return false; // the log dir's own files were not copied
+    }
+    long nowMs = System.currentTimeMillis();
+    Broker broker = brokerOf("", logDirs.get(0).path());
+    return logDirs.stream().anyMatch(logDir -> logDir.stoppedCleanly().orElse(false))
+        || WholeBrokerPlanner.isDown(plan, broker)
+        || (WholeBrokerPlanner.isRepaired(plan, broker)
+            && logDirs.stream().noneMatch(logDir -> logDir.isInUse(nowMs)));
+  }
+
+  private static boolean isAffordable(List<LogDirectory> logDirs) throws IOException {
+    long bytes = 0;
+    for (LogDirectory logDir : logDirs) {
+      if (logDir.stoppedCleanly().orElse(true) || SlimCopies.holding(logDir.path()).isPresent()) {
+        continue;
+      }
+      for (PartitionDirectoryName name : logDir.partitions()) {
+        List<SegmentFiles> segments =
+            logDir.partition(name).map(PartitionDirectory::segments).orElse(List.of());
+        bytes += segments.isEmpty() ? 0 : segments.get(segments.size() - 1).log().sizeBytes();
+      }
+    }
+    return bytes <= MOST_RECOVERED_BYTES;
+  }
+
+  /** Under the name that the plan has for it. */
+  private Broker brokerOf(String name, Path logDir) throws IOException {
+    Broker broker =
+        new Broker(name, LogDirectory.nodeIdOf(logDir).stream().boxed().findFirst().orElse(null));
+    return plan.assessments().stream()
+        .flatMap(assessment -> assessment.replicas().stream())
+        .map(replica -> replica.broker())
+        .filter(broker::isSame)
+        .findFirst()
+        .orElse(broker);
+  }
+
+  private void addFindingsOf(
+      StartReport.StartedBroker started, StartReport report, List<PartitionReport> found)
+      throws IOException {
+    Path logDir = started.logDirs().get(0).path();
+    Broker broker = brokerOf(started.name(), logDir);
+    boolean isDown =
+        started.logDirs().stream().anyMatch(StartReport.StartedLogDir::wasCleanShutdown)
+            || WholeBrokerPlanner.isDown(plan, broker);
+    Set<String> present =
+        started.logs().stream()
+            .map(log -> log.directory().getFileName().toString())
+            .collect(Collectors.toSet());
+    Set<String> reported =
+        plan.assessments().stream()
+            .flatMap(assessment -> assessment.allFindings().stream())
+            .map(Finding::fingerprint)
+            .collect(Collectors.toSet());
+    // A lost disk takes its checkpoints with it; a partial copy keeps them.
+    Set<String> checkpointed = checkpointedIn(started);
+    int absent = 0;
+    for (Assessment assessment : report.assessments()) {
+      if (assessment.isMetadataLog() || !assessment.replicas().get(0).broker().isSame(broker)) {
+        continue;
+      }
+      List<Finding> findings =
+          assessment.findings().stream()
+              .filter(finding -> matters(finding, assessment.partition(), broker, isDown))
+              .filter(finding -> !reported.contains(finding.fingerprint()))
+              .toList();
+      if (assessment.isLogDir() || present.contains(assessment.partition())) {
+        add(assessment.partition(), broker, logDir, findings, assessment.placement(), found);
+      } else if (!findings.isEmpty() && !checkpointed.contains(assessment.partition())) {
+        absent++;
+      }
+    }
+    if (absent > 0) {
+      Optional<Finding> finding =
+          new StartFindings(broker.name(), Optional.ofNullable(broker.nodeId()), Assessment.LOG_DIR)
+              .of(
+                  new Hazard(
+                      Hazard.Cause.PARTITIONS_NOT_GIVEN,
+                      logDir,
+                      absent + (absent == 1 ? " partition" : " partitions")));
+      add(Assessment.LOG_DIR, broker, logDir, finding.stream().toList(), Placement.UNKNOWN, found);
+    }
+  }
+
+  private static Set<String> checkpointedIn(StartReport.StartedBroker broker) throws IOException {
+    Set<String> partitions = new HashSet<>();
+    for (StartReport.StartedLogDir logDir : broker.logDirs()) {
+      Optional<LogDirectory> listing = LogDirectory.list(logDir.path());
+      if (listing.isPresent()) {
+        listing.get().offsetCheckpoint(OffsetCheckpoint.Kind.RECOVERY_POINT).value().stream()
+            .flatMap(checkpoint -> checkpoint.offsets().keySet().stream())
+            .forEach(partition -> partitions.add(partition.toString()));
+      }
+    }
+    return partitions;
+  }
+
+  private boolean matters(Finding finding, String partition, Broker broker, boolean isDown) {
+    Hazard hazard = finding.detail().hazard();
+    if (!finding.kind().isOfStart() && finding.kind() != FindingKind.UNACCOUNTED_RECORDS) {
+      return false;
+    }
+    if (examined.contains(key(partition, broker.nodeId()))) {
+      return BEYOND_EXAMINATION.contains(hazard.cause());
+    }
+    return !IRRELEVANT.contains(hazard.cause())
+        && !TopicIdsLeftOut.explains(hazard)
+        && (isDown || !OF_RUNNING_COPY.contains(hazard.cause()));
+  }
+
+  private void add(
+      String partition,
+      Broker broker,
+      Path logDir,
+      List<Finding> findings,
+      Placement placement,
+      List<PartitionReport> found) {
+    List<Finding> unknown =
+        findings.stream()
+            .filter(finding -> !known.contains(finding.fingerprint()))
+            .map(
+                finding ->
+                    finding
+                        .withReplica(broker.name())
+                        .withDetail(finding.detail().with(Detail.Fact.FOUND_FOR_PLAN, true)))
+            .toList();
+    if (!unknown.isEmpty()) {
+      found.add(Assessment.ofOne(partition, broker, logDir, unknown, placement).report());
+    }
+  }
+}

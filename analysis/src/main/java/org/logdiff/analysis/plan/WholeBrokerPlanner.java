@@ -1,0 +1,96 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.ClusterAction.CATCH_UP;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
+import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.report.PartitionReport;
+
+/**
+ * Joins the plan for the partitions that a command has examined with what the other partitions of
+ * its brokers need before those brokers start.
+ */
+public final class WholeBrokerPlanner {
+  private static final Set<ActionType> STARTS = Set.of(START_BROKER, REBUILD_ON_DISK, CATCH_UP);
+
+  private WholeBrokerPlanner() {}
+
+  /**
+   * @param ofStarts what else goes wrong when the brokers start, each of one broker
+   */
+  public static Plan of(List<Assessment> examined, List<PartitionReport> ofStarts) {
+    Plan own = Planner.of(examined);
+    if (ofStarts.isEmpty() || !needsRunningBrokers(own)) {
+      return own;
+    }
+    List<Assessment> all =
+        ofStarts.stream()
+            .map(Assessment::of)
+            .map(each -> each.withStopped(List.of(brokerOf(each))))
+            .toList();
+    Plan ofAll = Planner.of(all);
+    List<Assessment> together = new ArrayList<>(examined);
+    List<Assessment> beforehand = new ArrayList<>();
+    for (Assessment assessment : all) {
+      Broker broker = brokerOf(assessment);
+      boolean waitsForRepair =
+          isRepaired(own, broker) || has(ofAll, Set.of(REBUILD_ON_DISK), broker);
+      (waitsForRepair ? together : beforehand).add(assessment);
+    }
+    return joined(Planner.of(beforehand), Planner.of(together));
+  }
+
+  /** The brokers that the repair only needs to be running are made ready and started first. */
+  private static Plan joined(Plan beforehand, Plan repair) {
+    boolean startsCluster =
+        repair.steps().stream().anyMatch(step -> step.phase() == Phase.START_CLUSTER);
+    List<Plan.Step> steps = new ArrayList<>();
+    repair.steps().stream().filter(step -> step.phase() == Phase.KEEP_STOPPED).forEach(steps::add);
+    beforehand.steps().stream()
+        .filter(step -> step.phase() != Phase.REMARKS)
+        .filter(step -> step.phase() != Phase.START || !startsCluster)
+        .forEach(steps::add);
+    repair.steps().stream().filter(step -> step.phase() != Phase.KEEP_STOPPED).forEach(steps::add);
+    beforehand.steps().stream().filter(step -> step.phase() == Phase.REMARKS).forEach(steps::add);
+    return new Plan(steps);
+  }
+
+  private static Broker brokerOf(Assessment ofOne) {
+    return ofOne.replicas().get(0).broker();
+  }
+
+  /** Whether a step starts a broker, or changes something through the running cluster. */
+  public static boolean needsRunningBrokers(Plan plan) {
+    return plan.actions().stream()
+        .anyMatch(
+            action ->
+                action.type() instanceof ClusterAction
+                    && action.type().effect() != ActionType.Effect.NONE);
+  }
+
+  /** Whether the plan starts a broker or rebuilds one of its replicas. */
+  public static boolean isRepaired(Plan plan, Broker broker) {
+    return has(plan, STARTS, broker) || has(plan, Set.of(REBUILD_BY_REASSIGNMENT), broker);
+  }
+
+  /** Whether the plan starts a broker, or knows it to be out of an ISR. */
+  public static boolean isDown(Plan plan, Broker broker) {
+    return has(plan, STARTS, broker)
+        || plan.assessments().stream()
+            .map(Assessment::placement)
+            .anyMatch(
+                placement ->
+                    placement.isOutOfIsr(broker) && placement.replicas().contains(broker.nodeId()));
+  }
+
+  private static boolean has(Plan plan, Set<ActionType> types, Broker broker) {
+    return plan.actions().stream()
+        .anyMatch(action -> types.contains(action.type()) && broker.isSame(action.broker()));
+  }
+}

@@ -1,0 +1,188 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/** The words for moving whole partition directories. Each step names the directories. */
+record DirectoryWords(Subject subject) {
+  private static final int NAMED = 3;
+  private static final Pattern TOPIC_ID =
+      Pattern.compile(Pattern.quote(Hazard.TOPIC_ID_IN_METADATA) + "([\\w-]{22})");
+
+  Advice moveDuplicate() {
+    List<Path> older = new ArrayList<>();
+    List<String> undecided = new ArrayList<>();
+    for (Finding finding : subject.findings()) {
+      List<Path> copies = directoriesOf(finding);
+      if (finding.detail().has(Detail.Fact.FIRST_WAS_USED_LAST)) {
+        older.addAll(copies.subList(1, copies.size()));
+      } else {
+        undecided.add(Words.or(shown(copies)));
+      }
+    }
+    AdviceBuilder advice =
+        stopped(
+            older.isEmpty()
+                ? "Choose "
+                    + Words.some(undecided, 1)
+                    + " on "
+                    + subject.broker()
+                    + ", and move the other away"
+                : "Move "
+                    + Words.some(shown(older), NAMED)
+                    + " on "
+                    + subject.broker()
+                    + " away, and keep it: its records may be nowhere else");
+    for (Path directory : older) {
+      advice.say(
+          "The other directory was in use last and stays, as the other replicas follow its leader epochs. With BROKER_LOG_DIR set to the log dir "
+              + shownLogDir(directory)
+              + ", move this one away.",
+          BrokerFiles.moveAway(List.of(directory.getFileName().toString())));
+    }
+    undecided.forEach(
+        copies ->
+            advice.say(
+                "The files do not show whether "
+                    + copies
+                    + " was in use last. Compare each with another replica, or look into the broker's log, and move the other one out of its log dir."));
+    return advice
+        .say(
+            "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export. "
+                + subject.writingAgain("Write again what is still wanted."))
+        .build();
+  }
+
+  Advice moveFuture() {
+    return stopped("Move " + named() + " on " + subject.broker() + " away")
+        .say("Leave the replica itself where it is.", BrokerFiles.moveAway(subject.files()))
+        .build();
+  }
+
+  Advice moveOfOtherTopic() {
+    boolean isOne = subject.findings().stream().allMatch(each -> directoriesOf(each).size() == 1);
+    return stopped(
+            isOne
+                ? "Move "
+                    + named()
+                    + " on "
+                    + subject.broker()
+                    + " away, which has the wrong topic id"
+                : "Find out which of "
+                    + named()
+                    + " on "
+                    + subject.broker()
+                    + " has the wrong topic id, and move it away")
+        .say(
+            "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
+        .build();
+  }
+
+  Advice restoreStray() {
+    List<Command> commands = new ArrayList<>();
+    for (Finding finding : subject.findings()) {
+      String stray = directoriesOf(finding).get(0).getFileName().toString();
+      PartitionDirectoryName.parse(stray)
+          .map(name -> name.partition().toString())
+          .ifPresent(
+              partition -> {
+                commands.add(BrokerFiles.putInPlace(stray, partition));
+                topicIdOf(finding)
+                    .ifPresent(id -> commands.add(BrokerFiles.writeTopicId(partition, id)));
+              });
+    }
+    boolean hasIds = subject.findings().stream().allMatch(each -> topicIdOf(each).isPresent());
+    return new AdviceBuilder(
+            "Keep " + named() + " on " + subject.broker() + ", and put it back if needed")
+        .say(
+            "If a leader has the records, the broker copies them by itself: skip the rest of this step.")
+        .say(
+            "If none has: "
+                + subject.checks(BROKER_STOPPED)
+                + " Move the directory in use out of the log dir, and give the stray one its name.",
+            commands)
+        .say(hasIds ? "" : FileWords.WRITE_TOPIC_ID)
+        .risk(
+            "Records that were written to the directory in use are no longer served. Read them from the moved directory with logdiff export. "
+                + subject.writingAgain("Produce them again."));
+  }
+
+  /** For the directories whose topic id the metadata shows. */
+  List<Command> writeTopicIds() {
+    return subject.targets().stream()
+        .flatMap(
+            target ->
+                target.findings().stream()
+                    .flatMap(finding -> topicIdOf(finding).stream())
+                    .limit(1)
+                    .map(id -> BrokerFiles.writeTopicId(target.partition(), id)))
+        .toList();
+  }
+
+  /** Only where the directory has none: another id means the records of another topic. */
+  private static Optional<String> topicIdOf(Finding finding) {
+    return Optional.ofNullable(finding.detail().hazard())
+        .filter(hazard -> hazard.cause() != Hazard.Cause.OTHER_TOPIC_ID)
+        .map(hazard -> TOPIC_ID.matcher(hazard.seen()))
+        .filter(Matcher::find)
+        .map(found -> found.group(1));
+  }
+
+  private AdviceBuilder stopped(String title) {
+    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
+  }
+
+  private String named() {
+    return Words.some(
+        shown(subject.findings().stream().flatMap(each -> directoriesOf(each).stream()).toList()),
+        NAMED);
+  }
+
+  private static List<Path> directoriesOf(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    Stream<Path> paths =
+        hazard == null
+            ? finding.exhibits().stream().map(Exhibit::file)
+            : hazard.cause() == Hazard.Cause.DUPLICATE_DIRECTORY
+                ? hazard.details().stream().map(Path::of)
+                : Stream.of(hazard.path());
+    return paths
+        .map(path -> path.endsWith(PartitionMetadata.FILE_NAME) ? path.getParent() : path)
+        .distinct()
+        .toList();
+  }
+
+  /** Each with the name of its log dir, as in {@code d1/foo-0}. */
+  private static List<String> shown(List<Path> directories) {
+    List<String> brief =
+        directories.stream()
+            .map(SlimCopies::originalOf)
+            .map(
+                path ->
+                    path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount())
+                        .toString())
+            .toList();
+    return brief.stream().distinct().count() == brief.size()
+        ? brief
+        : directories.stream().map(path -> SlimCopies.originalOf(path).toString()).toList();
+  }
+
+  private static String shownLogDir(Path directory) {
+    return String.valueOf(SlimCopies.originalOf(directory).getParent());
+  }
+}

@@ -1,0 +1,145 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** A plan that starts a broker also deals with the partitions that the command did not examine. */
+class WholeBrokerPlanTest {
+  private static final String FIRST = "00000000000000000000.log";
+
+  @TempDir Path folder;
+
+  /** Gives a broker a crash, and a damaged partition that no other broker has. */
+  private Sample withDamagedLonePartition(String name, String broker) throws IOException {
+    Sample sample = Samples.named(name).copyTo(folder.resolve("copy"));
+    Path logDir = sample.broker(broker);
+    Path lone = Files.createDirectory(logDir.resolve("solo-0"));
+    byte[] log =
+        Files.readAllBytes(Samples.named("healthy").broker("kafka1").resolve("bar-0/" + FIRST));
+    log[RecordBatchHeader.SIZE_BYTES] ^= 1;
+    Files.write(lone.resolve(FIRST), log);
+    Files.deleteIfExists(logDir.resolve(".kafka_cleanshutdown"));
+    return sample;
+  }
+
+  /** Each as its type, its broker and its partitions. */
+  private static List<String> actions(JsonNode report) {
+    List<String> actions = new ArrayList<>();
+    for (JsonNode step : report.at("/plan/steps")) {
+      for (JsonNode action : step.path("actions")) {
+        actions.add(
+            action.path("type").asText()
+                + " "
+                + action.path("nodeId").asText()
+                + " "
+                + action.path("targets").findValuesAsText("partition"));
+      }
+    }
+    return actions;
+  }
+
+  @Test
+  void theLonePartitionIsDealtWithBeforeTheRebuildStartsItsBroker() throws IOException {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    Path described =
+        Files.writeString(
+            folder.resolve("topics.txt"),
+            "Topic: solo\tTopicId: AAAAAAAAAAAAAAAAAAAAAg\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: \n"
+                + "\tTopic: solo\tPartition: 0\tLeader: none\tReplicas: 2\tIsr: 2\n");
+    for (List<String> selection :
+        List.of(List.<String>of(), List.of("-p", "foo-0"), List.of("--topic", "foo"))) {
+      List<Object> words = new ArrayList<>(List.of(sample.directory(), "--config", described));
+      words.addAll(selection);
+      JsonNode report = JsonRun.of(words.toArray());
+      List<String> actions = actions(report);
+      int salvage = actions.indexOf("salvage 2 [solo-0]");
+      assertTrue(
+          0 <= salvage && salvage < actions.indexOf("rebuild-on-disk 2 [foo-0]"),
+          actions::toString);
+      assertTrue(
+          report
+              .at("/plan/steps/0/title")
+              .asText()
+              .endsWith("its start would lose records of solo-0"));
+      assertTrue(report.toString().contains("which deletes offsets 0 to 33"));
+    }
+    Path script = folder.resolve("plan.sh");
+    JsonRun.of(sample.directory(), "--config", described, "-p", "foo-0", "--plan-script", script);
+    String steps = Files.readString(script);
+    assertTrue(steps.indexOf("logdiff salvage") > 0, steps);
+    assertTrue(steps.indexOf("logdiff salvage") < steps.indexOf("rebuild_on_disk 2"), steps);
+  }
+
+  @Test
+  void checkWithASelectionDoesTheSame() throws IOException {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    Path logDir = sample.broker("kafka2");
+    Files.write(logDir.resolve("replication-offset-checkpoint"), new byte[40]);
+    List<String> actions = actions(JsonRun.of("check", logDir, "-p", "foo-0"));
+    assertTrue(actions.stream().anyMatch(action -> action.contains("solo-0")), actions::toString);
+  }
+
+  @Test
+  void aKnownFindingAddsNoStep() throws IOException {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    Path known =
+        Files.write(
+            folder.resolve("known"),
+            JsonRun.of("start", sample.broker("kafka2"))
+                .path("brokers")
+                .findValuesAsText("fingerprint"));
+    assertFalse(
+        JsonRun.of(sample.directory(), "-p", "foo-0", "--known", known)
+            .path("plan")
+            .toString()
+            .contains("solo-0"));
+  }
+
+  @Test
+  void aCopyOfOnePartitionIsNoLossOfTheOthers() throws IOException {
+    Sample whole = Samples.named("lost-tombstone");
+    Sample part = whole.copyTo(folder.resolve("copy"));
+    for (Path broker : part.brokers()) {
+      for (String other : List.of("__consumer_offsets-0", "__transaction_state-0")) {
+        if (Files.exists(broker.resolve(other))) {
+          Files.move(
+              broker.resolve(other), Files.createTempDirectory(folder, "left").resolve(other));
+        }
+      }
+    }
+    assertEquals(
+        actions(JsonRun.of(whole.directory(), "-p", "foo-0")),
+        actions(JsonRun.of(part.directory(), "-p", "foo-0")));
+  }
+
+  @Test
+  void everyStepThatStartsABrokerSimulatesThatFirst() throws IOException {
+    int starts = 0;
+    for (String name :
+        List.of("tombstone-gone-before-catch-up", "unclean-election", "lost-tombstone")) {
+      for (JsonNode action :
+          JsonRun.of(Samples.named(name).directory()).path("plan").findParents("instructions")) {
+        if (List.of("start-broker", "rebuild-on-disk", "catch-up")
+            .contains(action.path("type").asText())) {
+          assertTrue(
+              action.findValues("commands").toString().contains("logdiff start"), action::toString);
+          starts++;
+        }
+      }
+    }
+    assertTrue(starts >= 3);
+  }
+}
