@@ -31,6 +31,7 @@ public final class SecuredRepairTrial {
   private static final String QUESTION = "Type yes to go on";
   private static final String FROM_CLUSTER =
       " --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" ";
+  private static final String STATEMENT = " --away 2 --no-unclean-election";
   private static final String RATE = "follower.replication.throttled.rate";
   private static final int MEGABYTES = 6;
 
@@ -164,8 +165,8 @@ public final class SecuredRepairTrial {
 
   private void writeKeysOfAllBytes() throws Exception {
     String run = " \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\"";
-    logdiff("-t keys-rewritten --remedy-script rewritten.sh --quiet").ends(1, "");
-    logdiff("-t keys-deleted --remedy-script deleted.sh --quiet").ends(1, "");
+    logdiff("-t keys-rewritten --remedy-script rewritten.sh --quiet" + STATEMENT).ends(1, "");
+    logdiff("-t keys-deleted --remedy-script deleted.sh --quiet" + STATEMENT).ends(1, "");
     tools.start("sh deleted.sh" + run).ends(1, "Write on topic keys-deleted");
     grant(AclOperation.WRITE, DELETED.topic());
 
@@ -201,35 +202,36 @@ public final class SecuredRepairTrial {
     return rest;
   }
 
-  /** It rebuilds accounts, but cannot tell which replica of ledger is correct. */
+  /** No replica is known to be correct, so it only moves leaders, pauses and backs up. */
   private void firstRound() throws Exception {
-    String command = "TOPIC_NAMESPACE=kafka bash first.sh --execute";
-    Running killed = tools.start(command + " --throttle 256K");
+    String said =
+        tools.start("TOPIC_NAMESPACE=kafka bash first.sh --execute").ends(1, "Have you done it?");
+    expect(1, said.split(QUESTION, -1).length - 1, "the questions, of which one is the owner's");
+    expect(List.of(1, 3, 2), stage.control().replicas(ACCOUNTS), "the replicas after round one");
+    pass("the first round pauses the operator and compaction, moves leaders, and backs up");
+  }
+
+  private void secondRound() throws Exception {
+    logdiff("-t ledger -t accounts --plan-script second.sh" + STATEMENT)
+        .ends(1, "--add-config max.compaction.lag.ms=86400000,min.compaction.lag.ms=60000");
+    pass("a comparison finds the pause in force, and prints the command with the earlier lags");
+
+    Running killed = tools.start("bash second.sh --execute --throttle 256K");
     expect(true, killed.until("has deleted its directories") != null, "whether it rebuilds");
     killed.kill();
     expect(List.of(1, 3), stage.control().replicas(ACCOUNTS), "the replicas at the kill");
     expect(true, stage.control().brokerConfig(2).containsKey(RATE), "whether it is throttled");
 
-    Running again = tools.start(command);
+    Running again = tools.start("bash second.sh --execute");
     again.until("Waiting until broker 2 is in the ISR");
     long startMs = System.currentTimeMillis();
     stage.awaitIsr(ACCOUNTS, 1, 2, 3);
     long seconds = (System.currentTimeMillis() - startMs) / 1000;
-    String said = again.ends(1, "Compaction is still paused");
-    expect(false, said.contains(QUESTION), "whether the first round asks for a confirmation");
-    pass(
-        "killed between its two reassignments and run again, it copies %d MB at 256 KiB/s in %d s"
-            .formatted(MEGABYTES, seconds));
-  }
-
-  private void secondRound() throws Exception {
-    logdiff("-t accounts").ends(0, "still paused by an earlier plan");
-    logdiff("-t ledger --away 2 --no-unclean-election --plan-script second.sh")
-        .ends(1, "--add-config max.compaction.lag.ms=86400000,min.compaction.lag.ms=60000");
-    pass("a comparison finds the pause in force, and prints the command with the earlier lags");
-    String said = tools.start("bash second.sh --execute").ends(0, "The plan is carried out");
+    String said = again.ends(0, "The plan is carried out");
     expect(false, said.contains(QUESTION), "whether the second round asks anything");
-    pass("the second round backs up, rebuilds, compares and restores without a question");
+    pass(
+        "killed between its two reassignments and run again, the second round copies %d MB at 256 KiB/s in %d s, compares and restores"
+            .formatted(MEGABYTES, seconds));
   }
 
   private Running logdiff(String options) throws Exception {

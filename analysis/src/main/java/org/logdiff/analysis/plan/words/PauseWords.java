@@ -36,14 +36,14 @@ record PauseWords(Subject subject) {
   Advice resume() {
     return new AdviceBuilder("Resume compaction")
         .say(
+            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN)
+                + " Then undo the pause. Where you have noted down other values, set those.",
+            byLags(partitions(), TOOLS::resumeCompaction))
+        .say(
             paused().isEmpty()
                 ? ""
                 : stillPaused()
                     + " If that plan has moved preferred leaders, restore them with its last step, or with the script of --plan-script.")
-        .say(
-            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN)
-                + " Then undo the pause. Where you have noted down other values, set those.",
-            byLags(partitions(), TOOLS::resumeCompaction))
         .risk("What a replica still lacks then can be lost for good.");
   }
 
