@@ -205,8 +205,10 @@ public final class SecuredRepairTrial {
   /** No replica is known to be correct, so it only moves leaders, pauses and backs up. */
   private void firstRound() throws Exception {
     String said =
-        tools.start("TOPIC_NAMESPACE=kafka bash first.sh --execute").ends(1, "Have you done it?");
-    expect(1, said.split(QUESTION, -1).length - 1, "the questions, of which one is the owner's");
+        tools
+            .start("TOPIC_NAMESPACE=kafka bash first.sh --execute")
+            .ends(1, "depends on the answer");
+    expect(false, said.contains(QUESTION), "whether the first round wants a confirmation");
     expect(List.of(1, 3, 2), stage.control().replicas(ACCOUNTS), "the replicas after round one");
     pass("the first round pauses the operator and compaction, moves leaders, and backs up");
   }
