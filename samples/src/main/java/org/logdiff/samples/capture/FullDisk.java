@@ -276,17 +276,8 @@ public final class FullDisk {
         stopped.get("plan").findValuesAsText("type").contains("check-unserved-records")
             && !stopped.get("plan").findValues("files").toString().contains("-stray"),
         "the plan gives up the stray directory, which has the only copy of its records");
-    // Once the topic is deleted, nobody needs that copy.
-    start();
-    admin.deleteTopics(List.of("misplaced")).all().get();
-    Waiting.until(
-        "misplaced is deleted", WAIT_MS, () -> !Files.exists(logDir().resolve("misplaced-0")));
-    node.kill();
-    carryOut(usage(), "move-stray-directories", "move-foreign-files");
-    require(
-        DataFiles.list(logDir()).stream()
-            .noneMatch(path -> path.toString().matches(".*(-stray|hprof)")),
-        "the moves have left something");
+    carryOut(stopped, "move-foreign-files");
+    require(!Files.exists(logDir().resolve("java_pid1.hprof")), "the move has left the heap dump");
     node.set("log.cleaner.enable", "true");
     node.set("metadata.log.max.snapshot.interval.ms", "3000");
     start();
@@ -312,6 +303,7 @@ public final class FullDisk {
     shrinks("pinned", before, "the end of the transaction");
     Files.delete(gate);
     shrinks("traces", before, "a storage that answers again");
+    switchUploadsOffAndOn();
     carryOut(stopped, "enlarge-offset-map");
     rollForRetention();
     deletedTopic();
@@ -320,6 +312,15 @@ public final class FullDisk {
         WAIT_MS,
         () -> !Files.exists(logDir().resolve(KraftNode.METADATA).resolve("0".repeat(20) + ".log")));
     System.out.println("__cluster_metadata: trimmed once snapshots are written");
+  }
+
+  private void switchUploadsOffAndOn() throws Exception {
+    shell(
+        "kafka-configs.sh --bootstrap-server $BOOTSTRAP_SERVER --alter --entity-type topics --entity-name traces --add-config remote.log.copy.disable=true,local.retention.ms=-2");
+    write("traces", 0, 90, 90, 0);
+    Map<String, Long> before = Map.of("traces", bytes("traces-0"));
+    carryOut(usage("--topic", "traces"), "enable-uploads");
+    shrinks("traces", before, "switching the uploads on again");
   }
 
   /** A topic that gets a record every second, so that its active segment never expires. */
@@ -348,7 +349,7 @@ public final class FullDisk {
     write("gone", 0, 20, 20, 0);
     shell(
         "kafka-configs.sh --bootstrap-server $BOOTSTRAP_SERVER --alter --entity-type brokers --entity-name 1 --add-config log.segment.delete.delay.ms=20000");
-    admin.deleteTopics(List.of("gone")).all().get();
+    admin.deleteTopics(List.of("gone", "misplaced")).all().get();
     Waiting.until(
         "usage names the directory",
         WAIT_MS,
@@ -380,6 +381,11 @@ public final class FullDisk {
     // After a clean shutdown a broker may start on a full volume; recovery has to write.
     node.kill();
     stop();
+    // Its topic has been deleted, so nobody needs the stray directory any more.
+    carryOut(usage(), "move-stray-directories");
+    require(
+        DataFiles.list(logDir()).stream().noneMatch(path -> path.toString().endsWith("-stray")),
+        "the move has left the stray directory");
     Waiting.until(
         "the records have expired", WAIT_MS, () -> System.currentTimeMillis() > expiresMs);
     if (volume != null) {
