@@ -79,13 +79,26 @@ public final class AbsencesOfLoss {
     return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding).with(timeline, exhibits);
   }
 
-  /** Whether it would have been written before its leader epoch began, as mirrored records seem. */
+  /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */
   private boolean isDatedTooEarly(Finding finding, int r) {
-    long electedMs = electedMs(finding, r);
-    return finding.timeline().stream()
-        .limit(1)
-        .map(written -> Objects.requireNonNullElse(written.untilMs(), written.fromMs()))
-        .anyMatch(writtenMs -> writtenMs < electedMs && electedMs - writtenMs > CLOCK_SKEW_MS);
+    if (finding.timeline().isEmpty()) {
+      return false;
+    }
+    TimelineEntry written = finding.timeline().get(0);
+    long createdMs =
+        context.cluster().leadership().events().stream()
+            .limit(1)
+            .filter(event -> event.kind() == PartitionEvent.Kind.CREATED)
+            .mapToLong(PartitionEvent::timestampMs)
+            .findFirst()
+            .orElse(Long.MIN_VALUE);
+    return isWellBefore(written.fromMs(), createdMs)
+        || isWellBefore(
+            Objects.requireNonNullElse(written.untilMs(), written.fromMs()), electedMs(finding, r));
+  }
+
+  private static boolean isWellBefore(long timestampMs, long controllerMs) {
+    return timestampMs < controllerMs && controllerMs - timestampMs > CLOCK_SKEW_MS;
   }
 
   /**

@@ -33,6 +33,9 @@ record WrongRecords(
     long surelyWrongFromMs,
     boolean isByRecordTimestamps,
     boolean isReplicaStillBehind) {
+  /** A dead follower stays in the ISR for up to 1.5 times replica.lag.time.max.ms. */
+  private static final long LEAVES_ISR_WITHIN_MS = 45_000;
+
   /**
    * Empty if the finding is about no such records, or if consumers are stuck before them.
    *
@@ -111,7 +114,7 @@ record WrongRecords(
   private static boolean isAwayOnlyAfter(Finding finding, long writtenMs) {
     return finding.timeline().stream()
         .filter(TimelineEntry::isAbsence)
-        .allMatch(absence -> absence.fromMs() > writtenMs);
+        .allMatch(absence -> absence.fromMs() - LEAVES_ISR_WITHIN_MS > writtenMs);
   }
 
   private static long endMs(TimelineEntry entry) {

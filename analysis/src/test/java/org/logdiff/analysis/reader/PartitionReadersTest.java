@@ -197,6 +197,21 @@ class PartitionReadersTest {
     assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
   }
 
+  /** As after a migration: the value has an old timestamp, and the records after it do not. */
+  @Test
+  void aTimestampFromBeforeThePartitionDatesNothing() {
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + -400 * DAY_MS
+                    + " | k=1 a=1 | clocks 0 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            new ArrayList<>());
+    assertEquals(
+        List.of(true),
+        report.findings().get(0).timeline().stream().map(TimelineEntry::isAbsence).toList());
+  }
+
   /** The group read the value before it was deleted, but nothing shows that without metadata. */
   @ParameterizedTest
   @CsvSource({"-400, 1", "400, 5"})
