@@ -73,6 +73,12 @@ public final class DeleteRetention {
         absence.isOver() ? absence.untilMs() : Long.MAX_VALUE);
   }
 
+  /** Whether the metadata shows that an absence ended before anything could be removed in it. */
+  public boolean rulesOut(ClusterWord.Absence absence) {
+    Shortest retention = during(absence);
+    return retention.isCertain() && absence.isShorterThan(retention.ms());
+  }
+
   Shortest ever() {
     return between(Long.MIN_VALUE, Long.MAX_VALUE);
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.align.BatchLocator;
 import org.logdiff.analysis.evidence.ClusterWord;
+import org.logdiff.analysis.evidence.DeleteRetention;
 import org.logdiff.analysis.evidence.PartitionContext;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
@@ -130,7 +131,7 @@ public final class AbsencesOfLoss {
     List<ClusterWord.Absence> during =
         since.stream().filter(absence -> absence.fromMs() <= latestMs).toList();
     if (!during.isEmpty() || since.isEmpty()) {
-      return longest(during.isEmpty() ? all : during);
+      return longest(withoutRestarts(during.isEmpty() ? all : during));
     }
     // The absence that counts may be trimmed from the metadata log: a later restart is not it.
     boolean isTrimmed =
@@ -145,6 +146,14 @@ public final class AbsencesOfLoss {
                 !isTrimmed || absence.isLeftBefore() || absence.isMadeAnew() || !absence.isOver())
         .limit(TOLD)
         .toList();
+  }
+
+  /** Without those that were too short to lose anything, unless all were. */
+  private List<ClusterWord.Absence> withoutRestarts(List<ClusterWord.Absence> absences) {
+    DeleteRetention retention = context.cluster().deleteRetention();
+    List<ClusterWord.Absence> others =
+        absences.stream().filter(each -> each.isMadeAnew() || !retention.rulesOut(each)).toList();
+    return others.isEmpty() ? absences : others;
   }
 
   /** Not those that were over before the leader epoch of the first candidate offset began. */

@@ -197,6 +197,17 @@ class PartitionReadersTest {
     assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
   }
 
+  @Test
+  void aShortRestartIsNotWhenTheFaultBegan() {
+    PartitionReport report =
+        compared(
+            History.history(
+                "k=1 a=1 | away 2 | back 2 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            new ArrayList<>());
+    assertEquals(
+        1, report.findings().get(0).timeline().stream().filter(TimelineEntry::isAbsence).count());
+  }
+
   /** As after a migration: the value has an old timestamp, and the records after it do not. */
   @Test
   void aTimestampFromBeforeThePartitionDatesNothing() {
