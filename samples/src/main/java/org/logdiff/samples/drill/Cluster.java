@@ -271,7 +271,10 @@ final class Cluster implements AutoCloseable {
       assignment.put(partition, replicas.stream().map(server -> server.id).toList());
     }
     Map<String, String> config = BrokerSettings.parse(settings);
-    config.putIfAbsent(setup.segmentBytesSetting(), "3000");
+    // In Kafka 4.4, segment.bytes is at least 1 MiB.
+    config.put(
+        broker.release().version().startsWith("3.") ? "segment.bytes" : "internal.segment.bytes",
+        "3000");
     await(
         topic + " is created",
         () -> {

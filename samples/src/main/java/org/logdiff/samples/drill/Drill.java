@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,7 +55,7 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
               cluster,
               Ledger.read(directory.resolve(PreparedClusters.LEDGER)),
               new Terminal(cluster, archives).withLogdiff(launcher),
-              new Random(toString().hashCode()));
+              new Random(new SplittableRandom(toString().hashCode()).nextLong()));
       try {
         verdict = play(scene);
       } finally {

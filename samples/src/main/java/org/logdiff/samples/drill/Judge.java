@@ -91,10 +91,13 @@ final class Judge {
     }
   }
 
-  /** The latest value of each key, by topic. Kafka's own topics only have to be readable. */
-  private Map<String, Map<String, String>> consume(Set<TopicPartition> partitions)
+  /** The values of each key in order, by topic. Kafka's own topics only have to be readable. */
+  private Map<String, Map<String, List<String>>> consume(Set<TopicPartition> partitions)
       throws Exception {
-    Map<String, Map<String, String>> values = new HashMap<>();
+    Map<String, Map<String, List<String>>> values = new HashMap<>();
+    if (partitions.isEmpty()) {
+      return values;
+    }
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
@@ -120,9 +123,8 @@ final class Judge {
                       record ->
                           values
                               .computeIfAbsent(record.topic(), any -> new HashMap<>())
-                              .put(
-                                  record.key(),
-                                  Application.content(record.value(), record.headers())));
+                              .computeIfAbsent(record.key(), any -> new ArrayList<>())
+                              .add(Application.content(record.value(), record.headers())));
               unread.removeIf(each -> consumer.position(each) >= ends.get(each));
               return unread.isEmpty();
             });

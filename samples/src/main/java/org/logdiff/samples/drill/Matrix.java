@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Chooses the drills of a run. */
@@ -27,7 +28,8 @@ final class Matrix {
         }
       }
     }
-    Collections.shuffle(all, new Random((setup + "@" + seed).hashCode()));
+    Collections.shuffle(
+        all, new Random(new SplittableRandom((setup + "@" + seed).hashCode()).nextLong()));
     return all.subList(0, Math.min(count, all.size()));
   }
 

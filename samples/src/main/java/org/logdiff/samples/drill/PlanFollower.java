@@ -164,7 +164,8 @@ final class PlanFollower {
 
   private void run(Step step, Step.Instruction instruction, String command) throws Exception {
     if (command.startsWith("logdiff start")) {
-      for (Server broker : brokersOf(step, step.title())) {
+      boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
+      for (Server broker : isForAll ? cluster.brokers : brokersOf(step, step.title())) {
         checkStart(broker);
       }
     } else if (command.contains("BROKER_LOG_DIR")) {

@@ -11,17 +11,17 @@ import org.logdiff.samples.drill.Ledger.Fate;
 /** The broker runs, but its retention has not deleted segments that expired days ago. */
 final class RetentionOverdue implements Mishap {
   private static final TopicPartition CLICKS = new TopicPartition("clicks", 0);
-  private static final Duration AGE = Duration.ofDays(4);
+  private static final Duration AGE = Duration.ofDays(10);
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
     Cluster cluster = scene.cluster;
     cluster.startWithoutRetention();
-    cluster.create(CLICKS.topic(), 1, List.of(cluster.broker), "retention.ms=86400000");
+    cluster.create(CLICKS.topic(), 1, List.of(cluster.broker), "");
     try (Application application = scene.application()) {
-      // A record every two hours, as if the broker had run for all these days.
-      for (Duration age = AGE; !age.isNegative(); age = age.minusHours(2)) {
-        application.write(CLICKS, 3, age, age.toHours() > 22 ? Fate.EXPIRED : Fate.SERVED);
+      // As if the broker had run for all these days. Its default retention is seven.
+      for (Duration age = AGE; !age.isNegative(); age = age.minusHours(5)) {
+        application.write(CLICKS, 3, age, age.toDays() >= 7 ? Fate.EXPIRED : Fate.SERVED);
       }
     }
     for (Path segment : LogFiles.segments(cluster.broker, CLICKS)) {

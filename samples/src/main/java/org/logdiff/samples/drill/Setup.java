@@ -42,11 +42,6 @@ record Setup(String release, boolean zooKeeper, boolean jbod, boolean tiered) {
     return release.equals("4.4") ? KafkaRelease.current() : KafkaRelease.old(release + ".1");
   }
 
-  /** The topic setting for small segments. From Kafka 4.1 on, segment.bytes is at least 1 MiB. */
-  String segmentBytesSetting() {
-    return release.equals("4.4") ? "internal.segment.bytes" : "segment.bytes";
-  }
-
   @Override
   public String toString() {
     return release + (zooKeeper ? "-zk" : "") + (jbod ? "-jbod" : "") + (tiered ? "-tiered" : "");

@@ -17,15 +17,21 @@ record Verdict(int served, int announced, List<String> failures) {
   static final Verdict NOTHING = new Verdict(0, 0, List.of());
 
   /**
-   * @param values the latest value of each key, by topic
+   * @param values the values of each key in order, by topic; null is a tombstone
    */
-  static Verdict of(Ledger ledger, Map<String, Map<String, String>> values, Warnings warnings) {
+  static Verdict of(
+      Ledger ledger, Map<String, Map<String, List<String>>> values, Warnings warnings) {
     int served = 0;
     int announced = 0;
     Map<String, List<Long>> wrong = new TreeMap<>();
     for (Ledger.Entry entry : ledger.entries()) {
-      String value = values.getOrDefault(entry.topic(), Map.of()).get(entry.key());
-      String failure = failure(entry, value, warnings.cover(entry));
+      List<String> all =
+          values.getOrDefault(entry.topic(), Map.of()).getOrDefault(entry.key(), List.of());
+      String value = all.isEmpty() ? null : all.get(all.size() - 1);
+      String failure =
+          value != null && all.size() > 1
+              ? "records are served twice"
+              : failure(entry, value, warnings.cover(entry));
       if (failure != null) {
         wrong
             .computeIfAbsent(entry.topicPartition() + ": " + failure, any -> new ArrayList<>())

@@ -49,8 +49,9 @@ class VerdictTest {
   }
 
   @Test
-  void hiddenAndChangedRecordsFail() {
+  void hiddenRepeatedAndChangedRecordsFail() {
     fails("aborted or deleted records are served", 7, Fate.HIDDEN, "value");
+    fails("records are served twice", 7, Fate.SERVED, "value,value");
     fails("records have another value", 7, Fate.SERVED, "other");
     assertEquals(Verdict.NOTHING, verdict(7, Fate.HIDDEN, null));
   }
@@ -65,7 +66,9 @@ class VerdictTest {
     Ledger ledger = new Ledger();
     ledger.add(new Ledger.Entry("orders", 0, offset, "key", "value", fate));
     return Verdict.of(
-        ledger, served == null ? Map.of() : Map.of("orders", Map.of("key", served)), warnings);
+        ledger,
+        served == null ? Map.of() : Map.of("orders", Map.of("key", List.of(served.split(",", -1)))),
+        warnings);
   }
 
   private static Answer answer(int status, String json) throws IOException {
