@@ -183,6 +183,11 @@ final class PlanFollower {
       scene.expect(
           command.contains("--describe") || instruction.text().startsWith("If a broker is running"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
+    } else if (command.contains("${PARTITIONS")) {
+      // "Give it as many partitions as it had."
+      String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");
+      runOnce(
+          command, Map.of("PARTITIONS", Integer.toString(scene.ledger.partitionsOf(topic).size())));
     } else if (command.contains("--as kcat")) {
       String topic = command.replaceFirst(".* --out (.*)-export.*", "$1");
       runOnce(command.replace("--as kcat", "--as " + operator.formFor(topic)), Map.of());
