@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
+import org.logdiff.analysis.intake.Intake;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.RescueWords;
 import org.logdiff.analysis.replica.Unreadable;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "It says what is lost, checks the result, and gives the steps to put it in place."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "logdiff salvage DIR [--partition T-P] --out NEW [OPTION]...",
+    customSynopsis = "logdiff salvage DIR... [--partition T-P] --out NEW [OPTION]...",
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -61,8 +62,9 @@ final class SalvageCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      description = "A broker's log dir, a partition directory of any name, or one segment.")
-  private String directory;
+      arity = "1..*",
+      description = "A broker's log dirs, a partition directory of any name, or one segment.")
+  private List<String> directories;
 
   @Mixin private OnePartitionOptions partition;
 
@@ -153,6 +155,15 @@ final class SalvageCommand extends ConsoleCommand {
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
+  private List<Path> ofOneBroker() {
+    List<List<Path>> given = brokers(directories);
+    if (given.size() > 1 && Intake.of(given).brokers().size() != 1) {
+      throw problem(
+          "these are not the log dirs of one broker; give the other brokers after --beside");
+    }
+    return given.stream().flatMap(List::stream).toList();
+  }
+
   private SalvageRequest request() {
     Map<Long, Outcome> stated = new HashMap<>();
     for (String outcome : outcomes) {
@@ -173,7 +184,7 @@ final class SalvageCommand extends ConsoleCommand {
           "--topic-id: '" + topicId + "' is not a topic id, as in c0qhth5BTCiYb1kfZt6KVw");
     }
     return new SalvageRequest(
-        paths(directory),
+        ofOneBroker(),
         partition.given(spec.commandLine()),
         out,
         brokers(beside),

@@ -108,6 +108,25 @@ class RecordsAccountedForTest {
   }
 
   @Test
+  void deletedSegmentsAreMovedAwayBeforeTheirRecordsAreProducedAgain() throws IOException {
+    String report = export(0, afterRetention(30), "--with-deleted", "--as", "kcat");
+    says(report, "-name '*.deleted'", "logdiff start");
+    assertTrue(report.indexOf("'*.deleted'") < report.indexOf("logdiff start"), report);
+    assertTrue(report.indexOf("logdiff start") < report.indexOf("kcat -P"), report);
+  }
+
+  @Test
+  void salvageTakesTheLogDirsOfOneBrokerAsAWildcardGivesThem() throws IOException {
+    Path logDir = logDir();
+    Path other = Files.createDirectories(temporary.resolve("cluster/other"));
+    Files.writeString(other.resolve("log-start-offset-checkpoint"), "0\n0\n");
+    Files.writeString(other.resolve("meta.properties"), "version=0\nbroker.id=1\n");
+    says(salvage(0, other, logDir.toString()), "30 records salvaged");
+    Files.writeString(other.resolve("meta.properties"), "version=0\nbroker.id=2\n");
+    says(salvage(2, other, logDir.toString()), "not the log dirs of one broker");
+  }
+
+  @Test
   void deletedSegmentsThatWereSavedAloneAreExported() throws IOException {
     Path replica = afterRetention(20).resolve(FOO);
     Path saved = Files.createDirectories(temporary.resolve("backup/saved"));

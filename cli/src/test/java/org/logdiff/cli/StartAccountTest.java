@@ -182,6 +182,13 @@ class StartAccountTest {
         List.of("stray-holds-records"), JsonRun.of("start", logDir).findValuesAsText("id"));
   }
 
+  @Test
+  void thePlanExportsADeletedTopicFromTheSavedDirectories() throws IOException {
+    Path logDir = Path.of("samples", "quorums", "4.4", "deleted-topic", "kafka1");
+    String plan = JsonRun.of("start", logDir).path("plan").toString();
+    assertTrue(plan.matches(".*logdiff export [^,]*/copy\\.\\* --topic orders .*"), plan);
+  }
+
   private static void toVersion0(Path logDir) throws IOException {
     Path meta = logDir.resolve("meta.properties");
     Files.writeString(

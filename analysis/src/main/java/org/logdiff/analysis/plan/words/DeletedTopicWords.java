@@ -7,6 +7,9 @@ import org.logdiff.analysis.plan.Origin;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
 final class DeletedTopicWords {
+  /** The end of a find command that moves what it has found to {@code $old}. */
+  static final String MOVE_FOUND = "-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +";
+
   private DeletedTopicWords() {}
 
   static Advice save(String topic) {
@@ -17,7 +20,7 @@ final class DeletedTopicWords {
                 + " read them from their new place too.",
             Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + newBackup(topic) + " &&")
                 .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
-                .and("-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +)"))
+                .and(MOVE_FOUND + ")"))
         .build();
   }
 
@@ -53,7 +56,7 @@ final class DeletedTopicWords {
     return new AdviceBuilder("Create " + topic + " again")
         .say(
             "Check each broker that is stopped, and do what the answer says first.",
-            Command.of("logdiff start " + BrokerFiles.LOG_DIR))
+            BrokerFiles.SIMULATE_START)
         .say("Start the brokers that are stopped.")
         .say(
             "Keep the topic's producers and consumers stopped, and create it. "

@@ -80,6 +80,7 @@ public final class ExportWords {
           if (origin.topic() == Replacement.Topic.DELETED) {
             steps.add(DeletedTopicWords.create(topic, origin, Map.of()));
           } else if (origin.hasDeletedRecords() && !topic.isEmpty()) {
+            steps.add(startWithoutDeleted(topic, all));
             steps.add(retention(topic));
           }
         });
@@ -94,6 +95,29 @@ public final class ExportWords {
                 + " your own can send it (docs/export.md has one). logdiff salvage keeps"
                 + " them too, but its way stops every broker that has the partition.")
         .build();
+  }
+
+  /** The plan of {@code logdiff start} would put the segments back, beside the produced records. */
+  private static Advice startWithoutDeleted(String topic, List<ExportedFile> all) {
+    return new AdviceBuilder(
+            "If a broker that has " + topic + " is stopped, move its .deleted files away first")
+        .say(
+            "Run this on each such broker. If the files were put back too, consumers would get the records twice.",
+            all.stream()
+                .filter(file -> file.topic().equals(topic))
+                .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
+                .toList())
+        .say(
+            "Check each broker that is stopped, and do what the answer says first.",
+            BrokerFiles.SIMULATE_START)
+        .say("Start the brokers that are stopped.")
+        .build();
+  }
+
+  private static Command moveDeleted(String partition) {
+    return Command.of("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
+        .and("old=" + DeletedTopicWords.newBackup(partition) + " &&")
+        .and("find . -maxdepth 1 -name '*.deleted'", DeletedTopicWords.MOVE_FOUND + ")");
   }
 
   private static Advice retention(String topic) {

@@ -123,17 +123,7 @@ record FileWords(Subject subject) {
                   "Copy the directories that the finding lists out of the log dir before the broker starts. If the deletion was meant, only start it.",
                   BrokerFiles.copy(subject.files()))
               .build();
-      case RECREATE_TOPICS ->
-          new AdviceBuilder("If the topics on " + broker + " are still wanted, create them again")
-              .say(
-                  "Do not delete their directories. logdiff export reads the records from there without any broker.")
-              .say(
-                  "To have them served, start the broker and create each topic again: the same partitions, one replica on the broker that has the directory, and retention.ms=-1.")
-              .say(
-                  "Stop the broker. Move each new, empty directory out of the log dir, put the old one in its place under its name, and copy the new partition.metadata into it.")
-              .say("Run logdiff start again, and start the broker.")
-              .risk(
-                  "The old batches keep their leader epochs and producer ids. Copy the records into a fresh topic before you add replicas or producers.");
+      case RECREATE_TOPICS -> new RecreateWords(subject).advice();
       case SALVAGE ->
           stopped(
                   "If no other replica has the records, salvage "
