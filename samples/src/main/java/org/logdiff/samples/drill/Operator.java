@@ -17,11 +17,16 @@ import org.apache.kafka.common.TopicPartition;
  * method here, which asks logdiff and hands the answer to a {@link PlanFollower}.
  */
 final class Operator {
+  private static final Set<String> REPEATED = Set.of("keep-stopped", "start-broker", "compare");
+
   private final Scene scene;
   private final Cluster cluster;
 
-  /** The findings whose plan has been followed, or is being followed. */
-  private final Set<String> known = new HashSet<>();
+  /** The gist of each answer whose plan has been followed, or is being followed. */
+  private final Set<Set<String>> known = new HashSet<>();
+
+  /** The actions that have been carried out, which a later plan may have again. */
+  private final Set<List<Object>> done = new HashSet<>();
 
   private final Map<Server, Answer> startAnswers = new HashMap<>();
 
@@ -66,9 +71,9 @@ final class Operator {
     }
   }
 
-  /** kcat, unless it is not installed or the records have headers. */
-  String formFor(String topic) throws Exception {
-    return !topic.equals(PreparedClusters.ORDERS.topic())
+  /** kcat, unless it is not installed or these words name the topic that has headers. */
+  String formFor(String topics) throws Exception {
+    return !topics.contains(PreparedClusters.ORDERS.topic())
             && scene.terminal.run("command -v kcat", Map.of()).status() == 0
         ? "kcat"
         : "console-producer";
@@ -162,9 +167,24 @@ final class Operator {
         + " --plan";
   }
 
-  /** Whether an answer has a finding or a step that the operator has not seen. */
+  /** Whether the operator has not yet followed an answer with just these findings. */
   boolean isNews(Answer answer) {
-    return !known.containsAll(gist(answer));
+    return !known.contains(gist(answer));
+  }
+
+  /** Whether another plan has had the same action, and it was carried out there. */
+  boolean isDone(Step step) {
+    return done.contains(identity(step));
+  }
+
+  void markDone(Step step) {
+    if (!step.type().isEmpty() && !REPEATED.contains(step.type())) {
+      done.add(identity(step));
+    }
+  }
+
+  private static List<Object> identity(Step step) {
+    return List.of(step.type(), step.nodeId(), step.partitions());
   }
 
   private static Set<String> gist(Answer answer) {
@@ -176,7 +196,7 @@ final class Operator {
   }
 
   Answer follow(Answer answer) throws Exception {
-    known.addAll(gist(answer));
+    known.add(gist(answer));
     new PlanFollower(scene, this).follow(answer.steps());
     return answer;
   }

@@ -51,8 +51,11 @@ final class PlanFollower {
 
   void follow(List<Step> steps) throws Exception {
     for (Step step : steps) {
-      scene.terminal.note("step: " + step.title());
-      follow(step);
+      if (!operator.isDone(step)) {
+        scene.terminal.note("step: " + step.title());
+        follow(step);
+        operator.markDone(step);
+      }
     }
   }
 
@@ -68,6 +71,7 @@ final class PlanFollower {
       return;
     }
     if (step.title().startsWith("Produce the records")) {
+      // Producing takes a running broker, so the operator goes by "May I start this broker?".
       operator.startStoppedBrokers();
     }
     boolean startsLast = START.matcher(step.title()).find() && !step.title().startsWith("Start");
@@ -83,6 +87,9 @@ final class PlanFollower {
       }
       for (String command : instruction.commands()) {
         run(step, instruction, command);
+      }
+      if (operator.isDone(step)) {
+        return; // the check has led to a plan that had this action too
       }
       if (checksFirst) {
         obey(step, instruction);
@@ -166,8 +173,13 @@ final class PlanFollower {
     if (command.startsWith("logdiff start")) {
       boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
       for (Server broker : isForAll ? cluster.brokers : brokersOf(step, step.title())) {
-        checkStart(broker);
+        checkStart(
+            broker,
+            instruction.text().contains("about others than") ? step.partitions() : List.of());
       }
+    } else if (command.contains("BROKER_LOG_DIRS")) {
+      Server broker = brokersOf(step, step.title()).get(0);
+      runOnHost(broker, broker.logDirs().get(0), instruction, command);
     } else if (command.contains("BROKER_LOG_DIR")) {
       List<Server> brokers = brokersOf(step, instruction.text());
       List<Path> logDirs = logDirsFor(brokers, step, instruction, command);
@@ -188,19 +200,23 @@ final class PlanFollower {
       String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");
       runOnce(
           command, Map.of("PARTITIONS", Integer.toString(scene.ledger.partitionsOf(topic).size())));
-    } else if (command.contains("--as kcat")) {
-      String topic = command.replaceFirst(".* --out (.*)-export.*", "$1");
-      runOnce(command.replace("--as kcat", "--as " + operator.formFor(topic)), Map.of());
     } else {
       runOnce(command.replace("DIR DIR...", operator.allLogDirs()), Map.of());
     }
   }
 
-  /** The runbook's form of the command, which has all log dirs and the other brokers. */
-  private void checkStart(Server broker) throws Exception {
+  /**
+   * Runs the runbook's form of the command, which has all log dirs and the other brokers.
+   *
+   * @param expected partitions about which the step says that there will be findings
+   */
+  private void checkStart(Server broker, List<String> expected) throws Exception {
     if (!broker.isRunning()) {
       Answer answer = operator.askStart(broker);
-      if (answer.status() != 0 && operator.isNews(answer)) {
+      boolean isExpected =
+          !expected.isEmpty()
+              && answer.steps().stream().allMatch(step -> expected.containsAll(step.partitions()));
+      if (answer.status() != 0 && !isExpected && operator.isNews(answer)) {
         operator.follow(answer);
       }
     }
@@ -266,7 +282,12 @@ final class PlanFollower {
     runOnce(command + (wantsOthers ? operator.beside(broker) : ""), variables);
   }
 
-  private void runOnce(String command, Map<String, String> variables) throws Exception {
+  private void runOnce(String printed, Map<String, String> variables) throws Exception {
+    // "If the records have headers, use --as console-producer."
+    String command =
+        printed.contains("--as kcat")
+            ? printed.replace("--as kcat", "--as " + operator.formFor(printed))
+            : printed;
     operator.forgetAnswers();
     Terminal.Result result = scene.terminal.run(command, variables);
     // The exit statuses 1 and 3 of logdiff are verdicts.
