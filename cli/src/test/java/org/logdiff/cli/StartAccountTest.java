@@ -131,6 +131,11 @@ class StartAccountTest {
       dropWithDisk(broker, "bar", 0);
       JsonNode started = JsonRun.of("start", broker);
       assertEquals("[\"bar-0\"]", started.at("/brokers/0/absentPartitions").toString());
+      assertTrue(
+          JsonRun.of("check", broker)
+              .path("notExamined")
+              .toString()
+              .contains("1 partition that the metadata assigns"));
       answers.add(started.path("answer").asText());
       Path salt = Files.writeString(folder.resolve("salt"), "0123456789abcdef0123456789abcdef\n");
       String redacted = JsonRun.of("start", broker, "--redact", salt, "--redact-topics").toString();
@@ -139,6 +144,18 @@ class StartAccountTest {
     }
     answers.sort(null);
     assertEquals(List.of("not-safe", "safe", "safe"), answers);
+  }
+
+  /** Only the broker that was stopped last is elected, and its controller knows a later epoch. */
+  @Test
+  void anOldSnapshotOfTheDiskIsNotGreen() throws IOException {
+    List<String> answers = new ArrayList<>();
+    for (Path broker : copy("not-compacted").brokers()) {
+      Files.writeString(broker.resolve("foo-0/leader-epoch-checkpoint"), "0\n1\n0 0\n");
+      answers.add(answer("start", broker));
+    }
+    answers.sort(null);
+    assertEquals(List.of("safe", "safe", "undetermined"), answers);
   }
 
   @Test

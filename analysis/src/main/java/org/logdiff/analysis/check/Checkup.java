@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.account.BrokerAccount;
 import org.logdiff.analysis.align.WorkThreads;
@@ -69,6 +71,7 @@ public final class Checkup {
                         withRemedies(checked, replica.source().partition(), job.metadata())));
         replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
+      absentPartitions(job).ifPresent(notes::add);
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
@@ -77,6 +80,37 @@ public final class Checkup {
       failures.add("there is nothing to check");
     }
     return new CheckReport(request.level(), logDirs, partitions, failures, notes);
+  }
+
+  private static boolean isOfWholeBroker(CheckTargets.Broker broker, CheckRequest request) {
+    return request.partitions().isEmpty()
+        && request.topicGlobs().isEmpty()
+        && !broker.whole().isEmpty()
+        && broker.whole().stream()
+            .flatMap(logDir -> SlimCopies.holding(logDir.path()).stream())
+            .allMatch(copy -> copy.manifest().selection().takesAll());
+  }
+
+  /** One log dir of several may be checked by itself, so this leaves the verdict as it is. */
+  private Optional<NotExamined> absentPartitions(BrokerJob job) {
+    CheckTargets.Broker broker = job.broker();
+    if (!isOfWholeBroker(broker, request) || broker.nodeId().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<TopicPartition> absent = new HashSet<>(job.metadata().assignedTo(broker.nodeId().get()));
+    broker.whole().stream()
+        .flatMap(logDir -> logDir.partitions().stream())
+        .forEach(name -> absent.remove(name.partition()));
+    return absent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new NotExamined(
+                broker.name(),
+                absent.size()
+                    + (absent.size() == 1 ? " partition" : " partitions")
+                    + " that the metadata assigns to this broker",
+                "not in the given log dirs. If these are all of them, run logdiff start before you start the broker",
+                false));
   }
 
   private static CheckedLogDir withRemedies(CheckedLogDir logDir, CheckTargets.Broker broker) {
@@ -124,7 +158,10 @@ public final class Checkup {
       List<ReplicaJob> replicas) {
     static BrokerJob of(CheckTargets.Broker broker, CheckRequest request, Progress progress) {
       ClusterMetadataLog metadata =
-          ClusterMetadataLog.read(broker.paths(), broker.topics(), request.config().isMigrating());
+          ClusterMetadataLog.readMatching(
+              broker.paths(),
+              isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
+              request.config().isMigrating());
       Coordinator coordinator = new Coordinator(broker.paths());
       return new BrokerJob(
           broker,

@@ -31,6 +31,9 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * </table>
  */
 final class AssignedLogs {
+  /** A broker may skip a leadership that ends this soon, as when a whole cluster shuts down. */
+  private static final long SKIPPED_MS = 500;
+
   private final BrokerLogDirs own;
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
@@ -38,6 +41,7 @@ final class AssignedLogs {
   private final ShortLogs elections;
   private final int node;
   private final long registeredAtOffset;
+  private final long aliveUntilMs;
 
   AssignedLogs(
       BrokerLogDirs own,
@@ -56,19 +60,23 @@ final class AssignedLogs {
             .mapToLong(event -> event.at().offset())
             .max()
             .orElse(Long.MAX_VALUE);
+    aliveUntilMs =
+        metadata.brokerEvents(node).stream()
+            .mapToLong(
+                event ->
+                    switch (event.kind()) {
+                      case UNFENCED -> event.timestampMs();
+                      case CONTROLLED_SHUTDOWN -> event.timestampMs() - SKIPPED_MS;
+                      default -> -1;
+                    })
+            .max()
+            .orElse(-1);
   }
 
   /** Those that the metadata, or on ZooKeeper a description, assigns to the broker. */
   SortedSet<TopicPartition> partitions() {
     SortedSet<TopicPartition> all = new TreeSet<>(given.describedPartitions());
-    metadata
-        .topics()
-        .forEach(
-            topic ->
-                topic
-                    .partitions()
-                    .keySet()
-                    .forEach(number -> all.add(new TopicPartition(topic.name(), number))));
+    all.addAll(metadata.assignedTo(node));
     all.removeIf(
         partition ->
             elections.roles(partition).filter(roles -> roles.replicas().contains(node)).isEmpty());
@@ -118,7 +126,9 @@ final class AssignedLogs {
 
   /**
    * Row d. A leader notes its epoch at once. A start drops the epochs that have no records ({@code
-   * LogLoader.load}, Kafka 4.4.0), so only an election since the last registration counts.
+   * LogLoader.load}, Kafka 4.4.0), so only an election since the last registration counts. The
+   * controller also elects a crashed broker until it fences it, so the broker must have shown later
+   * that it was alive.
    */
   Optional<Hazard> ofLoaded(LoadedLog log) throws IOException {
     TopicPartition partition = log.partition();
@@ -127,7 +137,8 @@ final class AssignedLogs {
             .filter(any -> elections.roles(partition).filter(elections::isElectedFirst).isPresent())
             .flatMap(history -> history.events().stream())
             .filter(event -> event.leader() == node && event.at().offset() > registeredAtOffset)
-            .findFirst();
+            .filter(event -> event.timestampMs() <= aliveUntilMs)
+            .reduce((earlier, later) -> later);
     int known = led.isEmpty() ? -1 : BrokerTexts.latestLeaderEpoch(log.directory());
     return led.filter(event -> known >= 0 && event.leaderEpoch() > known)
         .map(

@@ -240,6 +240,18 @@ public final class ClusterMetadataLog {
     return partition(partition).map(history -> history.last().replicas()).orElse(List.of());
   }
 
+  /** The partitions that a node should hold at the end, of the topics that were asked for. */
+  public List<TopicPartition> assignedTo(int nodeId) {
+    return byName.values().stream()
+        .filter(topic -> topic.removed().isEmpty())
+        .flatMap(
+            topic ->
+                topic.partitions().values().stream()
+                    .filter(history -> history.last().replicas().contains(nodeId))
+                    .map(history -> new TopicPartition(topic.name(), history.partition())))
+        .toList();
+  }
+
   /** When a replica was out of the ISR. */
   public List<Absence> absences(TopicPartition partition, int nodeId) {
     return partition(partition).map(history -> history.absences(nodeId)).orElse(List.of());
