@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -81,6 +82,30 @@ class WholeBrokerPlanTest {
     String steps = Files.readString(script);
     assertTrue(steps.indexOf("logdiff salvage") > 0, steps);
     assertTrue(steps.indexOf("logdiff salvage") < steps.indexOf("rebuild_on_disk 2"), steps);
+  }
+
+  @Test
+  void theBackupCopiesWhatALogDirHasAndFailsIfItHasNothing() throws Exception {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    String command =
+        JsonRun.of(sample.directory()).path("plan").findParents("instructions").stream()
+            .filter(action -> action.path("type").asText().equals("save-copies"))
+            .findFirst()
+            .orElseThrow()
+            .at("/instructions/0/commands/0")
+            .asText();
+    List<String> results = new ArrayList<>();
+    for (Path logDir : List.of(sample.broker("kafka1"), sample.broker("kafka2"), folder)) {
+      Path backup = Files.createTempDirectory(folder, "backup");
+      ProcessBuilder shell = new ProcessBuilder("sh", "-c", command);
+      shell.environment().put("BROKER_LOG_DIR", logDir.toString());
+      shell.environment().put("BACKUP_DIR", backup.toString());
+      boolean succeeds = shell.start().waitFor() == 0;
+      try (Stream<Path> copies = Files.walk(backup, 2)) {
+        results.add(succeeds + " " + copies.filter(path -> path.toString().endsWith("-0")).count());
+      }
+    }
+    assertEquals(List.of("true 1", "true 2", "false 0"), results);
   }
 
   @Test

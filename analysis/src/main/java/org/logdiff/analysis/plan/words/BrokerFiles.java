@@ -83,14 +83,31 @@ final class BrokerFiles {
     List<Command> commands = new ArrayList<>();
     byPartition.forEach((partition, own) -> commands.add(command(program, own, partition)));
     if (!together.isEmpty()) {
-      commands.add(command(program, together, folder));
+      commands.add(
+          together.size() == 1
+              ? command(program, together, folder)
+              : ofThoseHere(program, together, folder));
     }
     return commands;
+  }
+
+  /** Several partitions may be spread over brokers and log dirs. It fails if none is here. */
+  private static Command ofThoseHere(String program, List<String> files, String folder) {
+    return Command.of("(cd " + LOG_DIR + " &&", "set -- && for name in")
+        .and(files.stream().map(Shell::path).toList())
+        .and("; do")
+        .and("[ ! -e \"$name\" ] || set -- \"$@\" \"$name\"; done &&")
+        .and(program + " \"$@\"")
+        .and(newFolder(folder) + ")");
+  }
+
+  private static String newFolder(String name) {
+    return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(name + ".XXXXXX") + ")\"";
   }
 
   private static Command command(String program, List<String> files, String folder) {
     return Command.of("(cd " + LOG_DIR + " &&", program)
         .and(files.stream().map(Shell::path).toList())
-        .and("\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(folder + ".XXXXXX") + ")\")");
+        .and(newFolder(folder) + ")");
   }
 }

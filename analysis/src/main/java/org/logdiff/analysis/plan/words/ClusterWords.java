@@ -57,7 +57,9 @@ record ClusterWords(Subject subject) {
               : new AdviceBuilder("Back up all replicas" + ofPartitions())
                   .say(
                       "On each broker, and on a stopped one before it starts, copy "
-                          + subject.one("the directory", "the directories")
+                          + subject.one(
+                              "the directory",
+                              "the directories from each log dir that has any of them")
                           + ". A slim copy is not a backup.",
                       BrokerFiles.copy(subject.directories()))
                   .build();

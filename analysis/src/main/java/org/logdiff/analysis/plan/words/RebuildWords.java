@@ -198,7 +198,10 @@ record RebuildWords(Subject subject) {
                 + ", follow its plan for them first.",
             BrokerFiles.SIMULATE_START)
         .say(
-            "On its host, move " + subject.one("the directory", "the directories") + " away.",
+            "On its host, move "
+                + subject.one(
+                    "the directory away.",
+                    "the directories away, from each log dir that has any of them."),
             BrokerFiles.moveAway(subject.directories()))
         .say(
             subject.checks(NOT_IN_ISR_OR_ELR)
