@@ -121,8 +121,13 @@ public final class UsageRenderer {
     List<String> lines =
         words.logDirs(
             isVerbose() ? Integer.MAX_VALUE : layout.namesPartitions() ? PARTITIONS_NAMED : 1);
-    for (String line : lines) {
+    int shown = isVerbose() || lines.size() <= layout.topics() + 1 ? lines.size() : layout.topics();
+    for (String line : lines.subList(0, shown)) {
       page.item(2, "Log dir ", line);
+    }
+    if (shown < lines.size()) {
+      page.heading(
+          2, Style.FAINT, "--verbose has " + (lines.size() - shown) + " smaller log dirs.");
     }
     if (!lines.isEmpty()) {
       page.blank();

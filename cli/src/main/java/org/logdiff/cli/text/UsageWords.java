@@ -181,8 +181,10 @@ public final class UsageWords {
       why = "no change is known to free these bytes without deleting records that may be needed";
     } else if (report.sum(DirectoryUsage::excessBytes) > 0) {
       why =
-          "the broker removes the bytes that could go by itself"
-              + (due > 0 ? ", " + Figures.bytes(due) + " of them at its next retention check" : "");
+          "the broker frees "
+              + Figures.bytes(report.sum(DirectoryUsage::excessBytes))
+              + " without help"
+              + (due > 0 ? ", " + Figures.bytes(due) + " of that at its next retention check" : "");
     } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
       why = "the topics' settings keep all of these records";
     } else {
@@ -190,6 +192,7 @@ public final class UsageWords {
     }
     return Optional.of(
         "There is no step, because "
+            + (report.assumed().isEmpty() ? "" : "under the assumed settings ")
             + why
             + ". For more room, enlarge the volume, move replicas to other disks or brokers, or lower the retention of a topic whose older records nobody needs.");
   }
