@@ -146,6 +146,59 @@ class RunningClusterIT {
   }
 
   @Test
+  @Timeout(600)
+  void txnsFetchesOnlyThePartitionsWithAnOpenTransaction() throws Exception {
+    start();
+    Map<String, Object> client =
+        Map.of(
+            "bootstrap.servers",
+            address,
+            "transactional.id",
+            "payments",
+            "transaction.timeout.ms",
+            900_000,
+            "max.block.ms",
+            300_000);
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", address));
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      Map<Integer, List<Integer>> onFirst = Map.of(0, List.of(1));
+      admin
+          .createTopics(List.of(new NewTopic("ended", onFirst), new NewTopic("open", onFirst)))
+          .all()
+          .get();
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("ended", "value")).get();
+      producer.commitTransaction();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("open", "value")).get();
+
+      Answer open = fetch("txns", "--open");
+      assertEquals(0, open.status, open.text);
+      assertTrue(open.text.contains("in 1 of 2 partitions. Waiting helps."), open.text);
+      assertTrue(open.text.contains("Transactional id payments"), open.text);
+      assertFalse(open.text.contains("producer snapshots"), open.text);
+      assertTrue(bytesFetchedOf("open") > 0);
+      assertEquals(0, bytesFetchedOf("ended"));
+
+      Answer one = fetch("txns", "-p", "open-0");
+      assertTrue(one.text.contains("Waiting helps"), one.text);
+      Answer all = fetch("txns");
+      assertEquals(0, all.status, all.text);
+      assertTrue(all.text.contains("markers/s"), all.text);
+      assertTrue(bytesFetchedOf("ended") > 0);
+    }
+  }
+
+  private static long bytesFetchedOf(String topic) throws Exception {
+    MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+    ObjectName name =
+        new ObjectName("kafka.server:type=BrokerTopicMetrics,name=BytesOutPerSec,topic=" + topic);
+    return beans.isRegistered(name) ? (Long) beans.getAttribute(name, "Count") : 0;
+  }
+
+  @Test
   void anOfflineRunLoadsNoClassOfKafka() throws Exception {
     String sample = "samples/captured/lost-tombstone/kafka";
     Process process =
@@ -215,6 +268,9 @@ class RunningClusterIT {
               + (node == 1 ? ",CONTROLLER://" + addresses.get(0) : ""));
       settings.put("advertised.listeners", "PLAINTEXT://" + addresses.get(node));
       settings.put("log.cleaner.dedupe.buffer.size", "2097152");
+      settings.put("transaction.state.log.num.partitions", "1");
+      settings.put("transaction.state.log.replication.factor", "1");
+      settings.put("transaction.state.log.min.isr", "1");
       settings.put("broker.heartbeat.interval.ms", "300");
       settings.put("broker.session.timeout.ms", "60000");
       settings.put("initial.broker.registration.timeout.ms", "300000");

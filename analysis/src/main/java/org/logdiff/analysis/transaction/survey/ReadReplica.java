@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -59,6 +60,8 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
                 replica,
                 "transactions are taken from the markers alone",
                 EvidenceKind.PRODUCER_SNAPSHOTS)
+            // A running broker has said itself what is open.
+            .filter(note -> replica.fetched().map(FetchedReplica::producers).isEmpty())
             .ifPresent(notes::add);
         return Optional.of(
             new ReadReplica(
