@@ -202,6 +202,50 @@ class UsageCommandTest {
   }
 
   @Test
+  void theStartAfterMakingRoomFindsNothingNew() throws IOException {
+    String config = "--config=retention.ms=1";
+    List<String> before = startFindings(config);
+    JsonNode step = action(json("--make-room", config), "make-room").orElseThrow();
+    for (JsonNode files : step.findValues("files")) {
+      for (JsonNode file : files) {
+        Files.delete(broker.resolve(file.asText()));
+      }
+    }
+    assertFalse(before.containsAll(startFindings(config)));
+    String printf =
+        step.findValues("commands").stream()
+            .flatMap(JsonNode::valueStream)
+            .map(JsonNode::asText)
+            .filter(command -> command.startsWith("printf"))
+            .findFirst()
+            .orElseThrow();
+    Path known =
+        Files.write(
+            scratch.resolve("known"),
+            Stream.of(printf.split("\\s+")).filter(word -> word.matches("[0-9a-f]{24}")).toList());
+    List<String> after = startFindings(config, "--known=" + known);
+    assertTrue(before.containsAll(after), after::toString);
+  }
+
+  private List<String> startFindings(String... options) throws IOException {
+    TestConsole test = TestConsole.pipe();
+    Program.run(
+        test.console,
+        Stream.concat(
+                Stream.of(
+                    "start",
+                    broker.toString(),
+                    "--json=-",
+                    "--at=" + at,
+                    "--config=" + SAMPLE.resolve("server.properties")),
+                Stream.of(options))
+            .toArray(String[]::new));
+    return JsonTree.read(test.out().getBytes(StandardCharsets.UTF_8))
+        .get("brokers")
+        .findValuesAsText("fingerprint");
+  }
+
+  @Test
   void aFutureDirectoryIsMovedOnlyBesideItsReplica() throws IOException {
     Path sample = Path.of("samples", "starts", "abandoned-future");
     for (List<String> logDirs : List.of(List.of("kafka2"), List.of("kafka2", "kafka2-disk2"))) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -53,9 +54,19 @@ public final class SpacePlanner {
    *
    * @param directory its name, or {@link Assessment#LOG_DIR}
    * @param files relative to the log dir
+   * @param findings that {@code start} will make because of this action
    */
   public record Need(
-      ActionType type, String directory, Path logDir, List<String> files, Relief relief) {
+      ActionType type,
+      String directory,
+      Path logDir,
+      List<String> files,
+      Relief relief,
+      List<Finding> findings) {
+    public Need(ActionType type, String directory, Path logDir, List<String> files, Relief relief) {
+      this(type, directory, logDir, files, relief, List.of());
+    }
+
     private String topic() {
       return TopicPartition.parse(directory).map(TopicPartition::topic).orElse(directory);
     }
@@ -103,7 +114,7 @@ public final class SpacePlanner {
     return new Target(
         assessment,
         assessment.replicas().get(0),
-        List.of(),
+        need.findings(),
         need.files(),
         need.type().preconditions(),
         need.relief());

@@ -15,6 +15,7 @@ import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
 import org.logdiff.format.TopicPartition;
@@ -69,6 +70,10 @@ final class Account {
    * @param files in its log dir
    */
   void need(ActionType type, Relief relief, List<Path> files) {
+    need(type, relief, files, List.of());
+  }
+
+  void need(ActionType type, Relief relief, List<Path> files, List<Finding> findings) {
     Path logDir = logDir();
     needs.add(
         new SpacePlanner.Need(
@@ -76,7 +81,8 @@ final class Account {
             partition.isPresent() ? name : Assessment.LOG_DIR,
             logDir,
             files.stream().map(file -> logDir.relativize(file).toString()).toList(),
-            relief));
+            relief,
+            findings));
   }
 
   Path logDir() {

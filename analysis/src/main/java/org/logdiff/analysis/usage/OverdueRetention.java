@@ -17,6 +17,7 @@ import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ConfigSetting;
+import org.logdiff.analysis.witness.TopicHistory;
 
 /**
  * Segments that a running broker should have deleted long ago. A broker checks retention 30 seconds
@@ -141,14 +142,22 @@ final class OverdueRetention {
     return sinceMs < survey.atMs() ? OptionalLong.of(sinceMs) : OptionalLong.empty();
   }
 
+  /** Settings that the topic has had since its creation are no change. */
   private long lastChangeMs() {
+    Optional<TopicHistory> topic = survey.metadata().topic(account.partition.orElseThrow().topic());
+    long createdMs =
+        topic
+            .map(TopicHistory::created)
+            .filter(at -> !at.isSnapshot())
+            .map(at -> at.timestampMs())
+            .orElse(Long.MIN_VALUE);
     return Stream.concat(
-            survey.metadata().topic(account.partition.orElseThrow().topic()).stream()
-                .flatMap(topic -> topic.configChanges().stream()),
+            topic.stream().flatMap(known -> known.configChanges().stream()),
             survey.metadata().brokerConfigChanges().stream())
         .filter(change -> change.name().matches(".*(retention|cleanup|remote).*"))
         .map(ConfigSetting::at)
         .mapToLong(at -> at.timestampMs())
+        .filter(changeMs -> changeMs > createdMs)
         .max()
         .orElse(Long.MIN_VALUE);
   }

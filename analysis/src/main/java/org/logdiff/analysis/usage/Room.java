@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.account.Entry;
 import org.logdiff.analysis.account.Reason;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.start.LoadedLog;
@@ -115,7 +117,8 @@ final class Room {
     if (before.brokers().size() != 1) {
       return Set.of();
     }
-    if (!moved.isEmpty() && !isNoWorse(before, start(moved), moved)) {
+    StartReport after = moved.isEmpty() ? before : start(moved);
+    if (!moved.isEmpty() && !isNoWorse(before, after, moved)) {
       List<Account> kept = new ArrayList<>();
       keepHarmless(before, moved, kept);
       moved.removeAll(kept);
@@ -128,7 +131,9 @@ final class Room {
                       "nothing of it is to be moved: the replay of the start goes worse without its files",
                       false)));
       moved = kept;
+      after = start(moved);
     }
+    Map<String, List<Finding>> expected = newlyUnaccounted(before, after);
     Set<Path> relieved = new HashSet<>();
     for (Account account : moved) {
       long own = 0;
@@ -149,9 +154,36 @@ final class Room {
           Relief.of(own)
               .deleting(account.expired.offset(), account.expired.records(), 0)
               .remarking(account.remarks),
-          account.movable.stream().map(DirectoryEntry::path).toList());
+          account.movable.stream().map(DirectoryEntry::path).toList(),
+          account.expired.records() == 0
+              ? List.of()
+              : expected.getOrDefault(account.name, List.of()));
     }
     return relieved;
+  }
+
+  /**
+   * By partition, what {@code start} reports only because the expired segments are gone: it cannot
+   * tell moved segments from lost ones.
+   */
+  private static Map<String, List<Finding>> newlyUnaccounted(
+      StartReport before, StartReport after) {
+    Set<String> earlier =
+        before.brokers().get(0).findings().stream()
+            .map(Finding::fingerprint)
+            .collect(Collectors.toSet());
+    Map<String, List<Finding>> findings = new HashMap<>();
+    for (Assessment assessment : after.assessments()) {
+      assessment.report().findings().stream()
+          .filter(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
+          .filter(finding -> !earlier.contains(finding.fingerprint()))
+          .forEach(
+              finding ->
+                  findings
+                      .computeIfAbsent(assessment.partition(), none -> new ArrayList<>())
+                      .add(finding));
+    }
+    return findings;
   }
 
   /** By halves, as few directories do harm. */

@@ -15,6 +15,7 @@ import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
@@ -55,8 +56,13 @@ final class SpaceWords {
                           ? ""
                           : " (takes up to " + expiredRecords() + " out of its logs)"),
                   "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete.")
-              .say(CHECK_START, BrokerFiles.SIMULATE_START)
-              .say("Start the broker only when logdiff start says that this is safe.")
+              .say(
+                  subject.findings().isEmpty()
+                      ? CHECK_START
+                      : CHECK_START
+                          + " With --known it does not report the moved segments as lost.",
+                  startAfterMoves())
+              .say("Start the broker only when logdiff start ends with exit status 0.")
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
@@ -75,7 +81,7 @@ final class SpaceWords {
                   "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
               .say("Stop the broker with a clean shutdown.")
               .say(CHECK_START, BrokerFiles.SIMULATE_START)
-              .say("Start the broker only when logdiff start says that this is safe.")
+              .say("Start the broker only when logdiff start ends with exit status 0.")
               .risk(
                   DELETED_FOR_GOOD
                       + " A partition with no other in-sync replica is offline while the broker is stopped.");
@@ -107,7 +113,7 @@ final class SpaceWords {
                   "Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
               .say(CHECK_START, BrokerFiles.SIMULATE_START)
-              .say("Start the broker only when logdiff start says that this is safe.")
+              .say("Start the broker only when logdiff start ends with exit status 0.")
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
           new AdviceBuilder(
@@ -242,6 +248,18 @@ final class SpaceWords {
         .say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START)
         .risk(
             "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
+  }
+
+  private List<Command> startAfterMoves() {
+    if (subject.findings().isEmpty()) {
+      return List.of(BrokerFiles.SIMULATE_START);
+    }
+    String file = "\"${BACKUP_DIR:?}\"/moved-segments.known";
+    return List.of(
+        Command.of("printf '%s\\n'")
+            .and(subject.findings().stream().map(Finding::fingerprint).distinct().toList())
+            .and(">" + file),
+        BrokerFiles.SIMULATE_START.and("--known " + file));
   }
 
   private Advice confirmRetention() {
