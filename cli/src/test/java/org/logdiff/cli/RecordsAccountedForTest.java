@@ -251,6 +251,22 @@ class RecordsAccountedForTest {
     assertEquals(latest, latest(out, partition));
   }
 
+  /** A broker that starts trims the leader epochs to its first segment. */
+  @Test
+  void aMissingFirstSegmentIsNamedAndFilledAfterARestartToo() throws IOException {
+    Sample sample = Samples.named("healthy").copyTo(temporary.resolve("copy"));
+    Path logDir = sample.broker("kafka1");
+    for (String suffix : List.of(".log", ".index", ".timeindex")) {
+      Files.delete(file(logDir.resolve(FOO), 0, suffix));
+    }
+    epochsFrom(logDir, 686);
+    String other = sample.broker("kafka2").toString();
+    says(
+        run(3, logDir.toString(), other, sample.broker("kafka3").toString(), "-p", FOO),
+        "offsets 0 to 685");
+    says(salvage(0, logDir, "--beside", other), "Filled offsets");
+  }
+
   @Test
   void aMissingMiddleSegmentOfACompactedLogIsNoSuccess() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(temporary.resolve("copy"));

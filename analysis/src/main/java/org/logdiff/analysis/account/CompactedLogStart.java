@@ -25,7 +25,7 @@ public final class CompactedLogStart {
       return false;
     }
     // Trimmed epochs are a sign of retention, which only the whole history of the policy rules out.
-    boolean needsProof = epochsFrom != Long.MAX_VALUE || replica.fetched().isPresent();
+    boolean needsProof = hasTrimmedEpochs(replica);
     return topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
         .allMatch(
             policy ->
@@ -34,7 +34,11 @@ public final class CompactedLogStart {
                     && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
   }
 
-  /** For the comparison: the offsets that one replica lacks in this way and another has. */
+  /**
+   * For the comparison: the offsets that one replica lacks in this way and another has. Trimmed
+   * leader epochs look like a log start that the leader has moved, so with them the verdict stays
+   * open only if two replicas that are not behind have kept the lower start.
+   */
   public static List<NotExamined> notes(List<Replica> replicas, TopicConfiguration topic) {
     long lowest = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
     List<NotExamined> notes = new ArrayList<>();
@@ -48,9 +52,21 @@ public final class CompactedLogStart {
                     + (topic.areOwnSettingsKnown()
                         ? ""
                         : ". If the topic also has retention, add --config cleanup.policy=compact,delete"),
-                true));
+                !hasTrimmedEpochs(replica) || isOutvoted(replica, replicas)));
       }
     }
     return notes;
+  }
+
+  private static boolean hasTrimmedEpochs(Replica replica) {
+    return !replica.leaderEpochs().entries().isEmpty() || replica.fetched().isPresent();
+  }
+
+  private static boolean isOutvoted(Replica replica, List<Replica> replicas) {
+    return replicas.stream()
+            .filter(other -> other.logStartOffset() < replica.logStartOffset())
+            .filter(other -> other.logEndOffset() >= replica.logEndOffset())
+            .count()
+        >= 2;
   }
 }
