@@ -157,7 +157,7 @@ class FindingPageStepsTest {
                 .contains(meaning);
     boolean isHanging = kind == FindingKind.HANGING_TRANSACTION;
     FindingBuilder finding =
-        new FindingBuilder(kind, "", isOfAll ? null : "kafka2", "")
+        new FindingBuilder(kind, "", isOfAll ? null : "broker 2", "")
             .at(5)
             .key(
                 kind == FindingKind.LOST_TOMBSTONE || kind == FindingKind.DISPUTED_VALUE
@@ -165,7 +165,7 @@ class FindingPageStepsTest {
                     : null)
             .exhibits(
                 filesOf(kind)
-                    .map(file -> new Exhibit("kafka2", Path.of(file), 0, 0, 0L, ""))
+                    .map(file -> new Exhibit("broker 2", Path.of(file), 0, 0, 0L, ""))
                     .toList())
             .detail(
                 Detail.ofOpenTransaction(isHanging, isHanging, false)
@@ -192,7 +192,18 @@ class FindingPageStepsTest {
             .mapToObj(
                 node ->
                     new ReplicaSummary(
-                        "kafka" + node, Path.of("foo-0"), node, 0L, 9L, 9L, 9L, 9L, 1, 0, 0, null))
+                        "broker " + node,
+                        Path.of("foo-0"),
+                        node,
+                        0L,
+                        9L,
+                        9L,
+                        9L,
+                        9L,
+                        1,
+                        0,
+                        0,
+                        null))
             .toList();
     return Assessment.of(
         new PartitionReport(

@@ -11,12 +11,10 @@ final class NextCommand {
     return Optional.ofNullable(
         switch (gravest.finding().kind()) {
           case LOST_TOMBSTONE, DISPUTED_VALUE ->
-              "Tip: --keys - lists the keys, and logdiff key KEY DIR... shows one's history.";
-          case LOST_ABORT_MARKER,
-              LOST_COMMIT_MARKER,
-              LOST_END_MARKER,
-              OPEN_ON_ALL_REPLICAS,
-              LATE_TRANSACTIONAL_DATA ->
+              "Tip: --keys - lists the affected keys; logdiff key KEY DIR... traces one.";
+          case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
+              "Tip: --keys - lists the affected keys, and logdiff txns DIR the transactions.";
+          case OPEN_ON_ALL_REPLICAS, LATE_TRANSACTIONAL_DATA ->
               "Tip: logdiff txns DIR -p " + gravest.partition() + " lists transactions.";
           case TOMBSTONE_AT_RISK,
               MARKER_AT_RISK,

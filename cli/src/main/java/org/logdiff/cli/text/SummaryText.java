@@ -133,7 +133,7 @@ final class SummaryText {
           Style.FAINT,
           all.size() == 1
               ? "Fingerprint (to mute it with --known): " + all.get(0)
-              : "To mute these findings, save them with --json FILE, and later pass --known FILE.");
+              : "To mute these findings, save them with --json FILE, then pass --known FILE.");
     }
   }
 }
