@@ -213,8 +213,10 @@ produce() {
   property=$(option --property --reader-property)
   LC_ALL=C awk -F '\t' -v topic="$1" -v null="$null" '$1 "" == topic { print $5 "\t" null }' \
     "$work/keys" >"$work/lines"
-  # With --sync it ends at the first record that fails.
+  # With --sync it ends at the first record that fails. Each record would then wait a second for
+  # others, which is this tool's default of linger.ms (ConsoleProducer, Kafka 3.9.1).
   if ! "${call[@]}" --topic "$1" --sync --request-required-acks all \
+    "$(option --producer-property --command-property)" linger.ms=0 \
     "$property" parse.key=true "$property" "null.marker=$null" \
     <"$work/lines" >"$work/out" 2>"$work/err"; then
     show_failure "$work/out" "$work/err"

@@ -61,6 +61,7 @@ final class ModelCluster {
 
   final Map<String, Answer> refusals = new HashMap<>();
   final Map<String, Answer> refusedOnce = new HashMap<>();
+  Map<?, ?> producerSettings = Map.of();
   String version = "4.4.0";
   String annotation = "";
 
@@ -289,8 +290,10 @@ final class ModelCluster {
         Class.forName("org.apache.kafka.tools.ConsoleProducer$ConsoleProducerOptions")
             .getDeclaredConstructor(String[].class);
     parser.setAccessible(true);
+    Object options = parser.newInstance((Object) arguments);
+    producerSettings = (Map<?, ?>) option(options, "producerProps");
     Map<String, Object> properties = new HashMap<>();
-    ((Map<?, ?>) option(parser.newInstance((Object) arguments), "readerProps"))
+    ((Map<?, ?>) option(options, "readerProps"))
         .forEach((name, value) -> properties.put((String) name, value));
     try (LineMessageReader reader = new LineMessageReader()) {
       reader.configure(properties);

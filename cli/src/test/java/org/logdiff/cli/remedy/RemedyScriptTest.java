@@ -55,6 +55,7 @@ class RemedyScriptTest {
     String properties = Files.writeString(tools.file("my client.properties"), "").toString();
     tools.run("script", "", StandIns.SERVER, properties).ends(0, "1 deletion written to foo-0");
     assertEquals(keys("user-17"), deleted());
+    assertEquals("0", cluster.producerSettings.get("linger.ms"));
     assertTrue(
         cluster.calls.stream().skip(1).allMatch(call -> call.contains("config " + properties)));
   }
