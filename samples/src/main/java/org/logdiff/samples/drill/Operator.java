@@ -32,6 +32,8 @@ final class Operator {
 
   private final List<Scene.Act> afterNextStart = new ArrayList<>();
 
+  private String knownOption = "";
+
   Operator(Scene scene) {
     this.scene = scene;
     cluster = scene.cluster;
@@ -164,7 +166,14 @@ final class Operator {
         + ownFiles(broker)
         + beside(broker)
         + (release.equals(cluster.setup.release()) ? "" : " --release " + release)
+        + knownOption
         + " --plan";
+  }
+
+  /** Keeps the {@code --known} option of a plan for each later {@code start}. */
+  void mute(String option) {
+    knownOption = option;
+    forgetAnswers();
   }
 
   /** Whether the operator has not yet followed an answer with just these findings. */

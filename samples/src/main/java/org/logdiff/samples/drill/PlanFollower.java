@@ -171,6 +171,9 @@ final class PlanFollower {
 
   private void run(Step step, Step.Instruction instruction, String command) throws Exception {
     if (command.startsWith("logdiff start")) {
+      if (command.contains(" --known ")) {
+        operator.mute(command.substring(command.indexOf(" --known ")));
+      }
       boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
       for (Server broker : isForAll ? cluster.brokers : brokersOf(step, step.title())) {
         checkStart(
