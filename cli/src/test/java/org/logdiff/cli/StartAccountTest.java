@@ -159,6 +159,26 @@ class StartAccountTest {
   }
 
   @Test
+  void anEmptyLogDirOfAZooKeeperBrokerIsANewDisk() throws IOException {
+    Path logDir = Files.createDirectory(folder.resolve("d0"));
+    Files.writeString(logDir.resolve("meta.properties"), "version=0\nbroker.id=1\n");
+    Files.writeString(logDir.resolve("recovery-point-offset-checkpoint"), "0\n0\n");
+    Path empty = Files.createDirectory(folder.resolve("d1"));
+    Path properties =
+        Files.writeString(
+            folder.resolve("server.properties"),
+            "broker.id=1\nzookeeper.connect=zk\nlog.dirs=/a,/b\n");
+    Path topics =
+        Files.writeString(
+            folder.resolve("topics.txt"),
+            "Topic: foo\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: \n"
+                + "\tTopic: foo\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n");
+    assertEquals("undetermined", answer("start", logDir, empty, "--config", properties));
+    assertEquals(
+        "not-safe", answer("start", logDir, empty, "--config", properties, "--config", topics));
+  }
+
+  @Test
   void aLogDirThatThePropertiesNameAndThatWasNotGivenLeavesItOpen() throws IOException {
     Sample sample = copy("healthy");
     Path properties = Files.writeString(folder.resolve("server.properties"), "log.dirs=/a,/b\n");

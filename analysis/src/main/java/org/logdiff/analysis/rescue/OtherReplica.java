@@ -10,7 +10,9 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.align.OffsetRanges;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
 
 /** A replica that the one being rescued is held against. */
 final class OtherReplica implements Closeable {
@@ -39,6 +41,15 @@ final class OtherReplica implements Closeable {
       throws IOException {
     List<OtherReplica> others = new ArrayList<>();
     for (List<Path> paths : brokers) {
+      if (own.partition().isPresent() && areLogDirsWithout(paths, own.partition().get())) {
+        notes.add(
+            new NotExamined(
+                null,
+                paths.get(0).toString(),
+                "it has no replica of " + own.partition().get(),
+                false));
+        continue;
+      }
       List<String> refusals = new ArrayList<>();
       Optional<GivenReplica> other =
           GivenReplica.open(
@@ -62,6 +73,19 @@ final class OtherReplica implements Closeable {
       }
     }
     return others;
+  }
+
+  /** Operators give all other brokers, and all disks of each, whichever has the partition. */
+  private static boolean areLogDirsWithout(List<Path> paths, TopicPartition partition)
+      throws IOException {
+    for (Path path : paths) {
+      if (LogDirectory.list(path)
+          .filter(logDir -> logDir.hasMetaProperties() && logDir.partitions(partition).isEmpty())
+          .isEmpty()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   GivenReplica given() {

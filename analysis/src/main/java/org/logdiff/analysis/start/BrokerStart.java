@@ -39,6 +39,7 @@ final class BrokerStart {
   private static final int PARTITIONS_NAMED = 3;
 
   private final BrokerLogDirs own;
+  private final int newDisks;
   private final Cluster cluster;
   private final String name;
   private final StartRequest request;
@@ -63,9 +64,18 @@ final class BrokerStart {
   record Cluster(
       List<BrokerLogDirs> nodes, ClusterMetadataLog metadata, boolean isDeciding, Quorum quorum) {}
 
-  BrokerStart(BrokerLogDirs own, Cluster cluster, StartRequest request, List<NotExamined> notes)
+  /**
+   * @param newDisks how many empty log dirs the broker has besides its own
+   */
+  BrokerStart(
+      BrokerLogDirs own,
+      int newDisks,
+      Cluster cluster,
+      StartRequest request,
+      List<NotExamined> notes)
       throws IOException {
     this.own = own;
+    this.newDisks = newDisks;
     this.cluster = cluster;
     this.request = request;
     this.notes = notes;
@@ -434,7 +444,7 @@ final class BrokerStart {
         hazard = assigned.ofLoaded(served.get(partition).get(0));
       } else if (isPartial) {
         continue;
-      } else if (logDirs.size() < configured) {
+      } else if (logDirs.size() + newDisks < configured) {
         elsewhere.add(partition.toString());
       } else {
         hazard = assigned.ofAbsent(partition);

@@ -30,6 +30,9 @@ import org.logdiff.format.layout.LogDirectory;
 
 /** Finds the brokers of a request, and replays the start of each. */
 public final class Starts {
+  private static final String INCOMPLETE =
+      ": is not a complete log dir; give the directory that has meta.properties and the checkpoints";
+
   private final StartRequest request;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -49,7 +52,8 @@ public final class Starts {
     List<StartReport.ReplicaError> otherErrors = List.of();
     List<Assessment> assessed = List.of();
     try {
-      List<List<Path>> asked = found(request.brokers());
+      List<Path> empty = new ArrayList<>();
+      List<List<Path>> asked = found(withoutEmpty(request.brokers(), empty));
       for (List<Path> own : asked) {
         FetchManifest.requireBrokersOwn(own.get(0), "start");
       }
@@ -60,6 +64,7 @@ public final class Starts {
       List<BrokerLogDirs> brokers = all.subList(0, asked.size());
       BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
       copies = cluster.quorum().copies();
+      boolean hasNewDisks = admitNewDisks(empty, brokers, cluster.metadata());
       ComparedReplicas compared =
           new ComparedReplicas(compare(cluster, comparison), cluster.metadata(), request.config());
       StartAssessments assessments =
@@ -70,7 +75,9 @@ public final class Starts {
                   .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
                   .toList());
       for (BrokerLogDirs broker : brokers) {
-        started.add(new BrokerStart(broker, cluster, request, notes).replay(compared, assessments));
+        started.add(
+            new BrokerStart(broker, hasNewDisks ? empty.size() : 0, cluster, request, notes)
+                .replay(compared, assessments));
       }
       assessed = assessments.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
@@ -79,6 +86,57 @@ public final class Starts {
       failures.add(Unreadable.why(e));
     }
     return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
+  }
+
+  /** Takes the empty directories out, unless nothing else was given. */
+  private static List<List<Path>> withoutEmpty(List<List<Path>> given, List<Path> empty)
+      throws IOException {
+    List<List<Path>> others = new ArrayList<>();
+    for (List<Path> paths : given) {
+      List<Path> kept = new ArrayList<>();
+      for (Path path : paths) {
+        DirectoryEntry entry = ReadOnlyFile.describe(path);
+        boolean isEmpty = entry != null && entry.isDirectory() && ReadOnlyFile.list(path).isEmpty();
+        (isEmpty ? empty : kept).add(path);
+      }
+      if (!kept.isEmpty()) {
+        others.add(kept);
+      }
+    }
+    if (others.isEmpty()) {
+      empty.clear();
+      return given;
+    }
+    return others;
+  }
+
+  /**
+   * A broker in ZooKeeper mode takes an empty log dir into use ({@code KafkaServer.startup}, Kafka
+   * 3.9.1). A KRaft node needs it formatted.
+   */
+  private boolean admitNewDisks(
+      List<Path> empty, List<BrokerLogDirs> brokers, ClusterMetadataLog metadata) {
+    boolean isAdmitted =
+        brokers.size() == 1
+            && metadata.isOnZooKeeper(brokers.get(0).meta(brokers.get(0).first()))
+            && !request.startsInKRaftMode(brokers.get(0).nodeId());
+    boolean isAssignmentUnknown = request.config().describedPartitions().isEmpty();
+    for (Path path : empty) {
+      if (isAdmitted) {
+        notes.add(
+            new NotExamined(
+                brokers.get(0).name(),
+                path.toString(),
+                "it is empty, and is taken for a new disk. If the old disk is only unmounted, mount it first"
+                    + (isAssignmentUnknown
+                        ? ". To see which partitions were on it, give the output of kafka-topics.sh --describe with --config"
+                        : ""),
+                isAssignmentUnknown));
+      } else {
+        failures.add(path + INCOMPLETE);
+      }
+    }
+    return isAdmitted;
   }
 
   private List<BrokerLogDirs> named(List<List<Path>> all) throws IOException {
@@ -118,9 +176,7 @@ public final class Starts {
           failures.add(path + ": does not exist");
         } else if (!entry.isDirectory()
             || LogDirectory.list(path).filter(own -> !own.brokerFiles().isEmpty()).isEmpty()) {
-          failures.add(
-              path
-                  + ": is not a complete log dir; give the directory that has meta.properties and the checkpoints");
+          failures.add(path + INCOMPLETE);
         }
       }
       if (failures.size() == failed) {
