@@ -204,7 +204,10 @@ final class PlanFollower {
       runOnce(
           command, Map.of("PARTITIONS", Integer.toString(scene.ledger.partitionsOf(topic).size())));
     } else {
-      runOnce(command.replace("DIR DIR...", operator.allLogDirs()), Map.of());
+      // A plan that repeats the operator's command also repeats the --json of the terminal.
+      runOnce(
+          command.replace("DIR DIR...", operator.allLogDirs()).replaceFirst(" --json \\S+", ""),
+          Map.of());
     }
   }
 
@@ -303,7 +306,10 @@ final class PlanFollower {
     }
     for (Answer answer : result.answers()) {
       scene.warnings.read(answer);
-      if (answer.isOf("salvage") || answer.isOf("export") || answer.isOf("topic-export")) {
+      if (answer.isOf("salvage")
+          || answer.isOf("export")
+          || answer.isOf("topic-export")
+          || command.contains(" --plan")) {
         operator.follow(answer);
       }
     }
