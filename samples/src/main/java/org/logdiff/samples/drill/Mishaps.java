@@ -12,9 +12,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** All mishaps, in the order in which two of them happen in one drill. */
+/**
+ * All mishaps, in the order in which two of them happen in one drill. Those that restart the broker
+ * come first, since a start erases what others leave behind.
+ */
 enum Mishaps {
   CLEAN_STOP(CleanStop::new, Need.ALONE),
+  /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
+  STRAY_DIRECTORY(StrayDirectory::new, Need.KRAFT, Need.FROM_3_9),
+  DISK_FULL(DiskFull::new),
   RETENTION_LOWERED(() -> new RetentionLowered(true)),
   RETENTION_STILL_LOW(() -> new RetentionLowered(false)),
   TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
@@ -24,11 +30,8 @@ enum Mishaps {
   RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
   RETENTION_OVERDUE(RetentionOverdue::new, Need.RUNNING, Need.ALONE, Need.FROM_3_9),
   UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT, Need.RUNNING, Need.ALONE),
-  /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
-  STRAY_DIRECTORY(StrayDirectory::new, Need.KRAFT, Need.FROM_3_9),
   CORRUPT_TIERED_BATCH(CorruptTieredBatch::new, Need.TIERED),
   UNREPLICATED_TAIL(UnreplicatedTail::new, Need.PEER, Need.INVOICES),
-  DISK_FULL(DiskFull::new),
   MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
   MARKER_DESTROYED(MarkerDestroyed::new),
   CORRUPT_BATCH(CorruptBatch::new),

@@ -46,6 +46,9 @@ final class Operator {
 
   /** "A topic was deleted by mistake". The seed chooses between its two ways. */
   void topicWasDeleted(String topic) throws Exception {
+    if (cluster.broker.isRunning() && cluster.admin().listTopics().names().get().contains(topic)) {
+      return; // the plan for the other mishap has brought it back
+    }
     if (scene.random.nextBoolean()) {
       follow(
           ask(
@@ -68,7 +71,7 @@ final class Operator {
     } else {
       putBack.run();
     }
-    if (scene.random.nextBoolean()) {
+    if (!cluster.broker.isRunning() && scene.random.nextBoolean()) {
       salvage(scene.ledger.partitionsOf(topic), " --with-deleted");
     }
   }

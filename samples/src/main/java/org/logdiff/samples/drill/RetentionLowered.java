@@ -5,6 +5,7 @@ import static org.logdiff.samples.drill.PreparedClusters.EVENTS;
 import static org.logdiff.samples.drill.PreparedClusters.ORDERS;
 import static org.logdiff.samples.drill.PreparedClusters.PAYMENTS;
 
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
 /** A topic gets a retention of a second. The broker is stopped before it removes the files. */
@@ -23,6 +24,7 @@ final class RetentionLowered implements Mishap {
   public void whileRunning(Scene scene) throws Exception {
     Cluster cluster = scene.cluster;
     partition = scene.take(EVENTS, ARCHIVE, ORDERS, PAYMENTS);
+    cluster.stop(List.of(cluster.broker)); // another mishap may run it without retention
     cluster.startAll();
     cluster.configure(partition.topic(), "retention.ms=1000");
     for (TopicPartition each : cluster.partitions().keySet()) {
