@@ -31,6 +31,8 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     COORDINATOR_IS_LATE,
     /** The open transaction is one of two-phase commit, which no coordinator aborts. */
     HAS_NO_TIMEOUT,
+    /** A cleaner has passed the open transaction, so every replica has lost its marker. */
+    PASSED_BY_CLEANER,
     /** Only the other replicas show whether the open transaction has a marker. */
     MARKER_MAY_BE_ELSEWHERE,
     /** The open data was appended after its transaction's marker (KAFKA-12671). */

@@ -105,7 +105,9 @@ public record OpenOnAll(
         NEVER + ": it had ended when a cleaner passed it",
         "a cleaner stops at an open transaction, and has gone beyond this one"
             + (hasKeptRecords ? "; it has kept records of it, so it was committed" : ""),
-        detail.with(Detail.Fact.COMMITTED, hasKeptRecords));
+        detail
+            .with(Detail.Fact.COMMITTED, hasKeptRecords)
+            .with(Detail.Fact.PASSED_BY_CLEANER, true));
   }
 
   private boolean isCleanedOnAHolder(ProducerEvent data) {

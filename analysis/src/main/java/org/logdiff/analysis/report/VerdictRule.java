@@ -3,6 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.assess.Detail;
 
 /** What findings and gaps in the examination make of a partition. */
 @Deprecated(since = "0.1.0")
@@ -33,10 +34,15 @@ public final class VerdictRule {
       return Verdict.INCONSISTENT;
     }
     boolean isOpen =
-        findings.stream()
-                .map(Finding::kind)
-                .anyMatch(kind -> LEAVES_OPEN.contains(kind) || kind.isOfStart())
+        findings.stream().anyMatch(VerdictRule::leavesOpen)
             || notes.stream().anyMatch(NotExamined::leavesVerdictOpen);
     return isOpen ? Verdict.UNDETERMINED : Verdict.CONSISTENT;
+  }
+
+  /** Replicas that have all lost one marker agree with each other, but none of them is correct. */
+  private static boolean leavesOpen(Finding finding) {
+    return LEAVES_OPEN.contains(finding.kind())
+        || finding.kind().isOfStart()
+        || finding.detail().has(Detail.Fact.PASSED_BY_CLEANER);
   }
 }

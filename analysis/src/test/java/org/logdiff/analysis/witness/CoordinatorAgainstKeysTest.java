@@ -8,12 +8,12 @@ import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 
-/** What the coordinator's log says by its clocks outweighs one fault more among the keys. */
+/** One lost tombstone is not reported as a lost ABORT, and the coordinator's log agrees. */
 class CoordinatorAgainstKeysTest {
 
   /**
    * Replica 2 has k's value, committed at 3. Either it lost the tombstone, or an ABORT at 1 or 2,
-   * which nobody has any more: the keys alone speak for the ABORT.
+   * which nobody has any more. It has lost the tombstone.
    */
   private static final Aftermath LOST_TOMBSTONE =
       History.history(
@@ -25,8 +25,8 @@ class CoordinatorAgainstKeysTest {
           .replay();
 
   @Test
-  void aCommitByTheClocksOutweighsOneFault() {
-    assertEquals(List.of("lost-abort-marker"), found(new InternalLog()));
+  void aCommittedTransactionIsNotTakenForAbortedWithOrWithoutTheCoordinator() {
+    assertEquals(List.of("lost-tombstone"), found(new InternalLog()));
     long writtenMs = LOST_TOMBSTONE.replica(2).batches().get(0).header().maxTimestampMs();
     Coordinator coordinator = new Coordinator(1);
     coordinator
