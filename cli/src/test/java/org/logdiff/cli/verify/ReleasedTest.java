@@ -59,12 +59,12 @@ class ReleasedTest {
 
   static List<Path> documentsWithSchema() throws IOException {
     return recorded(
-        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,fleet/clusters/*}.json*");
+        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,fleet/clusters/*}.json*");
   }
 
   static List<Path> outputsOfCommands() throws IOException {
     return recorded(
-        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages}.json*");
+        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage}.json*");
   }
 
   static List<Path> schemas() throws IOException {
@@ -77,6 +77,10 @@ class ReleasedTest {
 
   static List<Path> slimCopies() throws IOException {
     return recorded("slim");
+  }
+
+  static List<Path> fetches() throws IOException {
+    return recorded("fetched");
   }
 
   static List<Path> fleets() throws IOException {
@@ -103,7 +107,12 @@ class ReleasedTest {
     String kind =
         file.getParent().endsWith("clusters")
             ? "fleet"
-            : file.getFileName().toString().replaceAll("[-.].*", "").replace("export", "evidence");
+            : file.endsWith("records-export.json")
+                ? "export"
+                : file.getFileName()
+                    .toString()
+                    .replaceAll("[-.].*", "")
+                    .replace("export", "evidence");
     JsonNode schema = MAPPER.readTree(PublishedSchema.named(kind).orElseThrow().text());
     for (JsonNode document : documents(Files.readString(file))) {
       assertEquals(List.of(), EvidenceSchema.problems(document, schema));
@@ -112,18 +121,20 @@ class ReleasedTest {
 
   @ParameterizedTest
   @MethodSource("outputsOfCommands")
-  void theSameCommandStillWritesAllFields(Path file) throws IOException {
+  void theSameCommandStillWritesAllFields(Path file, @TempDir Path folder) throws IOException {
     List<JsonNode> released = documents(Files.readString(file));
     List<String> command = new ArrayList<>();
-    released
-        .get(0)
-        .at("/tool/commandLine")
-        .forEach(
-            word ->
-                command.add(
-                    word.asText().endsWith(".json")
-                        ? file.resolveSibling(word.asText()).toString()
-                        : word.asText()));
+    String option = "";
+    for (JsonNode argument : released.get(0).at("/tool/commandLine")) {
+      String word = argument.asText();
+      command.add(
+          switch (option) {
+            case "--out" -> folder.resolve(word).toString();
+            case "--json" -> "-";
+            default -> word.endsWith(".json") ? file.resolveSibling(word).toString() : word;
+          });
+      option = word;
+    }
     TestConsole test = new TestConsole();
     Program.run(test.console, command.toArray(String[]::new));
     Set<String> gone = fields(released);
@@ -218,6 +229,20 @@ class ReleasedTest {
       assertFalse(ofOriginals.findValues(field).isEmpty(), field);
       assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("fetches")
+  void fetchedEvidenceIsComparedWithItsManifests(Path folder) throws IOException {
+    JsonNode partition =
+        MAPPER
+            .readTree(succeeding(folder.toString(), "-p", "foo-0", "--json", "-"))
+            .at("/partitions/0");
+    assertEquals("consistent", partition.path("verdict").asText());
+    assertEquals(2, partition.path("replicas").size());
+    // Only the manifests have the topic's settings and the high watermarks.
+    assertTrue(partition.toString().contains("compact"), partition::toString);
+    assertTrue(partition.at("/replicas/0/highWatermark").asLong() > 0, partition::toString);
   }
 
   @ParameterizedTest
