@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -87,14 +88,17 @@ class OldCleanerBugsTest {
     assertTrue(finding.readings().get(1).assumptions().get(0).contains("KAFKA-8351"));
   }
 
-  /** On all replicas the bug leaves the transaction open on all: nothing to compare. */
+  /** On all replicas the bug leaves the transaction open on all, and their consumers stuck. */
   @Test
-  void onAllReplicasNothingDiffers() {
+  void onAllReplicasNoneIsBlamed() {
     PartitionReport report =
         report(
             SMALL_SEGMENTS.withBug(OldCleanerBug.KAFKA_8351),
             COMMIT_IN_NEXT_SEGMENT.formatted("clean"));
-    assertEquals(List.of(), report.findings());
+    assertEquals(
+        List.of("open-on-all-replicas"),
+        report.findings().stream().map(finding -> finding.kind().id()).toList());
+    assertNull(report.findings().get(0).replica());
   }
 
   /** The fixed cleaner does none of this. */

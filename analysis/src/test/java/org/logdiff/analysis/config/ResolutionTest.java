@@ -105,7 +105,7 @@ Dynamic configs for broker 2 are:
         Optional.of(new DescribedPartition(3, List.of(3, 1, 2), List.of(3, 1))),
         files(CLUSTER).described(new TopicPartition("foo", 0)));
     assertEquals(
-        Optional.of(new DescribedPartition(-1, List.of(1, 2, 4), List.of())),
+        Optional.of(new DescribedPartition(-1, List.of(1, 2, 4), List.of(), List.of(1), null)),
         files(CLUSTER).described(new TopicPartition("foo", 1)));
   }
 
