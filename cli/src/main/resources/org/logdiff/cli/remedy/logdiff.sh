@@ -10,7 +10,8 @@ has_logdiff() { [ "$LOGDIFF" != none ] && command -v "$LOGDIFF" >/dev/null; }
 run_logdiff() {
   local options=(--bootstrap-server "$BOOTSTRAP_SERVER") further=()
   [ -z "$COMMAND_CONFIG" ] || options+=(--command-config "$COMMAND_CONFIG")
-  [ -z "${throttle:-}" ] || options+=(--io-nice "$throttle")
+  # logdiff takes no limit below 1 MiB per second.
+  [ -z "${throttle:-}" ] || options+=(--io-nice $((throttle > 1048576 ? throttle : 1048576)))
   read -ra further <<<"${FETCH_OPTIONS:-}"
   "$LOGDIFF" "$@" "${options[@]}" ${further[@]+"${further[@]}"} </dev/null 2>&1 | sed 's/^/  | /'
 }

@@ -250,8 +250,9 @@ class PlanScriptTest {
     String before = cluster.state();
     // Two changes try the right, and two set the throttle.
     cluster.events.put(8, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
-    execute("--throttle", "2M").ends(1, "a replica too few", "throttle is still set");
-    assertEquals("2097152", cluster.brokerSettings.get(rate));
+    execute("--throttle", "512K").ends(1, "a replica too few", "throttle is still set");
+    assertTrue(cluster.calls.stream().anyMatch(call -> call.endsWith("--io-nice 1048576")));
+    assertEquals("524288", cluster.brokerSettings.get(rate));
     assertEquals(hadOne ? "4:1,5:1,0:2" : "0:2", foo.settings.get(replicas));
     cluster.refusals.clear();
     execute().ends(0);
