@@ -290,8 +290,8 @@ public final class OutcomeDecisions {
   }
 
   /**
-   * Each replica that would have lost the part's marker is one fault. Where a marker is lost for
-   * certain, that loss is no fault of the outcome.
+   * Each replica that would have lost the part's marker is one fault; of several, one may be a
+   * copy. Where a marker is lost for certain, that loss is no fault of the outcome.
    */
   private int lostMarkers(TransactionPart part, boolean isCommit) {
     int contradicting = transactions.contradicting(part, isCommit);
@@ -301,7 +301,14 @@ public final class OutcomeDecisions {
     if (isAgainstIsr(part, isCommit)) {
       return KeyFaults.IMPOSSIBLE;
     }
-    return UnlikelyAborts.wasOpenAtAStop(context, part) ? contradicting - 1 : contradicting;
+    long withRecords =
+        IntStream.range(0, context.replicas().size())
+            .filter(
+                r -> (part.holders() & 1 << r) != 0 && transactions.ledger().hasRecords(r, part))
+            .count();
+    return withRecords > 1 || UnlikelyAborts.wasOpenAtAStop(context, part)
+        ? contradicting - 1
+        : contradicting;
   }
 
   /**

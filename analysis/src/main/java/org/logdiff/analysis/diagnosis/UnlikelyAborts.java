@@ -24,6 +24,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * transaction that was open when the replica stopped, and of which several values are gone from the
  * others, is taken for aborted even then.
  *
+ * <p>Where several replicas have the data, lost tombstones alone do not let the COMMIT stand:
+ * values that most replicas have would then suggest a missing segment on the correct one.
+ *
  * <p>The COMMIT also stands where an ABORT that the other side missed is as likely, by the rule of
  * {@link MissedAborts}.
  */
@@ -75,7 +78,8 @@ final class UnlikelyAborts {
         .flatMap(
             group -> {
               List<TransactionPart> weak = group.getValue().stream().filter(this::isWeak).toList();
-              return (group.getKey() & ~withLostTombstone) == 0
+              return (Integer.bitCount(group.getKey()) == 1
+                          && (group.getKey() & withLostTombstone) != 0)
                       || takeSeveralAbsences(weak, group.getValue())
                   ? weak.stream()
                   : Stream.empty();
