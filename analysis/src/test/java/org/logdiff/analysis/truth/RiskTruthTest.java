@@ -192,7 +192,7 @@ class RiskTruthTest {
             .anyMatch(
                 step ->
                     step.text()
-                        .matches("Let kafka2 catch up .* from 2026-12-01 21:47:47 UTC on.*")),
+                        .matches(".* may remove what it needs from 2026-12-01 21:47:47 UTC on.*")),
         risk.remedy()::toString);
   }
 
