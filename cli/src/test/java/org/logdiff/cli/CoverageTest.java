@@ -119,7 +119,7 @@ class CoverageTest {
     Files.delete(one.resolve(".kafka_cleanshutdown"));
     assertRun(
         3,
-        "node 2 is out of the ISR. It may be too late already: it is not known since when it has been out",
+        "Broker 2 is out of the ISR. It may be too late already: it is not known since when it has been out",
         run("risk", one, three, "--config", description, "--at", "2027-01-01T00:00:00Z"));
   }
 

@@ -38,7 +38,7 @@ class ManyFindingsTest {
     write(cluster, "foo-0", 3000);
     String text =
         run(1, "--json", results.resolve("json"), "--remedy-script", results.resolve("script"));
-    Golden.check("text/many-keys.txt", text);
+    Golden.check("text/many-keys.txt", text.replace(cluster.toString(), "CLUSTER"));
     JsonNode partition =
         new ObjectMapper().readTree(results.resolve("json").toFile()).at("/partitions/0");
     assertEquals(3000, Set.copyOf(partition.findValuesAsText("fingerprint")).size());

@@ -44,7 +44,10 @@ class OneScreenTest {
     for (var partition : new ObjectMapper().readTree(json.toFile()).get("partitions")) {
       findings += partition.get("findings").size();
     }
-    assertTrue(text.lines().count() <= (findings == 0 ? 5 : findings == 1 ? 30 : 60), text);
+    // A plan that ends with a question also says how to find the answer, and gives the command.
+    int question = text.contains("--cannot-answer") ? 5 : 0;
+    assertTrue(
+        text.lines().count() <= (findings == 0 ? 5 : findings == 1 ? 30 + question : 60), text);
   }
 
   @ParameterizedTest

@@ -52,7 +52,7 @@ class OtherIdsTest {
     giveOtherId(sample.broker("kafka2").resolve("meta.properties"), "cluster.id=");
     assertSays(
         3,
-        "broker 2 (kafka2) " + OTHER_ID + ". Their topic ids show that they were one cluster",
+        "broker 2 " + OTHER_ID + ". Their topic ids show that they were one cluster",
         run("check", sample.brokers()));
   }
 

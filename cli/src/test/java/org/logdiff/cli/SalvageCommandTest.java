@@ -107,9 +107,7 @@ class SalvageCommandTest {
     String steps =
         salvage(
             1, brokers.get(0), "--beside", brokers.get(1).toString(), brokers.get(2).toString());
-    says(
-        steps,
-        "Stop broker 1 (kafka1), broker 2 (kafka2) and broker 3 (kafka3), and replace foo-0");
+    says(steps, "Stop broker 1 (kafka1), broker 2 and broker 3, and replace foo-0");
     assertFalse(steps.contains("also had"), steps);
   }
 

@@ -62,7 +62,10 @@ final class SlimRuns {
   static List<String> said(List<String> fields, Object... words) throws IOException {
     Run run = run(Stream.concat(Stream.of(words), Stream.of("--json", "-")).toArray());
     assertFalse(run.out.isEmpty(), run.err);
-    JsonNode document = new ObjectMapper().readTree(run.out);
+    // The command that answers a plan's question repeats the directories or archives that were
+    // given.
+    String withoutPaths = run.out.replaceAll("(?<= )/\\S+/kafka\\d(\\.tar\\.zst)? ", "");
+    JsonNode document = new ObjectMapper().readTree(withoutPaths);
     List<String> said = new ArrayList<>(List.of("status " + run.status));
     fields.forEach(
         field -> document.findValues(field).forEach(value -> said.add(field + " " + value)));

@@ -233,7 +233,7 @@ class StartCommandTest {
         ofWrong.out());
     TestConsole ofRight = new TestConsole();
     assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));
-    assertTrue(ofRight.out().contains("kafka1: safe to start, but the other"), ofRight.out());
+    assertTrue(ofRight.out().contains("(kafka1): safe to start, but the other"), ofRight.out());
   }
 
   @Test
