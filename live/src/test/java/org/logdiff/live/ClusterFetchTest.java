@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -329,18 +330,27 @@ class ClusterFetchTest {
     }
   }
 
+  /** {@code LoginProblems} reads Kafka's settings and exceptions, which cannot send a request. */
   @Test
   void oneClassUsesKafkasClient() {
+    JavaClasses live =
+        new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("org.logdiff.live");
     noClasses()
         .that()
-        .haveNameNotMatching(".*\\.KafkaWire(\\$.*)?")
+        .haveNameNotMatching(".*\\.(KafkaWire|LoginProblems)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.kafka..")
-        .check(
-            new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("org.logdiff.live"));
+        .check(live);
+    noClasses()
+        .that()
+        .haveSimpleName("LoginProblems")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("org\\.apache\\.kafka\\.(?!common\\.(config|errors)\\.).*")
+        .check(live);
   }
 
   /** A running broker has truncated its diverged tail, so those samples cannot be served. */
