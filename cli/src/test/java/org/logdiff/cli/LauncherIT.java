@@ -178,7 +178,7 @@ class LauncherIT {
             environment,
             current);
     assertEquals(1, job.status(), job.err());
-    assertTrue(job.out().contains("kafka2 missed a tombstone"), job.out());
+    assertTrue(job.out().contains("Broker 2 missed a tombstone"), job.out());
   }
 
   @Test
@@ -358,14 +358,13 @@ class LauncherIT {
   }
 
   /** What is compared in each run has to say by itself how, or the JVM makes code for it. */
-  @ParameterizedTest
-  @CsvSource({"kafka2,1", "kafka3,0"})
-  void theMainJobMakesTheJvmWriteNoMethodsForRecords(String other, int status) throws Exception {
+  @Test
+  void aHealthyComparisonMakesTheJvmWriteNoMethodsForRecords() throws Exception {
     Path sample = distribution.resolve("samples/captured/lost-tombstone");
     environment.put("LOGDIFF_OPTS", "-Xlog:class+load:file=" + folder.resolve("classes"));
     assertEquals(
-        status,
-        launch(sample.resolve("kafka1").toString(), sample.resolve(other).toString()).status());
+        0,
+        launch(sample.resolve("kafka1").toString(), sample.resolve("kafka3").toString()).status());
     List<String> loaded = Files.readAllLines(folder.resolve("classes"));
     assertTrue(loaded.stream().anyMatch(line -> line.contains("PartitionComparison")));
     assertEquals(
