@@ -53,14 +53,14 @@ class BroughtEvidenceIT {
   @CsvSource(
       delimiter = '#',
       value = {
-        "lost-tombstone # truncate -s -7 kafka2/foo-0/*18.log; logdiff kafka? -p foo-0 # lost-tombstone on kafka2 # 1",
+        "lost-tombstone # truncate -s -7 kafka2/foo-0/*18.log; logdiff kafka? -p foo-0 # lost-tombstone on broker 2 # 1",
         "lost-tombstone # rm -r kafka2/foo-0; logdiff kafka? # should exist according to the metadata # 3",
         "lost-tombstone # tar czf 2.tgz kafka2; truncate -s 900 2.tgz; rm -r kafka2; logdiff . -t __c*s # 2.tgz # 3",
         "healthy # tar cf 2.tar kafka2; truncate -s 20480 2.tar; logdiff kafka1 2.tar kafka3 # 2.tar: the archive is damaged or truncated # 2",
         "healthy # gzip kafka2/foo-0/*592.log; truncate -s -5 kafka2/foo-0/*.gz; logdiff kafka? # 592.log.gz: the archive is damaged # 2",
         "healthy # gzip kafka2/foo-0/*592.log; logdiff check kafka2/foo-0/*.gz # Verdict: no errors # 0",
         "lost-tombstone # mkdir d; cp -r kafka2/{foo-0,meta*} d; rm d/foo-0/*18.*; logdiff kafka1 kafka2,d -p foo-0 # kafka2/foo-0 counts # 1",
-        "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff kafka? --remedy-script s.sh; cat s.sh # no deletions # 0",
+        "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff kafka? --remedy-script s.sh; cat s.sh # Nothing was written # 0",
         "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff check kafka2 # whether the copy is complete # 3",
         "healthy # rm kafka2/foo-0/*592.*; logdiff kafka? # offsets 592 to 672 are missing # 3",
         "healthy # XDG_CACHE_HOME= HOME=$PWD/kafka1 logdiff kafka[12]/foo-0; test ! -e kafka1/.cache # consistent # 0",
@@ -95,7 +95,7 @@ class BroughtEvidenceIT {
     Files.write(folder.resolve("large"), file.putInt(2, (int) crc.getValue()).array());
     String said =
         run("healthy", "cp ../large kafka1/foo-0/*690.snapshot; logdiff check kafka1/foo-0");
-    assertTrue(said.contains("foo-0 on kafka1: OK"), said);
+    assertTrue(said.contains("foo-0 on broker 1 (kafka1): OK"), said);
   }
 
   private String run(String sample, String script) throws IOException, InterruptedException {
