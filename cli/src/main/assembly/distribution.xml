@@ -17,6 +17,10 @@
         <include>samples/README.md</include>
         <include>samples/captured/lost-tombstone/**</include>
       </includes>
+      <excludes>
+        <!-- The archive has the assembled schemas instead, from target/documents. -->
+        <exclude>docs/schema/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.manual.Documents;
 import org.logdiff.cli.shell.ShellCommands;
+import org.logdiff.cli.verify.PublishedSchema;
 
-/** The build's way to the manual pages and completion scripts. */
+/** The build's way to the manual pages, completion scripts and self-contained schemas. */
 public final class WriteDocuments {
   private WriteDocuments() {}
 
@@ -27,9 +29,15 @@ public final class WriteDocuments {
   }
 
   static Map<String, String> documents() {
-    return Documents.of(
-        CommandTree.of(Console.ofProcess(), "help"),
-        Build.current().version(),
-        Map.of("shell", ShellCommands.own()));
+    Map<String, String> documents =
+        new TreeMap<>(
+            Documents.of(
+                CommandTree.of(Console.ofProcess(), "help"),
+                Build.current().version(),
+                Map.of("shell", ShellCommands.own())));
+    for (PublishedSchema schema : PublishedSchema.values()) {
+      documents.put("docs/schema/" + schema.fileName(), schema.text());
+    }
+    return documents;
   }
 }

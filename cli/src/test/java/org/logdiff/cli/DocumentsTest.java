@@ -55,6 +55,13 @@ class DocumentsTest {
   }
 
   @Test
+  void theArchiveGetsTheSchemasThatTheProgramPrints() {
+    TestConsole test = new TestConsole();
+    Program.run(test.console, "schema", "risk");
+    assertEquals(test.out(), DOCUMENTS.get("docs/schema/logdiff-risk-1.schema.json"));
+  }
+
+  @Test
   void thePageOfTheShellHasItsCommands() {
     String page = DOCUMENTS.get("share/man/man1/logdiff-shell.1");
     ShellCommands.own()

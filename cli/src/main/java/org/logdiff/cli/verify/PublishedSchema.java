@@ -65,12 +65,17 @@ public enum PublishedSchema {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String fileName() {
+  /** The name of its file in {@code docs/schema}. */
+  public String fileName() {
     return fileName;
   }
 
-  /** As it was written. */
+  /** The self-contained schema, with the shared definitions that it uses. */
   public String text() {
+    return SchemaAssembly.of(fileName, PublishedSchema::source);
+  }
+
+  private static String source(String fileName) {
     try (InputStream in =
         PublishedSchema.class.getResourceAsStream("/org/logdiff/cli/schema/" + fileName)) {
       if (in == null) {

@@ -1,11 +1,14 @@
 package org.logdiff.cli.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
@@ -41,11 +44,18 @@ class PublishedSchemaTest {
 
   @ParameterizedTest
   @EnumSource
-  void isPrintedByItsName(PublishedSchema schema) throws IOException {
+  void isPrintedByItsNameAndIsSelfContained(PublishedSchema schema) throws IOException {
     TestConsole test = new TestConsole();
     String name = PublishedSchema.words().get(schema.ordinal());
     assertEquals(0, Program.run(test.console, "schema", name));
-    assertEquals(Files.readString(PUBLISHED.resolve(schema.fileName())), test.out());
+    JsonNode printed = MAPPER.readTree(test.out());
+    assertEquals(
+        MAPPER.readTree(PUBLISHED.resolve(schema.fileName()).toFile()).required("title"),
+        printed.get("title"));
+    for (String reference : printed.findValuesAsText("$ref")) {
+      assertTrue(
+          reference.startsWith("#") && printed.at(reference.substring(1)).isObject(), reference);
+    }
   }
 
   /** The manual leaves the fields to the schemas. */
@@ -80,9 +90,24 @@ class PublishedSchemaTest {
         Arrays.stream(PublishedSchema.values())
             .map(PublishedSchema::fileName)
             .collect(Collectors.toSet());
-    try (Stream<Path> files = Files.list(PUBLISHED)) {
+    try (Stream<Path> files = Files.list(PUBLISHED).filter(Files::isRegularFile)) {
       assertEquals(named, files.map(f -> f.getFileName().toString()).collect(Collectors.toSet()));
     }
+  }
+
+  @Test
+  void theFilesInTheSourceTreeAreValidSchemasToo() throws IOException {
+    Schema source =
+        SchemaRegistry.withDefaultDialect(
+                SpecificationVersion.DRAFT_2020_12,
+                registry -> registry.schemaLoader(loader -> loader.fetchRemoteResources()))
+            .getSchema(
+                SchemaLocation.of(
+                    PUBLISHED.resolve(PublishedSchema.EVIDENCE.fileName()).toUri().toString()));
+    JsonNode report = MAPPER.readTree(run("samples/captured/lost-tombstone", "--json", "-"));
+    assertEquals(List.of(), source.validate(report));
+    ((ObjectNode) report.findParent("hash")).put("size", "none");
+    assertFalse(source.validate(report).isEmpty());
   }
 
   @Test

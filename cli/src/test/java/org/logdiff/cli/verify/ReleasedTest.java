@@ -150,10 +150,16 @@ class ReleasedTest {
             .filter(schema -> file.endsWith(schema.fileName()))
             .findFirst()
             .orElseThrow();
-    assertKept("", MAPPER.readTree(file.toFile()), MAPPER.readTree(today.text()));
+    JsonNode schema = MAPPER.readTree(today.text());
+    assertKept("", MAPPER.readTree(file.toFile()), schema, schema);
   }
 
-  private static void assertKept(String at, JsonNode released, JsonNode today) {
+  /** What a release spelled out in place may be a reference to a definition of the schema today. */
+  private static void assertKept(String at, JsonNode released, JsonNode written, JsonNode schema) {
+    JsonNode today =
+        written.has("$ref") && !released.has("$ref")
+            ? schema.at(written.get("$ref").asText().substring(1))
+            : written;
     assertEquals(released.path("required"), today.path("required"), at);
     if (released.isValueNode() && !at.endsWith("/description")) {
       assertEquals(released, today, at);
@@ -163,9 +169,12 @@ class ReleasedTest {
         .forEach(
             field ->
                 assertKept(
-                    at + "/" + field.getKey(), field.getValue(), today.path(field.getKey())));
+                    at + "/" + field.getKey(),
+                    field.getValue(),
+                    today.path(field.getKey()),
+                    schema));
     for (int i = 0; released.isArray() && i < released.size(); i++) {
-      assertKept(at + "/" + i, released.get(i), today.path(i));
+      assertKept(at + "/" + i, released.get(i), today.path(i), schema);
     }
   }
 

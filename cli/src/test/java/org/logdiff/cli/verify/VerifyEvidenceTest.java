@@ -148,11 +148,10 @@ class VerifyEvidenceTest {
   }
 
   @Test
-  void theSchemaIsPrinted() throws IOException {
+  void theSchemaIsPrinted() {
     TestConsole test = new TestConsole();
     assertEquals(0, Program.run(test.console, "schema"));
-    assertEquals(
-        Files.readString(Path.of("docs", "schema", "logdiff-evidence-1.schema.json")), test.out());
+    assertEquals(PublishedSchema.EVIDENCE.text(), test.out());
   }
 
   static Stream<Sample> samples() {
