@@ -11,6 +11,9 @@ import org.logdiff.format.TopicPartition;
 
 /** All that is ever asked of a cluster. Serves several threads, and no call waits for ever. */
 interface Brokers extends AutoCloseable {
+  /** The usual limit of a response to a fetch. */
+  int FETCH_BYTES = 2 << 20;
+
   /**
    * @param addresses by node id, of the brokers that are running
    * @param partitions of the topics that exist and may be described
@@ -57,7 +60,10 @@ interface Brokers extends AutoCloseable {
 
   Cluster describeAll() throws Refusal;
 
-  Cluster describe(String topic) throws Refusal;
+  Cluster describe(Collection<String> topics) throws Refusal;
+
+  /** The bytes of a broker's local segments, without the replicas that it does not report. */
+  Map<TopicPartition, Long> sizes(int node, Collection<TopicPartition> partitions) throws Refusal;
 
   Map<String, Integer> features() throws Refusal;
 
@@ -75,7 +81,11 @@ interface Brokers extends AutoCloseable {
 
   long logEndOffset(int node, Partition partition) throws Refusal;
 
-  Records fetch(int node, Partition partition, long offset, boolean isReadCommitted) throws Refusal;
+  /**
+   * @param maxBytes of the response, which still has at least one whole batch
+   */
+  Records fetch(int node, Partition partition, long offset, boolean isReadCommitted, int maxBytes)
+      throws Refusal;
 
   /** As OffsetForLeaderEpoch would answer; empty if the broker cannot tell. */
   Optional<EpochEnd> endOfEpoch(int node, Partition partition, int epoch) throws Refusal;

@@ -116,7 +116,7 @@ public final class ClusterTransactions {
       return producers.get().stream().anyMatch(each -> each.currentTxnStartOffset() >= 0);
     }
     Brokers.Records end =
-        brokers.fetch(node, partition, brokers.logEndOffset(node, partition), true);
+        brokers.fetch(node, partition, brokers.logEndOffset(node, partition), true, 1);
     return end.lastStableOffset() < end.highWatermark();
   }
 }

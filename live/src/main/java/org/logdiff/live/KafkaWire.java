@@ -36,6 +36,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
@@ -63,6 +65,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -82,8 +85,6 @@ import org.logdiff.format.TopicPartition;
  * clients: a broker counts 0 and above as a follower's progress ({@code Partition.fetchRecords}).
  */
 final class KafkaWire implements Brokers {
-  private static final int FETCH_BYTES = 2 << 20;
-
   /** A TLS alert, read as the length of a response, is more than this. */
   private static final int LARGEST_RESPONSE_BYTES = 256 << 20;
 
@@ -477,8 +478,11 @@ final class KafkaWire implements Brokers {
   }
 
   @Override
-  public Cluster describe(String topic) throws Refusal {
-    return metadata(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));
+  public Cluster describe(Collection<String> topics) throws Refusal {
+    return metadata(
+        topics.stream()
+            .map(topic -> new MetadataRequestData.MetadataRequestTopic().setName(topic))
+            .toList());
   }
 
   private Cluster metadata(List<MetadataRequestData.MetadataRequestTopic> topics) throws Refusal {
@@ -512,6 +516,55 @@ final class KafkaWire implements Brokers {
       }
     }
     return new Cluster(response.clusterId(), addresses, partitions);
+  }
+
+  /**
+   * Before version 3 a refusal has no error code, and is an answer without log dirs ({@code
+   * KafkaApis.handleDescribeLogDirsRequest}, Kafka 3.9.1).
+   */
+  @Override
+  public Map<TopicPartition, Long> sizes(int node, Collection<TopicPartition> partitions)
+      throws Refusal {
+    DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
+    partitions.stream()
+        .collect(
+            Collectors.groupingBy(
+                TopicPartition::topic,
+                Collectors.mapping(TopicPartition::partition, Collectors.toList())))
+        .forEach(
+            (topic, numbers) ->
+                request
+                    .topics()
+                    .add(
+                        new DescribeLogDirsRequestData.DescribableLogDirTopic()
+                            .setTopic(topic)
+                            .setPartitions(numbers)));
+    DescribeLogDirsResponseData response =
+        (DescribeLogDirsResponseData)
+            send(
+                broker(node),
+                ApiKeys.DESCRIBE_LOG_DIRS,
+                1,
+                4,
+                v -> new DescribeLogDirsRequest(request, v));
+    check(
+        response.results().isEmpty() && response.errorCode() == Errors.NONE.code()
+            ? Errors.CLUSTER_AUTHORIZATION_FAILED.code()
+            : response.errorCode());
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    for (DescribeLogDirsResponseData.DescribeLogDirsResult logDir : response.results()) {
+      for (DescribeLogDirsResponseData.DescribeLogDirsTopic topic : logDir.topics()) {
+        topic.partitions().stream()
+            .filter(each -> !each.isFutureKey() && each.partitionSize() >= 0)
+            .filter(each -> TopicPartition.isLegalTopic(topic.name()))
+            .forEach(
+                each ->
+                    sizes.put(
+                        new TopicPartition(topic.name(), each.partitionIndex()),
+                        each.partitionSize()));
+      }
+    }
+    return sizes;
   }
 
   @Override
@@ -663,11 +716,13 @@ final class KafkaWire implements Brokers {
   }
 
   @Override
-  public Records fetch(int node, Partition partition, long offset, boolean isReadCommitted)
+  public Records fetch(
+      int node, Partition partition, long offset, boolean isReadCommitted, int maxBytes)
       throws Refusal {
     FetchRequestData request =
         fetchRequest(partition.name(), topicId(partition), offset)
             .setIsolationLevel((byte) (isReadCommitted ? 1 : 0));
+    request.topics().get(0).partitions().get(0).setPartitionMaxBytes(maxBytes);
     FetchResponseData.PartitionData answer =
         fetch(broker(node), request, FETCH_FROM_FOLLOWER, latestFetch(partition));
     if (answer.preferredReadReplica() >= 0) {

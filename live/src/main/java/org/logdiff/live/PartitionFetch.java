@@ -128,7 +128,7 @@ final class PartitionFetch {
   }
 
   private boolean describe() throws Refusal {
-    cluster = brokers.describe(name.topic());
+    cluster = brokers.describe(List.of(name.topic()));
     describedAtMs = System.currentTimeMillis();
     partition =
         cluster.partitions().stream()

@@ -123,7 +123,8 @@ final class ReplicaFetch {
 
   /** Returns whether the response had a batch. */
   private boolean fetchOnce(boolean isReadCommitted) throws IOException {
-    Brokers.Records response = brokers.fetch(node, partition, nextOffset, isReadCommitted);
+    Brokers.Records response =
+        brokers.fetch(node, partition, nextOffset, isReadCommitted, Brokers.FETCH_BYTES);
     logStartOffset = response.logStartOffset();
     lastStableOffset = response.lastStableOffset();
     highWatermark = response.highWatermark();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.Replica;
@@ -29,6 +30,9 @@ class ModelBrokers implements Brokers {
   final Map<String, FetchManifest.Settings> settings = new TreeMap<>();
   final Set<String> forbidden = ConcurrentHashMap.newKeySet();
   final Map<String, String> topicIds = new ConcurrentHashMap<>();
+  final Map<TopicPartition, Long> fetchedBytes = new ConcurrentHashMap<>();
+  final AtomicLong describedPartitions = new AtomicLong();
+  volatile boolean reportsSizes = true;
   volatile int responseBytes = 1;
   volatile Hook beforeFetch = (node, offset) -> {};
   String clusterId = "model";
@@ -114,8 +118,23 @@ class ModelBrokers implements Brokers {
   }
 
   @Override
-  public Cluster describe(String topic) {
-    return describeAll();
+  public Cluster describe(Collection<String> topics) {
+    Cluster all = describeAll();
+    List<Partition> asked =
+        all.partitions().stream().filter(each -> topics.contains(each.name().topic())).toList();
+    describedPartitions.addAndGet(asked.size());
+    return new Cluster(all.id(), all.addresses(), asked);
+  }
+
+  @Override
+  public Map<TopicPartition, Long> sizes(int node, Collection<TopicPartition> partitions)
+      throws Refusal {
+    if (!reportsSizes) {
+      throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "answered CLUSTER_AUTHORIZATION_FAILED");
+    }
+    Map<TopicPartition, Long> sizes = new TreeMap<>();
+    partitions.forEach(each -> sizes.put(each, replicas.get(each).get(node).sizeBytes()));
+    return sizes;
   }
 
   @Override
@@ -151,13 +170,17 @@ class ModelBrokers implements Brokers {
   }
 
   @Override
-  public Records fetch(int node, Partition partition, long offset, boolean isReadCommitted)
+  public Records fetch(
+      int node, Partition partition, long offset, boolean isReadCommitted, int maxBytes)
       throws Refusal {
     if (forbidden.contains(partition.name().topic())) {
       throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "answered TOPIC_AUTHORIZATION_FAILED");
     }
     beforeFetch.run(node, offset);
-    return replica(node, partition).read(offset, isReadCommitted, responseBytes);
+    Records records =
+        replica(node, partition).read(offset, isReadCommitted, Math.min(maxBytes, responseBytes));
+    fetchedBytes.merge(partition.name(), (long) records.batches().limit(), Long::sum);
+    return records;
   }
 
   @Override

@@ -93,6 +93,10 @@ final class ModelReplica {
     Arrays.stream(offsets).forEach(batches::remove);
   }
 
+  synchronized long sizeBytes() {
+    return batches.values().stream().mapToLong(batch -> batch.length).sum();
+  }
+
   synchronized long logEndOffset() {
     return batches.isEmpty() ? logStartOffset : Math.max(logStartOffset, batches.lastKey() + 1);
   }
