@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.logdiff.analysis.Comparison;
@@ -109,6 +110,7 @@ public final class FetchedEvidence implements AutoCloseable {
     } catch (IOException e) {
       throw new IOException("cannot fetch into " + folder + ": " + OutputFile.reason(e), e);
     }
+    Optional.ofNullable(ReadingPace.current()).ifPresent(pace -> pace.exempt(root));
     FetchedEvidence evidence = new FetchedEvidence(console, root);
     boolean isDone = false;
     try (ProgressLine progress = console.progress()) {

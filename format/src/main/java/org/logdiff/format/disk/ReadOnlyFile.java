@@ -106,9 +106,10 @@ public final class ReadOnlyFile implements Closeable {
   }
 
   /**
-   * @param pace null for as fast as can be
+   * @param wanted null for as fast as can be
    */
-  static ReadOnlyFile open(Path path, ReadingPace pace) throws IOException {
+  static ReadOnlyFile open(Path path, ReadingPace wanted) throws IOException {
+    ReadingPace pace = wanted != null && wanted.appliesTo(path) ? wanted : null;
     StandIns.requireReadable(path);
     Path real = StandIns.real(path);
     if (Mounts.holds(real)) {

@@ -1,6 +1,9 @@
 package org.logdiff.format.disk;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -38,6 +41,7 @@ public final class ReadingPace implements AutoCloseable {
   private final Clock clock;
   private final AlignedReader pastCache = new AlignedReader();
   private final AtomicInteger filesThroughCache = new AtomicInteger();
+  private final List<Path> exempted = new CopyOnWriteArrayList<>();
 
   /** When all that has been read would have been read at this pace. */
   private long dueNanos;
@@ -65,6 +69,18 @@ public final class ReadingPace implements AutoCloseable {
    */
   public int filesThroughCache() {
     return filesThroughCache.get();
+  }
+
+  /**
+   * Lets the files below a directory be read at full speed. This is for copies that logdiff has
+   * fetched at this pace: reading them again costs the brokers nothing.
+   */
+  public void exempt(Path directory) {
+    exempted.add(directory.toAbsolutePath().normalize());
+  }
+
+  boolean appliesTo(Path file) {
+    return exempted.stream().noneMatch(file.toAbsolutePath().normalize()::startsWith);
   }
 
   void openedThroughCache() {

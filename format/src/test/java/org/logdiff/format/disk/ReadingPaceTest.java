@@ -69,6 +69,21 @@ class ReadingPaceTest {
   }
 
   @Test
+  void filesBelowAnExemptedDirectoryAreReadAtFullSpeed() throws IOException {
+    Path fetched = Files.createDirectory(directory.resolve("fetched"));
+    ReadingPace pace = new ReadingPace(MIB, clock);
+    pace.exempt(fetched);
+    try (ReadOnlyFile copy = ReadOnlyFile.open(Files.copy(file, fetched.resolve("copy")), pace);
+        ReadOnlyFile original = ReadOnlyFile.open(file, pace)) {
+      long opened = clock.millis();
+      copy.readFully(new byte[3 * MIB], 0, 3 * MIB, 0);
+      assertEquals(0, clock.millis() - opened);
+      original.readFully(new byte[3 * MIB], 0, 3 * MIB, 0);
+      assertEquals(3000, clock.millis() - opened);
+    }
+  }
+
+  @Test
   void whatWasNotReadIsNotMadeUpFor() throws IOException {
     try (ReadOnlyFile one = ReadOnlyFile.open(file, new ReadingPace(MIB, clock))) {
       clock.sleep(TimeUnit.HOURS.toNanos(1));
