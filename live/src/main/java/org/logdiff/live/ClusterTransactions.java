@@ -1,6 +1,7 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class ClusterTransactions {
     return partition.name().topic().equals("__transaction_state");
   }
 
-  private static List<String> unmatched(PartitionSelection selection, List<Brokers.Partition> all) {
+  static List<String> unmatched(PartitionSelection selection, Collection<Brokers.Partition> all) {
     return Stream.concat(
             selection.partitions().stream()
                 .map(name -> new PartitionSelection(List.of(name), List.of())),

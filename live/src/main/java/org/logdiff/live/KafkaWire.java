@@ -80,9 +80,10 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /**
- * The only class that uses kafka-clients, whose network layer is internal and changes between
- * releases. It sends the requests of {@link AllowedRequest}, and no replica id but the two of
- * clients: a broker counts 0 and above as a follower's progress ({@code Partition.fetchRecords}).
+ * With {@link KafkaBulkWire}, the only class that uses kafka-clients, whose network layer is
+ * internal and changes between releases. It sends the requests of {@link AllowedRequest}, and no
+ * replica id but the two of clients: a broker counts 0 and above as a follower's progress ({@code
+ * Partition.fetchRecords}).
  */
 final class KafkaWire implements Brokers {
   /** A TLS alert, read as the length of a response, is more than this. */
@@ -277,6 +278,13 @@ final class KafkaWire implements Brokers {
         metrics);
   }
 
+  /** For {@link KafkaBulkWire}. */
+  ApiMessage send(
+      int node, ApiKeys api, int oldest, int latest, Function<Short, AbstractRequest> request)
+      throws Refusal {
+    return send(broker(node), api, oldest, latest, request);
+  }
+
   /** Sends one request, in the highest version of a range that the broker knows. */
   private ApiMessage send(
       Peer peer, ApiKeys api, int oldest, int latest, Function<Short, AbstractRequest> request)
@@ -438,10 +446,13 @@ final class KafkaWire implements Brokers {
   }
 
   private static void check(short errorCode) throws Refusal {
-    Errors error = Errors.forCode(errorCode);
-    if (error == Errors.NONE) {
-      return;
+    if (errorCode != Errors.NONE.code()) {
+      throw refusal(errorCode);
     }
+  }
+
+  static Refusal refusal(short errorCode) {
+    Errors error = Errors.forCode(errorCode);
     Refusal.Kind kind =
         switch (error) {
           case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
@@ -450,7 +461,7 @@ final class KafkaWire implements Brokers {
           case UNSUPPORTED_VERSION -> Refusal.Kind.UNSUPPORTED;
           default -> NOT_SERVED.contains(error) ? Refusal.Kind.NOT_SERVED : Refusal.Kind.OTHER;
         };
-    throw new Refusal(kind, "answered " + error.name());
+    return new Refusal(kind, "answered " + error.name());
   }
 
   private static <T> T only(Collection<T> answers) throws Refusal {
@@ -499,6 +510,20 @@ final class KafkaWire implements Brokers {
       addresses.put(broker.nodeId(), running.get(broker.nodeId()).address());
     }
     brokers = running;
+    return cluster(response, addresses);
+  }
+
+  /** As one broker knows the cluster. The addresses of the brokers are not taken from it. */
+  Cluster describeAllOn(int node) throws Refusal {
+    MetadataRequestData request =
+        new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
+    return cluster(
+        (MetadataResponseData)
+            send(node, ApiKeys.METADATA, 7, 12, v -> new MetadataRequest(request, v)),
+        Map.of());
+  }
+
+  private static Cluster cluster(MetadataResponseData response, Map<Integer, String> addresses) {
     List<Partition> partitions = new ArrayList<>();
     for (MetadataResponseData.MetadataResponseTopic topic : response.topics()) {
       // The name becomes that of a directory.
@@ -618,6 +643,14 @@ final class KafkaWire implements Brokers {
   @Override
   public Map<String, FetchManifest.Settings> settings(int node, Collection<String> topics)
       throws Refusal {
+    return settings(node, topics, null);
+  }
+
+  /**
+   * @param names of the settings; null for all
+   */
+  Map<String, FetchManifest.Settings> settings(
+      int node, Collection<String> topics, List<String> names) throws Refusal {
     DescribeConfigsRequestData request = new DescribeConfigsRequestData();
     for (String topic : topics) {
       request
@@ -626,7 +659,7 @@ final class KafkaWire implements Brokers {
               new DescribeConfigsRequestData.DescribeConfigsResource()
                   .setResourceType(ConfigResource.Type.TOPIC.id())
                   .setResourceName(topic)
-                  .setConfigurationKeys(null));
+                  .setConfigurationKeys(names));
     }
     DescribeConfigsResponseData response =
         (DescribeConfigsResponseData)
@@ -836,19 +869,18 @@ final class KafkaWire implements Brokers {
           DescribeProducersResponseData.PartitionResponse answer =
               only(only(response.topics()).partitions());
           check(answer.errorCode());
-          return Optional.of(
-              answer.activeProducers().stream()
-                  .map(
-                      each ->
-                          new FetchedReplica.Producer(
-                              each.producerId(),
-                              each.producerEpoch(),
-                              each.lastSequence(),
-                              each.lastTimestamp(),
-                              each.coordinatorEpoch(),
-                              each.currentTxnStartOffset()))
-                  .toList());
+          return Optional.of(answer.activeProducers().stream().map(KafkaWire::producer).toList());
         });
+  }
+
+  static FetchedReplica.Producer producer(DescribeProducersResponseData.ProducerState state) {
+    return new FetchedReplica.Producer(
+        state.producerId(),
+        state.producerEpoch(),
+        state.lastSequence(),
+        state.lastTimestamp(),
+        state.coordinatorEpoch(),
+        state.currentTxnStartOffset());
   }
 
   @Override

@@ -339,7 +339,7 @@ class ClusterFetchTest {
             .importPackages("org.logdiff.live");
     noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(KafkaWire|LoginProblems)(\\$.*)?")
+        .haveNameNotMatching(".*\\.(KafkaWire|KafkaBulkWire|LoginProblems)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.kafka..")

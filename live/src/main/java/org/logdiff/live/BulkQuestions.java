@@ -1,0 +1,41 @@
+package org.logdiff.live;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Asks one broker about many partitions at once. No answer has a record. Serves several threads.
+ */
+interface BulkQuestions extends AutoCloseable {
+  /**
+   * @param values of the partitions that were answered
+   * @param refused why each of the others was not
+   */
+  record Answers<T>(Map<TopicPartition, T> values, Map<TopicPartition, Refusal> refused) {}
+
+  /** From whichever broker answers. */
+  Brokers.Cluster describeAll() throws Refusal;
+
+  /** As one broker knows it. */
+  Brokers.Cluster describeAllOn(int node) throws Refusal;
+
+  /** Only the named settings, and without the topics whose settings may not be read. */
+  Map<String, FetchManifest.Settings> settings(
+      int node, Collection<String> topics, List<String> names) throws Refusal;
+
+  /** Of partitions that the broker leads. */
+  Answers<Long> highWatermarks(int leader, Collection<TopicPartition> partitions) throws Refusal;
+
+  Answers<Long> logEndOffsets(int node, Collection<TopicPartition> partitions) throws Refusal;
+
+  /** The producers that have an open transaction on the broker's own replicas. */
+  Answers<List<FetchedReplica.Producer>> openTransactions(
+      int node, Collection<TopicPartition> partitions) throws Refusal;
+
+  @Override
+  void close();
+}

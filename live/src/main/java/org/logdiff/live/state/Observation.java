@@ -1,0 +1,60 @@
+package org.logdiff.live.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What a running cluster's metadata showed at one time.
+ *
+ * @param clusterId null if the brokers report none
+ * @param addresses by node id, of the brokers that are running
+ * @param partitions the selected ones, in order; without a selection, those that may be compacted
+ * @param settings by topic, for each topic of these partitions
+ * @param unmatched the selected names and globs that match no partition
+ */
+public record Observation(
+    String clusterId,
+    long atMs,
+    Map<Integer, String> addresses,
+    List<Partition> partitions,
+    Map<String, TopicSettings> settings,
+    List<String> unmatched) {
+
+  /**
+   * @param topicId null before Kafka 2.8
+   * @param leader -1 if there is none
+   * @param highWatermark {@link ObservedPeriod#UNKNOWN} if the leader did not answer
+   */
+  public record Partition(
+      TopicPartition name,
+      String topicId,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      long highWatermark) {}
+
+  /**
+   * @param wereRead whether a broker reported the settings; if not, the topic may be compacted
+   * @param deleteRetentionMs the lowest on any broker, or {@link ObservedPeriod#UNKNOWN}
+   * @param isPaused whether the compaction lag of logdiff's plans keeps the cleaners off the topic
+   * @param lagsBeforePause by name, the compaction lags that the topic has when it is not paused
+   */
+  public record TopicSettings(
+      boolean wereRead,
+      boolean mayBeCompacted,
+      long deleteRetentionMs,
+      boolean isPaused,
+      Map<String, String> lagsBeforePause) {}
+
+  public TopicSettings settingsOf(TopicPartition partition) {
+    return settings.get(partition.topic());
+  }
+
+  public Set<Integer> runningBrokers() {
+    return addresses.keySet();
+  }
+}

@@ -1,0 +1,314 @@
+package org.logdiff.live.state;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.fetched.ObservedHistory;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Version 1 of the state file, which docs/state.md describes. Every later release must read it, so
+ * the layout is written out here, and does not follow the names of any class. The entries are
+ * arrays, since a file may have 100,000 partitions and is rewritten every minute.
+ */
+final class StateJson {
+  static final String FORMAT = "logdiff-state";
+  static final int VERSION = 1;
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_CONTENT).build();
+
+  private final JsonParser in;
+
+  /** Most partitions have the same few lists of nodes, and many have the same topic. */
+  private final Map<List<Integer>, List<Integer>> nodeLists = new HashMap<>();
+
+  private final Map<String, String> sharedTexts = new HashMap<>();
+
+  private StateJson(JsonParser in) {
+    this.in = in;
+  }
+
+  /** Writes all of the document but its end, which has the checksum. */
+  static void writeUpToChecksum(ClusterState state, OutputStream stream) throws IOException {
+    try (JsonGenerator out =
+        JSON.createGenerator(stream).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
+      out.writeStartObject();
+      out.writeStringField("format", FORMAT);
+      out.writeNumberField("version", VERSION);
+      out.writeStringField("clusterId", state.clusterId());
+      out.writeObjectFieldStart("unfinishedRuns");
+      for (Map.Entry<String, Long> run : state.unfinishedRuns.entrySet()) {
+        out.writeNumberField(run.getKey(), run.getValue());
+      }
+      out.writeEndObject();
+      out.writeArrayFieldStart("partitions");
+      for (Map.Entry<TopicPartition, PartitionState> each : state.partitions.entrySet()) {
+        out.writeRaw('\n');
+        write(each.getKey(), each.getValue(), out);
+      }
+      out.writeEndArray();
+    }
+  }
+
+  private static void write(TopicPartition name, PartitionState state, JsonGenerator out)
+      throws IOException {
+    out.writeStartArray();
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeString(state.history().topicId());
+    out.writeStartArray();
+    for (ObservedPeriod period : state.history().periods()) {
+      write(period, out);
+    }
+    out.writeEndArray();
+    out.writeNumber(state.history().agreedAtMs());
+    write(state.verdict(), out);
+    if (state.openTransactions().isEmpty()) {
+      out.writeNull();
+    } else {
+      out.writeStartArray();
+      for (PartitionState.OpenSince open : state.openTransactions().get()) {
+        out.writeArray(new long[] {open.producerId(), open.firstOffset(), open.sinceMs()}, 0, 3);
+      }
+      out.writeEndArray();
+    }
+    out.writeEndArray();
+  }
+
+  private static void write(ObservedPeriod period, JsonGenerator out) throws IOException {
+    out.writeStartArray();
+    out.writeNumber(period.firstMs());
+    out.writeNumber(period.lastMs());
+    out.writeNumber(period.longestGapMs());
+    out.writeNumber(period.leader());
+    out.writeNumber(period.leaderEpoch());
+    write(period.replicas(), out);
+    write(period.isr(), out);
+    out.writeNumber(period.deleteRetentionMs());
+    out.writeBoolean(period.isPaused());
+    out.writeNumber(period.highWatermark());
+    write(period.ranBefore(), out);
+    write(period.ranThroughout(), out);
+    out.writeEndArray();
+  }
+
+  private static void write(List<Integer> nodes, JsonGenerator out) throws IOException {
+    out.writeStartArray();
+    for (int node : nodes) {
+      out.writeNumber(node);
+    }
+    out.writeEndArray();
+  }
+
+  private static void write(StoredVerdict verdict, JsonGenerator out) throws IOException {
+    out.writeStartArray();
+    out.writeNumber(verdict.triedAtMs());
+    out.writeNumber(verdict.readAtMs());
+    out.writeNumber(verdict.decidedAtMs());
+    out.writeString(verdict.verdict().name().toLowerCase(Locale.ROOT));
+    out.writeStartArray();
+    for (StoredVerdict.StoredFindings finding : verdict.findings()) {
+      out.writeStartArray();
+      out.writeString(finding.id());
+      out.writeString(finding.severity().name().toLowerCase(Locale.ROOT));
+      out.writeString(finding.replica());
+      out.writeNumber(finding.count());
+      out.writeString(finding.fingerprint());
+      out.writeArray(finding.members().toArray(String[]::new), 0, finding.members().size());
+      out.writeNumber(finding.foundAtMs());
+      out.writeEndArray();
+    }
+    out.writeEndArray();
+    out.writeEndArray();
+  }
+
+  /**
+   * The version that a file claims; empty if it does not begin like a state file.
+   *
+   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is no JSON
+   */
+  static Optional<Integer> version(InputStream stream) throws IOException {
+    try (JsonParser in = JSON.createParser(stream)) {
+      return new StateJson(in).version();
+    }
+  }
+
+  private Optional<Integer> version() throws IOException {
+    boolean isState =
+        in.nextToken() == JsonToken.START_OBJECT
+            && "format".equals(in.nextFieldName())
+            && FORMAT.equals(in.nextTextValue())
+            && "version".equals(in.nextFieldName());
+    return isState ? Optional.of((int) number()) : Optional.empty();
+  }
+
+  /**
+   * Reads a file whose version and checksum are right.
+   *
+   * @throws com.fasterxml.jackson.core.JsonProcessingException if it does not have the layout
+   */
+  static ClusterState read(InputStream stream) throws IOException {
+    try (JsonParser in = JSON.createParser(stream)) {
+      try {
+        return new StateJson(in).state();
+      } catch (IllegalArgumentException e) {
+        throw new JsonParseException(in, "an impossible value", e);
+      }
+    }
+  }
+
+  private ClusterState state() throws IOException {
+    require(version().isPresent() && "clusterId".equals(in.nextFieldName()));
+    ClusterState state = new ClusterState(textOrNull());
+    require("unfinishedRuns".equals(in.nextFieldName()));
+    next(JsonToken.START_OBJECT);
+    for (String selection = in.nextFieldName(); selection != null; selection = in.nextFieldName()) {
+      state.unfinishedRuns.put(selection, number());
+    }
+    require("partitions".equals(in.nextFieldName()));
+    next(JsonToken.START_ARRAY);
+    while (startsEntry()) {
+      TopicPartition name = new TopicPartition(shared(text()), (int) number());
+      String topicId = shared(textOrNull());
+      next(JsonToken.START_ARRAY);
+      ObservedHistory history = new ObservedHistory(topicId, entries(this::period), number());
+      StoredVerdict verdict = verdict();
+      Optional<List<PartitionState.OpenSince>> open =
+          in.nextToken() == JsonToken.VALUE_NULL
+              ? Optional.empty()
+              : Optional.of(
+                  entries(() -> new PartitionState.OpenSince(number(), number(), number())));
+      next(JsonToken.END_ARRAY);
+      state.partitions.put(name, new PartitionState(history, verdict, open));
+    }
+    return state;
+  }
+
+  private ObservedPeriod period() throws IOException {
+    return new ObservedPeriod(
+        number(),
+        number(),
+        number(),
+        (int) number(),
+        (int) number(),
+        nodes(),
+        nodes(),
+        number(),
+        flag(),
+        number(),
+        nodes(),
+        nodes());
+  }
+
+  private StoredVerdict verdict() throws IOException {
+    next(JsonToken.START_ARRAY);
+    long triedAtMs = number();
+    long readAtMs = number();
+    long decidedAtMs = number();
+    Verdict verdict = Verdict.valueOf(text().toUpperCase(Locale.ROOT));
+    next(JsonToken.START_ARRAY);
+    List<StoredVerdict.StoredFindings> findings =
+        entries(
+            () ->
+                new StoredVerdict.StoredFindings(
+                    shared(text()),
+                    Severity.valueOf(text().toUpperCase(Locale.ROOT)),
+                    shared(textOrNull()),
+                    (int) number(),
+                    text(),
+                    texts(),
+                    number()));
+    next(JsonToken.END_ARRAY);
+    return new StoredVerdict(triedAtMs, readAtMs, decidedAtMs, verdict, findings);
+  }
+
+  private interface Entry<T> {
+    T read() throws IOException;
+  }
+
+  /** The rest of an array of arrays. */
+  private <T> List<T> entries(Entry<T> entry) throws IOException {
+    List<T> entries = new ArrayList<>();
+    while (startsEntry()) {
+      entries.add(entry.read());
+      next(JsonToken.END_ARRAY);
+    }
+    return List.copyOf(entries);
+  }
+
+  private boolean startsEntry() throws IOException {
+    JsonToken token = in.nextToken();
+    require(token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY);
+    return token == JsonToken.START_ARRAY;
+  }
+
+  private List<Integer> nodes() throws IOException {
+    next(JsonToken.START_ARRAY);
+    List<Integer> nodes = new ArrayList<>();
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      nodes.add(in.getIntValue());
+    }
+    return nodeLists.computeIfAbsent(nodes, List::copyOf);
+  }
+
+  private List<String> texts() throws IOException {
+    next(JsonToken.START_ARRAY);
+    List<String> all = new ArrayList<>();
+    while (in.nextToken() == JsonToken.VALUE_STRING) {
+      all.add(in.getText());
+    }
+    require(in.currentToken() == JsonToken.END_ARRAY);
+    return all;
+  }
+
+  private long number() throws IOException {
+    next(JsonToken.VALUE_NUMBER_INT);
+    return in.getLongValue();
+  }
+
+  private boolean flag() throws IOException {
+    in.nextToken();
+    return in.getBooleanValue();
+  }
+
+  private String text() throws IOException {
+    next(JsonToken.VALUE_STRING);
+    return in.getText();
+  }
+
+  private String textOrNull() throws IOException {
+    JsonToken token = in.nextToken();
+    require(token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_NULL);
+    return token == JsonToken.VALUE_NULL ? null : in.getText();
+  }
+
+  private String shared(String text) {
+    return text == null ? null : sharedTexts.computeIfAbsent(text, same -> same);
+  }
+
+  private void next(JsonToken expected) throws IOException {
+    require(in.nextToken() == expected);
+  }
+
+  private void require(boolean isAsExpected) throws JsonParseException {
+    if (!isAsExpected) {
+      throw new JsonParseException(in, "not the layout of version " + VERSION);
+    }
+  }
+}

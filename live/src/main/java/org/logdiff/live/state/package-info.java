@@ -1,0 +1,2 @@
+/** What runs on one cluster remember for each other, and what follows from it: docs/state.md. */
+package org.logdiff.live.state;
