@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
@@ -62,6 +63,11 @@ class DocumentLinksTest {
               @Override
               public void visit(Link link) {
                 links.add(link.getDestination());
+              }
+
+              @Override
+              public void visit(Image image) {
+                links.add(image.getDestination());
               }
             });
     return links;
