@@ -19,10 +19,10 @@ module org.logdiff.analysis {
       com.fasterxml.jackson.databind;
   opens org.logdiff.analysis.fetched to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.select to
+  opens org.logdiff.analysis.replica.select to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.slim to
+  opens org.logdiff.analysis.replica.slim to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.start to
+  opens org.logdiff.analysis.check.start to
       com.fasterxml.jackson.databind;
 }

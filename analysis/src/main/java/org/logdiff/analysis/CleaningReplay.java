@@ -17,19 +17,19 @@ import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.LogState;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
+import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.obstacle.CleanerObstacles;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.ReplicaChoice;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.request.ReplicaChoice;
-import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /** Replays the log cleaner over one replica. The evidence is only read. */

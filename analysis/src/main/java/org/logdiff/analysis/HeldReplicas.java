@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.request.RequestResolver;
+import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.logdiff.analysis.align.ParallelWalk;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.cluster.Witnesses;
 import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.compare.cluster.Witnesses;
+import org.logdiff.analysis.compare.risk.PartitionRiskAssessment;
 import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.key.PagePool;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.analysis.risk.PartitionRiskAssessment;
 import org.logdiff.format.TopicPartition;
 
 /** Compares the replicas of partitions, and finds what is about to be lost. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.align.ParallelWalk;
+import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;

@@ -10,10 +10,27 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.request.BrokerNames;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.cli.check.CheckCommand;
+import org.logdiff.cli.clean.CleanCommand;
+import org.logdiff.cli.collect.CollectCommand;
+import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.explain.ExplainCommand;
+import org.logdiff.cli.export.ExportCommand;
+import org.logdiff.cli.fleet.FleetCommand;
+import org.logdiff.cli.inspect.InspectCommand;
+import org.logdiff.cli.key.KeyCommand;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.risk.RiskCommand;
+import org.logdiff.cli.salvage.SalvageCommand;
+import org.logdiff.cli.schema.SchemaCommand;
+import org.logdiff.cli.shell.ShellCommand;
+import org.logdiff.cli.start.StartCommand;
+import org.logdiff.cli.txns.TxnsCommand;
+import org.logdiff.cli.usage.UsageCommand;
+import org.logdiff.cli.verify.VerifyEvidenceCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
@@ -58,7 +75,10 @@ final class CommandTree {
     add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
     add("export", "How do I get the records out, with no broker?", ExportCommand::new);
     add("salvage", "How do I bring a damaged or deleted partition back?", SalvageCommand::new);
-    add("shell", "Can I browse the logs interactively?", ShellCommand::new);
+    add(
+        "shell",
+        "Can I browse the logs interactively?",
+        console -> new ShellCommand(console, CommandsForShell::new));
     add("explain", "What does this finding mean?", ExplainCommand::new);
     add(
         "collect",
@@ -80,7 +100,7 @@ final class CommandTree {
   }
 
   private static Object comparison(Console console) {
-    return new CompareCommand(console, Comparison::run);
+    return new CompareCommand(console, Comparison::run, questions());
   }
 
   private CommandTree() {}
@@ -89,8 +109,11 @@ final class CommandTree {
     return List.copyOf(COMMANDS.keySet());
   }
 
-  static String question(String name) {
-    return COMMANDS.get(name).question();
+  /** The question that each command answers, by the command's name. */
+  static Map<String, String> questions() {
+    Map<String, String> questions = new LinkedHashMap<>();
+    COMMANDS.forEach((name, entry) -> questions.put(name, entry.question()));
+    return questions;
   }
 
   static CommandLine of(Console console, String... arguments) {
@@ -106,9 +129,7 @@ final class CommandTree {
       tree.addSubcommand(COMPARISON.get(1), command(COMPARISON.get(0), console));
     }
     if (asksForHelp) {
-      Map<String, String> questions = new LinkedHashMap<>();
-      COMMANDS.forEach((name, entry) -> questions.put(name, entry.question()));
-      new ProgramHelp(questions).replaceHelpOf(tree);
+      new ProgramHelp(questions()).replaceHelpOf(tree);
     }
     // A topic may be called like a command.
     return tree.setAllowSubcommandsAsOptionParameters(true);

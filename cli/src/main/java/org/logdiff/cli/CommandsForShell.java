@@ -8,8 +8,11 @@ import java.util.function.Supplier;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.command.Build;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.shell.CommandLineCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +44,9 @@ final class CommandsForShell implements CommandLineCommands {
       Console console,
       BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison) {
     return CommandTree.COMPARISON.contains(name)
-        ? CommandTree.settled(new CompareCommand(console, comparison), console).setCommandName(name)
+        ? CommandTree.settled(
+                new CompareCommand(console, comparison, CommandTree.questions()), console)
+            .setCommandName(name)
         : CommandTree.command(name, console);
   }
 

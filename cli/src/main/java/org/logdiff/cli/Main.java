@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.TemporaryFiles;
-import org.logdiff.cli.unpack.Unpacker;
+import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.format.disk.StandIns;
 
 /** Where the JVM enters. */

@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import java.util.Optional;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import picocli.CommandLine;

@@ -1,6 +1,8 @@
 package org.logdiff.cli;
 
 import java.util.function.Supplier;
+import org.logdiff.cli.command.Build;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;

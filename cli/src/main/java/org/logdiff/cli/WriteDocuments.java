@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.logdiff.cli.command.Build;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.manual.Documents;

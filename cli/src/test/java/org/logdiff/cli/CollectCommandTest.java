@@ -41,10 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
+import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.evidence.FileDigest;
-import org.logdiff.analysis.select.PartitionSelection;
-import org.logdiff.analysis.slim.SlimCopy;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.samples.Samples;
 
 /** What a slim copy must not hold, and what must not be done with one. */

@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.command.ExitStatus;
 
 class ExitStatusTest {
   /** Every combination of what a report can hold, against the sentence in the help page. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.cli.compare.CompareCommand;
 
 /** However a run fails, its monitoring files no longer show the last good run. */
 class FailedRunTest {
@@ -73,7 +74,8 @@ class FailedRunTest {
             test.console,
             (request, progress) -> {
               throw new OutOfMemoryError("Java heap space");
-            });
+            },
+            CommandTree.questions());
     assertEquals(
         2,
         Program.run(

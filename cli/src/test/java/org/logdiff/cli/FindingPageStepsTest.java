@@ -36,7 +36,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.cli.page.FindingPage;
+import org.logdiff.cli.explain.FindingPage;
 import org.logdiff.format.Bytes;
 
 /**

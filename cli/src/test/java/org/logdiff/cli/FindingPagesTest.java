@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.page.FindingPage;
-import org.logdiff.cli.text.FindingPageRenderer;
+import org.logdiff.cli.explain.FindingPage;
+import org.logdiff.cli.explain.FindingPageRenderer;
 
 /** Each kind of finding has a page and a line in their list, and they say the same as the code. */
 class FindingPagesTest {

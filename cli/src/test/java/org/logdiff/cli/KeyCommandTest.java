@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.cli.key.KeyArgument;
+import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;

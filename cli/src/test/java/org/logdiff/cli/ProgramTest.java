@@ -27,6 +27,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.format.disk.ReadingPace;
 
@@ -338,7 +339,10 @@ class ProgramTest {
       String... arguments) {
     return Program.run(
         test.console,
-        () -> CommandTree.settled(new CompareCommand(test.console, comparison), test.console),
+        () ->
+            CommandTree.settled(
+                new CompareCommand(test.console, comparison, CommandTree.questions()),
+                test.console),
         Arrays.copyOf(arguments, arguments.length));
   }
 }

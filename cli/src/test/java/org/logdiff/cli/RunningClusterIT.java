@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.live.AllowedRequest;
 
 /**

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.cli.unpack.Unpacker;
+import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.format.disk.StandIns;
 
 /** Makes slim copies by the command, and says what is compared of the results. */

@@ -21,14 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
-import org.logdiff.cli.json.ToolJson;
-import org.logdiff.cli.json.TransactionsJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.txns.TransactionsJson;
 
 /** {@code logdiff txns} where a transcript on a sample cannot show it. */
 class TxnsCommandTest {

@@ -23,7 +23,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.cli.json.JsonTree;
+import org.logdiff.cli.output.json.JsonTree;
 
 /**
  * The command on a real broker's files, which {@code bin/drill DIR usage-remedies} has captured and

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.request.NearestNames;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.request.NearestNames;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Fetches evidence from a running cluster into a directory. It only reads from the cluster. */

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.ObservedPeriod;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Observation;
 import org.logdiff.live.state.OpenTransactions;

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Asks a running cluster where transactions are open, without fetching any records. */

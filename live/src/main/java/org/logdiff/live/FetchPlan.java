@@ -2,7 +2,7 @@ package org.logdiff.live;
 
 import java.io.IOException;
 import java.util.function.Predicate;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /**

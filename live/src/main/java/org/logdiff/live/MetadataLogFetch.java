@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.collect.MetadataWithoutSecrets;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.layout.LogFileName;
 

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.request.NearestNames;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.request.NearestNames;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Finds the partitions that a plan asks for, and their sizes. It reads no record. */

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Which partitions {@code txns --open} has to fetch. */

@@ -17,10 +17,10 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
 
 /** A cluster in memory, which tests change between any two requests. */

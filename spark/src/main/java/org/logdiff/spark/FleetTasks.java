@@ -18,7 +18,7 @@ import org.logdiff.cli.fleet.ClusterPlanner;
 import org.logdiff.cli.fleet.FleetResults;
 import org.logdiff.cli.fleet.FleetSettings;
 import org.logdiff.cli.fleet.FleetWorker;
-import org.logdiff.cli.unpack.Unpacker;
+import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.format.disk.StandIns;
 
 /**

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.unpack.Unpacker;
+import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.samples.Samples;
 

@@ -7,12 +7,12 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.check.start.StartReport;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.WholeBrokerPlanner;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.analysis.start.StartReport;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.sibling.Siblings;
+import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.MarkerTime;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;

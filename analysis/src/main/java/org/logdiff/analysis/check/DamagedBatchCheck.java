@@ -1,10 +1,10 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
-import org.logdiff.analysis.evidence.MissingSegment;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.TailCase;
+import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.scan.TailCase;
 
 /**
  * Checksums, lengths and fields of all batches hold, and no log is cut off. What damage at the very

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.slim.SlimCopies;
-import org.logdiff.analysis.slim.SlimCopy;
 
 /**
  * The check that {@code collect} has run on the broker, as a slim copy carries it. Its paths and

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.align.SpareThreads;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.slim.SlimCopies;
-import org.logdiff.analysis.slim.SlimCopy;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.ReadOnlyFile;
 

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.cleaner.RecordCase.TombstoneRule;
 import org.logdiff.analysis.replica.LogEnd;
-import org.logdiff.analysis.segment.SegmentWriter;
+import org.logdiff.analysis.replica.write.SegmentWriter;
 import org.logdiff.format.batch.BatchRewriter;
 import org.logdiff.format.batch.MessageSetRewriter;
 import org.logdiff.format.batch.RecordBatchHeader;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 
 /**
  * What to make a slim copy of.

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordCursor;

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
-import org.logdiff.analysis.request.NearestNames;
+import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.TopicPartition;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.key.DecodedKey;
+import org.logdiff.analysis.replica.key.DecodedKey;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.message.MessageText;
 import org.logdiff.format.message.RecordReading;

@@ -3,7 +3,7 @@ package org.logdiff.analysis.replica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Damage;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;

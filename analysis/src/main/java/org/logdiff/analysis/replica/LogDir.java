@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.account.Reason;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.EvidenceKind;

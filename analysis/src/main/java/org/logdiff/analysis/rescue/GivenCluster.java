@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.logdiff.analysis.account.BrokerAccount;
+import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;

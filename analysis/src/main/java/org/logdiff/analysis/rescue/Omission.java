@@ -1,6 +1,6 @@
 package org.logdiff.analysis.rescue;
 
-import org.logdiff.analysis.account.Entry;
+import org.logdiff.analysis.check.account.Entry;
 
 /**
  * Offsets that the account of a partition shows, and that an export or a salvage has left out

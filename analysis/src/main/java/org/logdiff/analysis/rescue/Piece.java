@@ -1,7 +1,7 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
-import org.logdiff.analysis.align.OffsetRanges;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 
 /** What comes next in a log, by offsets. */
 sealed interface Piece permits Batch, Hole {

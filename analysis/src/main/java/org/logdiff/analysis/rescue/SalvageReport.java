@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.check.start.ReplacementStart;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.start.ReplacementStart;
 import org.logdiff.format.KafkaUuid;
 
 /**

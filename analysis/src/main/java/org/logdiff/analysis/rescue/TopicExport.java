@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Exports several partitions, each from the best replica that the given brokers have. */

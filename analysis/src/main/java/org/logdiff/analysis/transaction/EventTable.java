@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
-import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.replica.key.PagePool;
 
 /**
  * Batches of a partition that concern transactions, in pages off the heap: a log can have hundreds

@@ -7,7 +7,7 @@ import java.util.RandomAccess;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.key.PagePool;
+import org.logdiff.analysis.replica.key.PagePool;
 
 /**
  * An index of an {@link EventTable}: the events of each producer, by offset. It takes four bytes

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction;
 
-import org.logdiff.analysis.align.Candidates;
+import org.logdiff.analysis.replica.walk.Candidates;
 
 /**
  * An end marker that a replica lacks.

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.align.ReplicaCursor;
+import org.logdiff.analysis.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.key.ReplicaRange;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.format.index.AbortedTxn;
 
 /**

@@ -5,11 +5,11 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.align.Candidates;
-import org.logdiff.analysis.align.OffsetRanges;
-import org.logdiff.analysis.align.WorkThreads;
-import org.logdiff.analysis.key.PagePool;
-import org.logdiff.analysis.key.ReplicaRange;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.listing.Outcome;
 

@@ -2,10 +2,10 @@ package org.logdiff.analysis.usage;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.obstacle.RetentionRule;
 import org.logdiff.format.message.InternalTopic;
 
 /**

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.obstacle.Obstacle;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.NotExamined;
 

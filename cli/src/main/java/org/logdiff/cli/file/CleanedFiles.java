@@ -15,14 +15,14 @@ import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.LogFileName.Kind;
 
 /** Writes the segments of a pass into a directory; never over a file that is there. */
-final class CleanedFiles implements CleanedOutput {
+public final class CleanedFiles implements CleanedOutput {
   private static final Kind[] ALWAYS = {Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX};
 
   private final Path directory;
   private final Map<Kind, OutputStream> streams = new EnumMap<>(Kind.class);
   private long baseOffset;
 
-  CleanedFiles(Path directory) {
+  public CleanedFiles(Path directory) {
     this.directory = directory;
   }
 

@@ -72,7 +72,7 @@ public final class EvidenceGuard {
   /**
    * The same for a directory that gets a partition's files: it may lie beside others of its kind.
    */
-  String reasonForPartition(Path real) {
+  public String reasonForPartition(Path real) {
     for (Path directory : examined) {
       if (real.startsWith(directory)) {
         return "it is inside " + directory + ", which is being examined";

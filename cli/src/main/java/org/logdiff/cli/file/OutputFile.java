@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.Utf8Writer;
 
 /**

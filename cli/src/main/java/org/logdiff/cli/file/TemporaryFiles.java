@@ -52,7 +52,7 @@ public final class TemporaryFiles {
   }
 
   /** The same under a name that begins with a dot. */
-  static Path hiddenDirectory(Path folder) throws IOException {
+  public static Path hiddenDirectory(Path folder) throws IOException {
     return made(folder, ".", path -> Files.createDirectory(path, mode(path, "rwx------")));
   }
 

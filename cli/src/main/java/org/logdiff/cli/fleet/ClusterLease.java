@@ -3,7 +3,7 @@ package org.logdiff.cli.fleet;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.disk.StandIns;
 
 /** Removes what was unpacked of a cluster when the last task of this process is done with it. */

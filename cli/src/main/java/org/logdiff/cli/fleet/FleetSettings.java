@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 
 /**
  * What decides the rows, beside the evidence.

@@ -6,8 +6,8 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ItemRenderer;
-import org.logdiff.cli.record.ByteBuilder;
-import org.logdiff.cli.record.RecordFormat;
+import org.logdiff.cli.output.record.ByteBuilder;
+import org.logdiff.cli.output.record.RecordFormat;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectoryName;
 

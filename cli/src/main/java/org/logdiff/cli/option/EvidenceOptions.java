@@ -2,8 +2,8 @@ package org.logdiff.cli.option;
 
 import java.util.Optional;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.cli.key.KeyDisclosure;
-import org.logdiff.cli.key.Salt;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.Bytes;
 import picocli.CommandLine.Option;
 

@@ -191,7 +191,8 @@ public class FormOptions {
   /**
    * @param isPrivate whether it holds keys or values, so that only its owner may read it
    */
-  static boolean writeTo(String file, boolean isPrivate, Console console, Rendering rendering) {
+  public static boolean writeTo(
+      String file, boolean isPrivate, Console console, Rendering rendering) {
     try {
       if (STANDARD_OUTPUT.equals(file)) {
         toConsole(console, rendering);

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.check.start.StartReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.start.StartReport;
-import org.logdiff.cli.text.NotExaminedLines;
+import org.logdiff.cli.output.text.NotExaminedLines;
 
 /** Takes known findings out of the report of {@code check} or {@code start}. */
 public final class KnownInReport {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.export.JUnitReport;
-import org.logdiff.cli.export.MarkdownSummary;
-import org.logdiff.cli.export.Metrics;
-import org.logdiff.cli.export.RunSummary;
+import org.logdiff.cli.output.monitoring.JUnitReport;
+import org.logdiff.cli.output.monitoring.MarkdownSummary;
+import org.logdiff.cli.output.monitoring.Metrics;
+import org.logdiff.cli.output.monitoring.RunSummary;
 import picocli.CommandLine.Option;
 
 /** The result for other tools: Prometheus, a chat or ticket, a pipeline. */

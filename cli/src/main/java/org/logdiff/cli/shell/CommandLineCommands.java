@@ -7,7 +7,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.output.json.ToolJson;
 import picocli.CommandLine;
 
 /** What the command line lends the shell: its commands, and how a run of one ends. */

@@ -1,12 +1,11 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
-import org.logdiff.analysis.browse.TransactionOutcomes;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
-import org.logdiff.cli.text.InspectionStyle;
-import org.logdiff.cli.text.InspectionText;
-import org.logdiff.cli.text.NeighbourhoodText;
+import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
+import org.logdiff.cli.inspect.InspectionStyle;
+import org.logdiff.cli.inspect.InspectionText;
 
 /** Shows where a step has led. */
 final class EntryView {

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.cli.text.FindingText;
-import org.logdiff.cli.text.ListingText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

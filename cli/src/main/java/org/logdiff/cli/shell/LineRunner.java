@@ -2,7 +2,7 @@ package org.logdiff.cli.shell;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.output.json.ToolJson;
 
 /** Runs commands in a session. */
 final class LineRunner {

@@ -2,7 +2,6 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.cli.text.ListingText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

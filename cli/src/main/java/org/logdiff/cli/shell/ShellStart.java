@@ -11,7 +11,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
-import org.logdiff.cli.text.Phrases;
+import org.logdiff.cli.output.text.Phrases;
 
 /** Opens a session and takes its commands from where they come. */
 public final class ShellStart {

@@ -15,7 +15,7 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
-import org.logdiff.cli.text.TransactionsRenderer;
+import org.logdiff.cli.txns.TransactionsRenderer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -11,10 +11,9 @@ import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ProgressLine;
-import org.logdiff.cli.file.CleanedDirectories;
 import org.logdiff.cli.option.BrokerArgument;
-import org.logdiff.cli.text.WhyText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -7,9 +7,9 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.evidence.FileDigest;
+import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.cli.json.Names;
+import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.RecordBatchHeader;
 

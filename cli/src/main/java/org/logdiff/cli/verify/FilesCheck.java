@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.evidence.FileDigest;
+import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 

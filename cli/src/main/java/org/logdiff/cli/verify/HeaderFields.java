@@ -3,8 +3,8 @@ package org.logdiff.cli.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.cli.json.HeaderJson;
-import org.logdiff.cli.json.JsonTree;
+import org.logdiff.cli.output.json.HeaderJson;
+import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Compares the header of a batch with what a document says of it. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import org.logdiff.cli.json.JsonDocument;
-import org.logdiff.cli.json.ToolJson;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.ToolJson;
 
 /** What has become of a document when it was checked, as data for programs. */
 @JsonPropertyOrder({

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.cli.json.ToolJson;
-import org.logdiff.cli.key.Salt;
-import org.logdiff.cli.redact.HiddenNames;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.Salt;
+import org.logdiff.cli.output.redact.HiddenNames;
 
 /**
  * Checks a document: against its schema, against itself, and, given directories, against the files

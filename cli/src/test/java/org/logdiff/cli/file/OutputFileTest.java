@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.cli.clean.CleanedDirectories;
 
 class OutputFileTest {
   @TempDir Path folder;

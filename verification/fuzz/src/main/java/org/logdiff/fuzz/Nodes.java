@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.check.start.MetadataVersions;
+import org.logdiff.analysis.check.start.StartRequest;
+import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.start.MetadataVersions;
-import org.logdiff.analysis.start.StartRequest;
-import org.logdiff.analysis.start.Starts;
 
 /**
  * The input replaces one file of a KRaft broker, such as {@code quorum-state} or a snapshot of the

@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.check.start.MetadataVersions;
+import org.logdiff.analysis.check.start.StartRequest;
+import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.select.PartitionSelection;
-import org.logdiff.analysis.slim.SlimCopy;
-import org.logdiff.analysis.slim.SpanMap;
-import org.logdiff.analysis.start.MetadataVersions;
-import org.logdiff.analysis.start.StartRequest;
-import org.logdiff.analysis.start.Starts;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.replica.slim.SpanMap;
 
 /**
  * The first byte of the input chooses one of a slim copy's own files, and the rest takes its place,

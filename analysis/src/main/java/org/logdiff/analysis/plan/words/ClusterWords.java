@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.TopicPartition;
 
 /** The words for what is done to the replicas of partitions. */

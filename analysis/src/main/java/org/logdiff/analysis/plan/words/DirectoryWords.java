@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.slim.SlimCopies;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectoryName;
 

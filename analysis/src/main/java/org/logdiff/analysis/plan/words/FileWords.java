@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.slim.SlimCopies;
 
 /** The words for what is done to the files of a stopped broker. */
 record FileWords(Subject subject) {

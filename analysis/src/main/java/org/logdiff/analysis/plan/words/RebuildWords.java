@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;

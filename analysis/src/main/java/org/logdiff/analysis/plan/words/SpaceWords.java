@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;

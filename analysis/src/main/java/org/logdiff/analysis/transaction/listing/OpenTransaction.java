@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.SegmentCursor;

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.survey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import org.logdiff.analysis.select.PartitionSelection;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 
 /**

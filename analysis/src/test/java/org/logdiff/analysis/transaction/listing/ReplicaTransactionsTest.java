@@ -24,8 +24,8 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.request.ReplicaChoice;
 import org.logdiff.samples.Effort;
 
 /** What is listed of written and of random histories, against a model that knows them. */

@@ -1,2 +1,0 @@
-/** What people want to see beside the items of an inspection: outcomes and summaries. */
-package org.logdiff.analysis.browse;

@@ -1,0 +1,213 @@
+package org.logdiff.analysis.check.account;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.SegmentsAtStart;
+import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * The account of one broker's records. It keeps only the listings of the log dirs; the account of a
+ * partition is drawn up when it is asked for, from the ends of its segments. Threads may share it.
+ */
+public final class BrokerAccount {
+  private final ClusterMetadataLog metadata;
+  private final GivenConfig given;
+  private final List<LogDir> logDirs = new ArrayList<>();
+  private final Map<TopicPartition, ReplicaSource> inUse = new HashMap<>();
+  private final Map<TopicPartition, List<Path>> setAside = new HashMap<>();
+  private final Optional<Integer> nodeId;
+  private long lastWriteMs;
+
+  /**
+   * @param logDirs all that were given of one broker; none for a partition directory by itself
+   * @param metadata read for at least the topics that will be asked for
+   * @throws IOException if a log dir cannot be listed
+   */
+  public BrokerAccount(List<Path> logDirs, ClusterMetadataLog metadata, GivenConfig given)
+      throws IOException {
+    this.metadata = metadata;
+    this.given = given;
+    for (Path path : logDirs) {
+      Optional<LogDirectory> listing = LogDirectory.list(path);
+      if (listing.isPresent()) {
+        add(listing.get());
+      }
+    }
+    nodeId =
+        this.logDirs.stream()
+            .flatMap(logDir -> logDir.meta().stream())
+            .flatMap(meta -> meta.nodeId().stream().boxed())
+            .findFirst();
+  }
+
+  /** Each command reports damaged checkpoints in its own way, so their notes are dropped here. */
+  private void add(LogDirectory listing) {
+    LogDir logDir = LogDir.read(listing, new SmallFiles("", new ArrayList<>(), new ArrayList<>()));
+    logDirs.add(logDir);
+    lastWriteMs = Math.max(lastWriteMs, lastWriteMs(listing.brokerFiles()));
+    for (PartitionDirectoryName name : listing.partitions()) {
+      Path directory = listing.path().resolve(name.name());
+      if (name.state() == PartitionDirectoryName.State.CURRENT) {
+        inUse.putIfAbsent(
+            name.partition(), new ReplicaSource("", logDir, directory, name.partition()));
+      } else {
+        setAside.computeIfAbsent(name.partition(), none -> new ArrayList<>()).add(directory);
+      }
+    }
+  }
+
+  /** Those that have a directory of any kind. */
+  public SortedSet<TopicPartition> partitions() {
+    SortedSet<TopicPartition> all = new TreeSet<>(inUse.keySet());
+    all.addAll(setAside.keySet());
+    return all;
+  }
+
+  /**
+   * The account of a partition in these log dirs, without other replicas.
+   *
+   * @throws IOException if a file cannot be read
+   */
+  public PartitionAccount of(TopicPartition partition) throws IOException {
+    ReplicaSource source = inUse.get(partition);
+    try (Replica replica = source == null ? null : open(source).orElse(null)) {
+      return of(partition, Optional.ofNullable(replica), List.of());
+    }
+  }
+
+  private static Optional<Replica> open(ReplicaSource source) throws IOException {
+    return ReplicaOpener.openLean(source, new ArrayList<>(), new ArrayList<>());
+  }
+
+  /**
+   * The account of a partition whose replica the caller has opened.
+   *
+   * @param replica any directory or single segment; it counts as the directory in use
+   * @param others the replicas of the same partition on other brokers; may be empty
+   * @throws IOException if a file cannot be read
+   */
+  public PartitionAccount of(TopicPartition partition, Replica replica, List<Replica> others)
+      throws IOException {
+    return of(partition, Optional.of(replica), others);
+  }
+
+  private PartitionAccount of(
+      TopicPartition partition, Optional<Replica> replica, List<Replica> others)
+      throws IOException {
+    Optional<PartitionDirectory> listing =
+        replica.isEmpty() ? Optional.empty() : PartitionDirectory.list(replica.get().directory());
+    PartitionEvidence evidence = evidenceOf(partition, listing);
+    List<Entry> entries = new ArrayList<>();
+    if (replica.isPresent()) {
+      entries.addAll(LogEntries.of(evidence, replica.get(), listing, others));
+    }
+    for (Path directory : setAside.getOrDefault(partition, List.of())) {
+      if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
+        SetAsideDirectory.entryOf(evidence, directory, replica).ifPresent(entries::add);
+      }
+    }
+    return new PartitionAccount(partition, entries);
+  }
+
+  /**
+   * The entry for the first segments of a directory in use, which retention is about to delete.
+   *
+   * @param count of those segments
+   * @return empty if they hold no offsets
+   * @throws IOException if a file cannot be read
+   */
+  public Optional<Entry> expiring(TopicPartition partition, int count, long atMs)
+      throws IOException {
+    ReplicaSource source = inUse.get(partition);
+    try (Replica replica = source == null ? null : open(source).orElse(null)) {
+      Optional<PartitionDirectory> listing =
+          replica == null ? Optional.empty() : PartitionDirectory.list(source.directory());
+      if (listing.isEmpty()) {
+        return Optional.empty();
+      }
+      List<SegmentFiles> segments = SegmentsAtStart.of(listing.get()).segments();
+      long end =
+          count < segments.size() ? segments.get(count).baseOffset() : replica.logEndOffset();
+      if (count > segments.size() || end <= replica.logStartOffset()) {
+        return Optional.empty();
+      }
+      Expiry.Judgement judgement =
+          new Expiry(evidenceOf(partition, listing), segments, replica).of(count, atMs);
+      return Optional.of(
+          new Entry(
+              new OffsetRange(replica.logStartOffset(), end - 1),
+              Location.LIVE_SEGMENTS,
+              source.directory(),
+              judgement.reason(),
+              judgement.why()));
+    }
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
+  }
+
+  private PartitionEvidence evidenceOf(
+      TopicPartition partition, Optional<PartitionDirectory> listing) throws IOException {
+    Optional<TopicHistory> topic =
+        listing.isEmpty()
+            ? Optional.empty()
+            : listing
+                .get()
+                .partitionMetadata()
+                .value()
+                .map(PartitionMetadata::topicId)
+                .flatMap(metadata::topic);
+    return new PartitionEvidence(
+        partition,
+        nodeId,
+        logDirs.stream()
+            .flatMap(logDir -> logDir.meta().flatMap(MetaProperties::directoryId).stream())
+            .collect(Collectors.toSet()),
+        metadata,
+        configOf(partition, topic),
+        Math.max(lastWriteMs, listing.map(own -> lastWriteMs(own.entries())).orElse(0L)));
+  }
+
+  /**
+   * @param topic the one with the directory's topic id; if empty, the latest one of that name
+   */
+  private TopicConfiguration configOf(TopicPartition partition, Optional<TopicHistory> topic) {
+    String name = partition.topic();
+    return TopicConfiguration.of(
+        name,
+        given,
+        metadata,
+        topic.or(() -> metadata.topic(name)),
+        logDirs.stream().anyMatch(logDir -> logDir.hasCleaned(name)));
+  }
+
+  private static long lastWriteMs(List<DirectoryEntry> files) {
+    return files.stream().mapToLong(DirectoryEntry::lastModifiedMs).max().orElse(0);
+  }
+}

@@ -1,0 +1,164 @@
+package org.logdiff.analysis.check.account;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * Whether the cluster meant the first segments of a log to expire.
+ *
+ * <table>
+ * <caption>Rows; the first that applies</caption>
+ * <tr><td>a</td><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
+ * <tr><td>b</td><td>the settings in force delete them</td><td>discarded</td></tr>
+ * <tr><td>c</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
+ * <tr><td>d</td><td>they lie below a log start offset inside a segment, are of a repartition topic, or are the smaller part of the log</td><td>discarded</td></tr>
+ * <tr><td>e</td><td>else</td><td>in doubt</td></tr>
+ * </table>
+ */
+final class Expiry implements RetentionRule.Segments {
+  /** By default, retention is checked every five minutes, and files are erased a minute later. */
+  private static final long SHORTLY_MS = Duration.ofHours(1).toMillis();
+
+  private static final List<ConfigKey> KEYS =
+      List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
+
+  private final PartitionEvidence evidence;
+  private final List<SegmentFiles> segments;
+  private final long logEndOffset;
+  private final long movedStartOffset;
+
+  record Judgement(Reason reason, String why) {}
+
+  /**
+   * @param segments the whole log as it was before any of them expired
+   */
+  Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, Replica replica) {
+    this.evidence = evidence;
+    this.segments = segments;
+    logEndOffset = replica.logEndOffset();
+    // A log start offset inside a segment was set by DeleteRecords, or taken from the leader.
+    movedStartOffset =
+        replica.logStartOffset() > replica.segments().get(0).baseOffset()
+            ? replica.logStartOffset()
+            : 0;
+  }
+
+  /**
+   * @param count how many of the first segments go, or have gone
+   * @param atMs when they go, at the latest
+   */
+  Judgement of(int count, long atMs) throws IOException {
+    TopicConfiguration topic = evidence.config();
+    ReplicaConfig now = topic.last(evidence.nodeId());
+    int expired = expired(now, atMs);
+    for (long changeMs : recentChanges().descendingSet()) {
+      ReplicaConfig before = topic.at(evidence.nodeId(), changeMs - 1);
+      int expiredBefore = expired(before, atMs);
+      boolean isLowered = expiredBefore < count && largestTimestampMs(0) < changeMs;
+      if (expired >= count ? isLowered : expiredBefore > expired) {
+        return new Judgement(
+            expired >= count ? Reason.RETENTION_LOWERED : Reason.RETENTION_RAISED_AGAIN,
+            expired >= count
+                ? "they expire only because %s was changed to %s at %s"
+                    .formatted(
+                        differing(before, now), differing(now, before), Figures.time(changeMs))
+                : "they expired under %s, which was changed to %s at %s"
+                    .formatted(
+                        differing(before, now), differing(now, before), Figures.time(changeMs)));
+      }
+    }
+    if (expired >= count) {
+      return new Judgement(Reason.EXPIRED, "they have expired under " + limits(now));
+    }
+    if (movedStartOffset >= endOffset(count - 1)) {
+      return new Judgement(Reason.EXPIRED, "the log start offset was moved to " + movedStartOffset);
+    }
+    if (evidence.partition().topic().endsWith("-repartition")) {
+      return new Judgement(Reason.EXPIRED, "Kafka Streams purges its repartition topics");
+    }
+    return bytes(0, count) <= bytes(count, count())
+        ? new Judgement(
+            Reason.EXPIRED,
+            "retention or DeleteRecords has removed the oldest segments, and most of the log remains")
+        : new Judgement(
+            Reason.DELETION_UNEXPLAINED,
+            "they were most of the log, and would not expire under "
+                + limits(now)
+                + "; a lower retention setting or DeleteRecords removed them");
+  }
+
+  private int expired(ReplicaConfig config, long atMs) throws IOException {
+    return RetentionRule.of(config).expired(this, 0, logEndOffset, atMs);
+  }
+
+  /** When retention settings were changed, from shortly before the broker last wrote. */
+  private TreeSet<Long> recentChanges() {
+    return KEYS.stream()
+        .flatMap(key -> evidence.config().history(key, evidence.nodeId()).stream().skip(1))
+        .map(TopicConfiguration.InForce::fromMs)
+        .filter(fromMs -> fromMs >= evidence.lastWriteMs() - SHORTLY_MS)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static String differing(ReplicaConfig config, ReplicaConfig other) {
+    return KEYS.stream()
+        .filter(key -> !config.value(key).text().equals(other.value(key).text()))
+        .map(key -> key.kafkaName() + "=" + config.value(key).text())
+        .collect(Collectors.joining(" and "));
+  }
+
+  private static String limits(ReplicaConfig config) {
+    List<ConfigKey> keys =
+        !config.isDeleted()
+            ? List.of(ConfigKey.CLEANUP_POLICY)
+            : config.longValue(ConfigKey.RETENTION_BYTES) < 0
+                ? List.of(ConfigKey.RETENTION_MS)
+                : List.of(ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
+    return Stream.concat(
+            keys.stream(),
+            Stream.of(ConfigKey.CLEANUP_POLICY).filter(key -> !config.value(key).isKnown()))
+        .distinct()
+        .map(
+            key ->
+                key.kafkaName()
+                    + "="
+                    + config.value(key).text()
+                    + (config.value(key).isKnown() ? "" : " (assumed)"))
+        .collect(Collectors.joining(" and "));
+  }
+
+  private long bytes(int from, int to) {
+    return segments.subList(from, to).stream().mapToLong(StoredSegment::sizeBytes).sum();
+  }
+
+  @Override
+  public int count() {
+    return segments.size();
+  }
+
+  @Override
+  public long sizeBytes(int segment) {
+    return StoredSegment.sizeBytes(segments.get(segment));
+  }
+
+  @Override
+  public long endOffset(int segment) {
+    return segment + 1 < count() ? segments.get(segment + 1).baseOffset() : logEndOffset;
+  }
+
+  @Override
+  public long largestTimestampMs(int segment) throws IOException {
+    return StoredSegment.largestTimestampMs(segments.get(segment));
+  }
+}

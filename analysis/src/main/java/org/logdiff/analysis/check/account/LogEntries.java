@@ -1,0 +1,371 @@
+package org.logdiff.analysis.check.account;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.replica.Availability;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentOpener;
+import org.logdiff.analysis.replica.SegmentsAtStart;
+import org.logdiff.analysis.replica.walk.MissingSegment;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
+import org.logdiff.format.layout.LeftoverSuffix;
+import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
+
+/** The entries of one partition directory: its live and deleted segments, and what it lacks. */
+final class LogEntries {
+  private final PartitionEvidence evidence;
+  private final Replica replica;
+  private final Optional<PartitionDirectory> listing;
+  private final List<Replica> others;
+  private final List<Long> orphanedIndexes;
+  private final List<StoredSegment> deleted = new ArrayList<>();
+  private final List<Entry> entries = new ArrayList<>();
+
+  private LogEntries(
+      PartitionEvidence evidence,
+      Replica replica,
+      Optional<PartitionDirectory> listing,
+      List<Replica> others)
+      throws IOException {
+    this.evidence = evidence;
+    this.replica = replica;
+    this.listing = listing;
+    this.others = others;
+    orphanedIndexes = listing.map(SegmentOpener::orphanedBaseOffsets).orElse(List.of());
+    for (SegmentFiles files : listing.map(PartitionDirectory::leftoverSegments).orElse(List.of())) {
+      if (files.leftover().orElseThrow() == LeftoverSuffix.DELETED) {
+        StoredSegment.of(files)
+            .filter(segment -> segment.endOffset() > segment.baseOffset())
+            .ifPresent(deleted::add);
+      }
+    }
+  }
+
+  /**
+   * @param listing empty if the replica is a single file
+   */
+  static List<Entry> of(
+      PartitionEvidence evidence,
+      Replica replica,
+      Optional<PartitionDirectory> listing,
+      List<Replica> others)
+      throws IOException {
+    LogEntries log = new LogEntries(evidence, replica, listing, others);
+    log.addExpiredSegments();
+    log.addHead();
+    log.addBody();
+    log.addTail();
+    return log.entries;
+  }
+
+  private long firstOffset() {
+    return replica.segments().get(0).baseOffset();
+  }
+
+  /** Whether tiered storage has the offsets before the first segment. */
+  private Availability remote() {
+    boolean hasEarlierOffsets =
+        replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE) < firstOffset();
+    return evidence
+        .config()
+        .isTiered()
+        .filter(isTiered -> hasEarlierOffsets && replica.fetched().isEmpty())
+        .map(isTiered -> Availability.of(isTiered, true))
+        .orElse(replica.inventory().of(EvidenceKind.REMOTE_SEGMENTS));
+  }
+
+  /** Deleted segments that lie before the first live one. */
+  private void addExpiredSegments() throws IOException {
+    List<StoredSegment> gone = takeDeleted(0, firstOffset());
+    long remoteStart =
+        remote() == Availability.PRESENT
+            ? replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE)
+            : Long.MAX_VALUE;
+    addDeleted(
+        gone.stream().filter(segment -> segment.baseOffset() >= remoteStart).toList(),
+        Reason.SUPERSEDED,
+        "they have been uploaded to tiered storage");
+    List<StoredSegment> expired =
+        gone.stream().filter(segment -> segment.baseOffset() < remoteStart).toList();
+    if (!expired.isEmpty()) {
+      List<SegmentFiles> before =
+          Stream.concat(
+                  gone.stream().map(StoredSegment::files),
+                  SegmentsAtStart.of(listing.orElseThrow()).segments().stream())
+              .toList();
+      Expiry.Judgement judgement =
+          new Expiry(evidence, before, replica).of(expired.size(), evidence.lastWriteMs());
+      addDeleted(expired, judgement.reason(), judgement.why());
+    }
+  }
+
+  /**
+   * The deleted segments that begin in a range. One that overlaps an earlier one was merged into it
+   * by compaction, and is left out.
+   */
+  private List<StoredSegment> takeDeleted(long from, long to) {
+    List<StoredSegment> taken = new ArrayList<>();
+    long next = from;
+    for (StoredSegment segment : deleted) {
+      if (segment.baseOffset() >= next && segment.baseOffset() < to) {
+        taken.add(segment);
+        next = segment.endOffset();
+      }
+    }
+    deleted.removeAll(taken);
+    return taken;
+  }
+
+  private void addDeleted(List<StoredSegment> segments, Reason reason, String why) {
+    if (!segments.isEmpty()) {
+      entries.add(
+          new Entry(
+              new OffsetRange(
+                  segments.get(0).baseOffset(),
+                  segments.stream().mapToLong(StoredSegment::endOffset).max().orElseThrow() - 1),
+              Location.DELETED_SEGMENTS,
+              replica.directory(),
+              reason,
+              why,
+              segments.stream().map(StoredSegment::files).toList()));
+    }
+  }
+
+  /**
+   * Offsets before the first segment. Retention trims the leader epochs before it deletes a file,
+   * and deletes the indexes with their log ({@code UnifiedLog.deleteSegments}, Kafka 4.4.0).
+   */
+  private void addHead() {
+    long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE);
+    long indexesFrom = orphanedIndexes.isEmpty() ? Long.MAX_VALUE : orphanedIndexes.get(0);
+    Availability remote = remote();
+    boolean isStartMoved = replica.logStartOffset() > firstOffset();
+    if (isStartMoved) {
+      add(
+          firstOffset(),
+          replica.logStartOffset(),
+          Location.LIVE_SEGMENTS,
+          Reason.EXPIRED,
+          "they are below the log start offset, so no consumer gets them");
+    } else if (remote == Availability.PRESENT) {
+      long from = replica.fetched().map(own -> own.logStartOffset()).orElse(epochsFrom);
+      add(from, firstOffset(), Location.TIERED_STORAGE, Reason.IN_LOG, "");
+    } else if (indexesFrom < firstOffset() && epochsFrom != firstOffset()) {
+      addMissing(
+          Math.min(indexesFrom, epochsFrom),
+          firstOffset(),
+          Reason.MISSING,
+          missingLog(indexesFrom));
+    } else if (epochsFrom < firstOffset() && replica.fetched().isEmpty()) {
+      // A running broker renames the files a moment before it writes the trimmed epochs.
+      long to = entries.isEmpty() ? firstOffset() : entries.get(0).offsets().first();
+      addMissing(
+          epochsFrom,
+          to,
+          remote == Availability.ABSENT ? Reason.MISSING : Reason.PERHAPS_MISSING,
+          LeaderEpochCheckpoint.FILE_NAME
+              + " says that the log begins at offset "
+              + epochsFrom
+              + (remote == Availability.ABSENT
+                  ? ""
+                  : ", so files are missing unless the topic uses tiered storage"));
+    } else if (entries.isEmpty()) {
+      addHeadWithoutTrace(epochsFrom == firstOffset());
+    }
+  }
+
+  /** Offsets before the first segment that only other replicas or the cleanup policy show. */
+  private void addHeadWithoutTrace(boolean areEpochsTrimmed) {
+    boolean isUnexplained = CompactedLogStart.isUnexplained(replica, evidence.config());
+    if (isUnexplained || !areEpochsTrimmed) {
+      others.stream()
+          .filter(other -> other.logStartOffset() < firstOffset())
+          .min((a, b) -> Long.compare(a.logStartOffset(), b.logStartOffset()))
+          .ifPresent(
+              other ->
+                  add(
+                      other.logStartOffset(),
+                      Math.min(firstOffset(), other.logEndOffset()),
+                      Location.OTHER_REPLICA,
+                      Reason.PERHAPS_MISSING,
+                      other.name()
+                          + " has them, and nothing shows that retention has removed them here"));
+    }
+    if (isUnexplained && !areEpochsTrimmed && others.isEmpty() && listing.isPresent()) {
+      addMissing(
+          0,
+          firstOffset(),
+          Reason.PERHAPS_MISSING,
+          "compaction never removes the first segment, so files are missing unless the topic has had retention too (give its settings with --config)");
+    }
+  }
+
+  private static String missingLog(long baseOffset) {
+    return LogFileName.of(LogFileName.Kind.LOG, baseOffset)
+        + " is missing, though its indexes are there";
+  }
+
+  /** The live segments, and the gaps between them that compaction does not explain. */
+  private void addBody() throws IOException {
+    List<OffsetRange> lacking = new ArrayList<>();
+    List<Segment> segments = replica.segments();
+    OffsetRanges traced =
+        OffsetRanges.of(MissingSegment.of(replica).stream().map(MissingSegment::offsets).toList());
+    for (int i = 0; i + 1 < segments.size(); i++) {
+      long to = segments.get(i + 1).baseOffset();
+      long from = Math.max(replica.logStartOffset(), LogEnd.of(segments.get(i)));
+      if (from >= to) {
+        continue;
+      }
+      Optional<Long> orphan =
+          orphanedIndexes.stream().filter(base -> from <= base && base < to).findFirst();
+      boolean isTraced = orphan.isPresent() || traced.intersects(from, to - 1);
+      if (!isTraced && isCompactedAt(i, from)) {
+        continue;
+      }
+      boolean isCertain = isTraced || !settings().mayBeCompacted();
+      String why =
+          orphan
+              .map(LogEntries::missingLog)
+              .orElse(
+                  isTraced
+                      ? "a producer snapshot shows that a segment began there"
+                      : isCertain
+                          ? "the topic is not compacted, so its offsets have no gaps"
+                          : "a segment is missing, unless the topic is compacted (give its settings with --config)");
+      List<StoredSegment> renamed = takeDeleted(from, to);
+      if (renamed.isEmpty()) {
+        addMissing(from, to, isCertain ? Reason.MISSING : Reason.PERHAPS_MISSING, why);
+      } else {
+        addDeleted(renamed, Reason.SET_ASIDE, "no live segment has taken their place");
+      }
+      lacking.add(new OffsetRange(from, to - 1));
+    }
+    if (replica.logStartOffset() < replica.logEndOffset()) {
+      OffsetRanges.of(
+              List.of(new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1)))
+          .without(OffsetRanges.of(lacking))
+          .toList()
+          .forEach(
+              live ->
+                  add(live.first(), live.last() + 1, Location.LIVE_SEGMENTS, Reason.IN_LOG, ""));
+    }
+    List<StoredSegment> truncated = takeDeleted(replica.logEndOffset(), Long.MAX_VALUE);
+    addDeleted(
+        truncated,
+        Reason.TRUNCATED,
+        "the broker has truncated its log to offset "
+            + replica.logEndOffset()
+            + ", as it does when the leader lacks the records");
+    addDeleted(deleted, Reason.SUPERSEDED, "compaction has replaced these segments");
+  }
+
+  private ReplicaConfig settings() {
+    return evidence.config().last(evidence.nodeId());
+  }
+
+  /** Whether a cleaner, here or on the leader, can have left a gap after a segment. */
+  private boolean isCompactedAt(int segment, long offset) throws IOException {
+    long base = replica.segments().get(segment).baseOffset();
+    return Stream.concat(Stream.of(replica), others.stream())
+            .anyMatch(each -> each.cleanedTo().orElse(0) > offset)
+        || evidence.config().history(ConfigKey.CLEANUP_POLICY, evidence.nodeId()).stream()
+            .anyMatch(policy -> policy.value().asPolicies().contains("compact"))
+        || deleted.stream().anyMatch(replaced -> replaced.baseOffset() == base)
+        || hasGaps(replica.segments().get(segment))
+        || hasGaps(replica.segments().get(segment + 1));
+  }
+
+  /** Only compaction removes records from the inside of a segment. */
+  private static boolean hasGaps(Segment segment) throws IOException {
+    SegmentCursor spans = SegmentCursor.ofHeaders();
+    spans.open(segment.log(), segment.baseOffset());
+    long next = segment.baseOffset();
+    for (SpanKind kind = spans.next(); kind == SpanKind.BATCH; kind = spans.next()) {
+      if (spans.baseOffset() > next
+          || spans.recordsCount() <= spans.lastOffset() - spans.baseOffset()) {
+        return true;
+      }
+      next = spans.nextOffset();
+    }
+    return false;
+  }
+
+  /** Offsets after the log end that this broker had, or that another one has committed. */
+  private void addTail() {
+    long end = replica.logEndOffset();
+    long stored = storedEndOffset();
+    addMissing(
+        end,
+        stored,
+        Reason.END_MISSING,
+        "the log ends at offset "
+            + end
+            + ", but its checkpoints, indexes or producer snapshots reach "
+            + stored);
+    others.stream()
+        .max((a, b) -> Long.compare(committedEnd(a), committedEnd(b)))
+        .ifPresent(
+            other ->
+                add(
+                    Math.max(Math.max(end, stored), other.logStartOffset()),
+                    committedEnd(other),
+                    Location.OTHER_REPLICA,
+                    Reason.NOT_FETCHED,
+                    other.name() + " has committed them"));
+  }
+
+  private static long committedEnd(Replica replica) {
+    return Math.min(replica.highWatermark().orElse(0), replica.logEndOffset());
+  }
+
+  /** A number that no segment of this log could reach is itself damaged. */
+  private long storedEndOffset() {
+    long limit = replica.logEndOffset() + Integer.MAX_VALUE;
+    return Stream.<LongStream>of(
+            replica.highWatermark().stream(),
+            replica.lastStop().recoveryPoint().stream(),
+            orphanedIndexes.stream().mapToLong(Long::longValue),
+            replica.snapshots().stream().mapToLong(Replica.SnapshotAt::offset),
+            replica.leaderEpochs().entries().stream().mapToLong(LeaderEpochs.Entry::startOffset))
+        .flatMapToLong(offsets -> offsets)
+        .filter(offset -> offset < limit)
+        .max()
+        .orElse(0);
+  }
+
+  /** Offsets that this broker should have. They are on another replica if one covers them all. */
+  private void addMissing(long from, long to, Reason reason, String why) {
+    Optional<Replica> holder =
+        others.stream().filter(other -> other.covers(from) && other.covers(to - 1)).findFirst();
+    add(
+        from,
+        to,
+        holder.isPresent() ? Location.OTHER_REPLICA : Location.NOWHERE,
+        reason,
+        why + holder.map(other -> "; the log of " + other.name() + " covers them").orElse(""));
+  }
+
+  private void add(long from, long to, Location location, Reason reason, String why) {
+    if (from < to) {
+      entries.add(
+          new Entry(new OffsetRange(from, to - 1), location, replica.directory(), reason, why));
+    }
+  }
+}

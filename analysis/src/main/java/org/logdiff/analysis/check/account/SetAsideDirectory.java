@@ -1,0 +1,175 @@
+package org.logdiff.analysis.check.account;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.checkpoint.EpochEntry;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
+
+/** The entry of a {@code -stray}, {@code -delete} or {@code -future} directory. */
+final class SetAsideDirectory {
+  private final PartitionEvidence evidence;
+  private final PartitionDirectoryName name;
+  private final Path directory;
+  private final OffsetRange offsets;
+  private final Optional<KafkaUuid> topicId;
+  private final int lastEpoch;
+  private final Optional<Replica> current;
+
+  private SetAsideDirectory(
+      PartitionEvidence evidence,
+      PartitionDirectory listing,
+      OffsetRange offsets,
+      Optional<Replica> current)
+      throws IOException {
+    this.evidence = evidence;
+    this.offsets = offsets;
+    this.current = current;
+    name = listing.name().orElseThrow();
+    directory = listing.path();
+    topicId = topicIdOf(listing);
+    lastEpoch =
+        listing.leaderEpochs().value().stream()
+            .flatMap(checkpoint -> checkpoint.entries().stream())
+            .mapToInt(EpochEntry::epoch)
+            .max()
+            .orElse(-1);
+  }
+
+  /**
+   * Empty if it holds no records.
+   *
+   * @param current the partition's directory in use, if there is one
+   */
+  static Optional<Entry> entryOf(
+      PartitionEvidence evidence, Path directory, Optional<Replica> current) throws IOException {
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(directory);
+    List<SegmentFiles> segments = listing.map(PartitionDirectory::segments).orElse(List.of());
+    if (segments.stream().allMatch(segment -> segment.log().sizeBytes() == 0)) {
+      return Optional.empty();
+    }
+    long first = segments.get(0).baseOffset();
+    long end =
+        StoredSegment.of(segments.get(segments.size() - 1))
+            .map(StoredSegment::endOffset)
+            .orElse(first);
+    return end <= first
+        ? Optional.empty()
+        : Optional.of(
+            new SetAsideDirectory(evidence, listing.get(), new OffsetRange(first, end - 1), current)
+                .entry());
+  }
+
+  private static Optional<KafkaUuid> topicIdOf(PartitionDirectory listing) throws IOException {
+    return listing.partitionMetadata().value().map(PartitionMetadata::topicId);
+  }
+
+  private Entry entry() throws IOException {
+    ClusterMetadataLog metadata = evidence.metadata();
+    String topicName = name.partition().topic();
+    Optional<TopicHistory> topic =
+        topicId.isPresent() ? metadata.topic(topicId.get()) : metadata.topic(topicName);
+    if (topic.isPresent() && topic.get().removed().isPresent()) {
+      return entry(
+          Reason.TOPIC_DELETED,
+          "the topic was deleted at " + Figures.time(topic.get().removed().get().timestampMs()));
+    }
+    Optional<PartitionEvent> state =
+        topic
+            .map(known -> known.partitions().get(name.partition().partition()))
+            .map(PartitionHistory::last);
+    if (state.isPresent() && evidence.nodeId().isPresent()) {
+      return ofAssignedPartition(state.get(), evidence.nodeId().get());
+    }
+    if (isOfCurrentTopic()) {
+      return isCovered() ? superseded() : setAside();
+    }
+    if (name.state() == PartitionDirectoryName.State.STRAY
+        && !name.mayHaveCutTopic()
+        && topicId.filter(id -> metadata.neverHad(topicName, id)).isPresent()) {
+      return entry(Reason.TOPIC_NEVER_REGISTERED, "the metadata log has never had this topic");
+    }
+    return entry(
+        Reason.TOPIC_UNKNOWN,
+        "no metadata shows whether the topic was deleted or the replica was reassigned");
+  }
+
+  private Entry ofAssignedPartition(PartitionEvent state, int node) {
+    if (!state.replicas().contains(node)) {
+      return entry(Reason.REASSIGNED, "the partition has been reassigned to other brokers");
+    }
+    if (isCovered()) {
+      return superseded();
+    }
+    // After a reassignment away and back, the broker fetches a new copy before it joins the ISR.
+    boolean isRefetched =
+        state.replicas().size() > 1
+            && (topicId.isPresent() || currentEnd() > offsets.last())
+            && (!state.isr().contains(node) || currentEnd() > 0);
+    if (isRefetched || name.state() == PartitionDirectoryName.State.DELETE) {
+      return entry(Reason.REASSIGNED, "the broker has given up this copy for a new one");
+    }
+    return current.isEmpty()
+            && state
+                .directoryOf(node)
+                .filter(id -> !evidence.directoryIds().contains(id))
+                .isPresent()
+        ? entry(Reason.TOPIC_UNKNOWN, "the partition is assigned to a log dir that was not given")
+        : setAside();
+  }
+
+  private boolean isOfCurrentTopic() throws IOException {
+    Optional<PartitionDirectory> inUse =
+        current.isEmpty() ? Optional.empty() : PartitionDirectory.list(current.get().directory());
+    return inUse.isPresent() && (topicId.isEmpty() || topicId.equals(topicIdOf(inUse.get())));
+  }
+
+  private long currentEnd() {
+    return current.map(Replica::logEndOffset).orElse(0L);
+  }
+
+  /** A log that began anew gives the same offsets to other records, in a later leader epoch. */
+  private boolean isCovered() {
+    return currentEnd() > offsets.last()
+        && (lastEpoch < 0
+            || current.orElseThrow().leaderEpochs().epochAt(offsets.first()).orElse(-1)
+                <= lastEpoch);
+  }
+
+  private Entry superseded() {
+    return entry(Reason.SUPERSEDED, "the directory in use reaches at least as far");
+  }
+
+  private Entry setAside() {
+    return entry(
+        Reason.SET_ASIDE,
+        current.isEmpty()
+            ? "the broker has no directory in use for this partition"
+            : currentEnd() > offsets.last()
+                ? "the directory in use has given these offsets to newer records"
+                : "the directory in use ends at offset " + currentEnd());
+  }
+
+  private Entry entry(Reason reason, String why) {
+    Location location =
+        switch (name.state()) {
+          case STRAY -> Location.STRAY_DIRECTORY;
+          case DELETE -> Location.DELETE_DIRECTORY;
+          case FUTURE -> Location.FUTURE_DIRECTORY;
+          case CURRENT -> throw new IllegalArgumentException(directory + " is in use");
+        };
+    return new Entry(offsets, location, directory, reason, why);
+  }
+}

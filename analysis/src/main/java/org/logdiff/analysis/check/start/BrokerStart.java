@@ -1,0 +1,564 @@
+package org.logdiff.analysis.check.start;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * The start of one broker with all its log dirs, and whether it can be elected with less than was
+ * committed.
+ */
+final class BrokerStart {
+  private static final int PARTITIONS_NAMED = 3;
+
+  private final BrokerLogDirs own;
+  private final int newDisks;
+  private final Cluster cluster;
+  private final String name;
+  private final StartRequest request;
+  private final ClusterMetadataLog metadata;
+  private final BrokerAccount account;
+  private final List<NotExamined> notes;
+  private final List<TopicPartition> absent = new ArrayList<>();
+  private final List<Dropout> dropouts = new ArrayList<>();
+  private final List<LogDirStart> logDirs = new ArrayList<>();
+  private final List<LoadedLog> logs = new ArrayList<>();
+  private final List<Hazard> hazards = new ArrayList<>();
+  private final Set<TopicPartition> replacedByShorter = new HashSet<>();
+
+  /** Those of the replay, by the name of their directory. */
+  private final Map<String, List<Finding>> findings = new TreeMap<>();
+
+  /**
+   * What is the same for all nodes of a request.
+   *
+   * @param isDeciding whether the metadata is that by which the cluster will go
+   */
+  record Cluster(
+      List<BrokerLogDirs> nodes, ClusterMetadataLog metadata, boolean isDeciding, Quorum quorum) {}
+
+  /**
+   * @param newDisks how many empty log dirs the broker has besides its own
+   */
+  BrokerStart(
+      BrokerLogDirs own,
+      int newDisks,
+      Cluster cluster,
+      StartRequest request,
+      List<NotExamined> notes)
+      throws IOException {
+    this.own = own;
+    this.newDisks = newDisks;
+    this.cluster = cluster;
+    this.request = request;
+    this.notes = notes;
+    name = own.name();
+    metadata = cluster.metadata();
+    account = new BrokerAccount(own.paths(), metadata, request.config());
+    for (LogDirectory listing : own.listings()) {
+      logDirs.add(new LogDirStart(listing, metadata));
+    }
+  }
+
+  /**
+   * @param compared what the comparison says of its replicas
+   */
+  StartReport.StartedBroker replay(ComparedReplicas compared, StartAssessments assessments)
+      throws IOException {
+    for (LogDirStart logDir : logDirs) {
+      logDir.remark(name).ifPresent(notes::add);
+      logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+      for (PartitionDirectoryName partition : logDir.partitions()) {
+        LoadedLog log = logDir.load(partition, logDir.wasClean(), request.config(), request.atMs());
+        logs.add(log);
+        log.hazards().forEach(hazard -> tell(hazard, partition.name()));
+        // The broker sees the name that is there, not the one under which it was read.
+        LogDirStart.ifForeign(StandIns.real(log.directory()))
+            .ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
+      }
+    }
+    own.unknownEnds().ifPresent(notes::add);
+    inQuorum();
+    Map<TopicPartition, List<LoadedLog>> served =
+        logs.stream()
+            .filter(log -> log.use() == LoadedLog.Use.SERVED)
+            .collect(
+                Collectors.groupingBy(LoadedLog::partition, TreeMap::new, Collectors.toList()));
+    served.forEach(this::requireOne);
+    for (LoadedLog future :
+        logs.stream().filter(log -> log.use() == LoadedLog.Use.FUTURE).toList()) {
+      takeOver(future, served);
+    }
+    requireOneIdentity();
+    asLeader(served, accountForLogs());
+    List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
+    findings.forEach(
+        (partition, found) ->
+            all.addAll(assessments.add(partition, brokerOf(found.get(0)), found)));
+    List<StartReport.StartedLogDir> started =
+        logDirs.stream()
+            .map(
+                logDir ->
+                    new StartReport.StartedLogDir(
+                        logDir.path(), logDir.wasClean(), goesOffline(logDir)))
+            .toList();
+    return new StartReport.StartedBroker(
+        name, processStarts(), started, logs, all, compared.errorsOf(nodeId()), dropouts, absent);
+  }
+
+  /**
+   * Reports what drops out of each directory.
+   *
+   * @return the hazards of logs that have lost their end, which matter only if the broker can lead
+   */
+  private Map<TopicPartition, Hazard> accountForLogs() throws IOException {
+    Map<TopicPartition, Hazard> missingEnds = new HashMap<>();
+    for (LogDirStart logDir : logDirs) {
+      for (LoadedLog log : logs) {
+        if (!log.directory().equals(logDir.path().resolve(log.directory().getFileName()))) {
+          continue;
+        }
+        AccountedLog accounted = logDir.account(log, account, request.atMs());
+        dropouts.addAll(accounted.dropouts());
+        for (Hazard hazard : accounted.hazards()) {
+          if (hazard.cause() == Hazard.Cause.MISSING_END) {
+            missingEnds.put(log.partition(), hazard);
+          } else {
+            tell(hazard, log.partition().toString());
+          }
+        }
+      }
+    }
+    return missingEnds;
+  }
+
+  private void add(String partition, Finding finding) {
+    findings.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
+  }
+
+  /** What is wrong with the quorum is told of the voter at fault, which may be another node. */
+  private Broker brokerOf(Finding finding) {
+    return new Broker(
+        finding.replica(), finding.replica().equals(name) ? nodeId().orElse(null) : null);
+  }
+
+  private Optional<Integer> nodeId() {
+    return own.nodeId();
+  }
+
+  /** What it gets of the cluster's metadata, and what that makes of its directories. */
+  private void inQuorum() throws IOException {
+    Quorum quorum = cluster.quorum();
+    Optional<LoadedLog> log =
+        logs.stream().filter(each -> each.partition().equals(PartitionStart.METADATA)).findFirst();
+    Optional<RaftLog> raft = log.map(LoadedLog::raft);
+    raft.flatMap(request.release()::refusal)
+        .ifPresent(
+            why ->
+                tell(
+                    new Hazard(Hazard.Cause.METADATA_VERSION, log.get().directory(), why),
+                    PartitionStart.METADATA.toString()));
+    if (quorum.hazard().isPresent()) {
+      add(PartitionStart.METADATA.toString(), StartFindings.of(quorum).orElseThrow());
+      return;
+    }
+    quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    if (metadata.isOnZooKeeper(own.meta(own.first()))) {
+      comeFromZooKeeper();
+      return;
+    }
+    if (log.isPresent() && !log.get().hazards().isEmpty()) {
+      return;
+    }
+    boolean isMissing = log.isEmpty() || raft.filter(RaftLog::isEmpty).isPresent();
+    if (!isMissing && !own.hasData() && metadata.isSilent() && metadata.isReadToTheEnd()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether it was reformatted",
+              "no broker has ever registered in its metadata log. Unless the cluster is new, its brokers would lose their topics: give their log dirs with --beside",
+              true));
+    }
+    Set<Hazard.Cause> unserved = setAsideUnknownTopics();
+    if ((isMissing && !quorum.canRefill(name) && !unserved.contains(Hazard.Cause.METADATA_IS_GONE))
+        || unserved.contains(Hazard.Cause.TOPIC_NOT_CONFIRMED)) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether the cluster still has its metadata",
+              (isMissing
+                      ? "its __cluster_metadata-0 is empty or missing, which is harmless on a broker but loses all topics on a sole controller. If metadata.log.dir is elsewhere, give it too, as LOG_DIR,METADATA_DIR. Otherwise give --config server.properties, and"
+                      : "it has directories of topics that its metadata log lacks. Give")
+                  + " the other nodes' log dirs with --beside",
+              true));
+    }
+  }
+
+  /**
+   * In KRaft mode the broker accepts the old meta.properties, and sets aside every log that the
+   * metadata lacks. Source: {@code LogManager.isStrayKraftReplica}, Kafka 4.0.2.
+   */
+  private void comeFromZooKeeper() throws IOException {
+    if (!request.startsInKRaftMode(nodeId())) {
+      notes.add(
+          new NotExamined(
+              name,
+              "a start in KRaft mode"
+                  + (request.config().describedPartitions().isEmpty()
+                      ? ", and whether it lacks a partition altogether"
+                      : ""),
+              "its log dirs are those of ZooKeeper mode; give its server.properties and the output of kafka-topics.sh --describe with --config",
+              false));
+      return;
+    }
+    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    for (int i = 0; i < logs.size(); i++) {
+      LoadedLog log = logs.get(i);
+      if (log.use() == LoadedLog.Use.SERVED
+          && !log.partition().equals(PartitionStart.METADATA)
+          && unserved.addUnlessMigrated(log)) {
+        logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
+      }
+    }
+    List<Hazard> found = unserved.hazards(own.first());
+    found.forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    if (found.isEmpty() && own.hasData() && !cluster.isDeciding()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether the controllers have its topics",
+              "it last ran in ZooKeeper mode, and a migration that was rolled back leaves a stale metadata log. Give the controllers' log dirs with --beside",
+              true));
+    }
+  }
+
+  private Set<Hazard.Cause> setAsideUnknownTopics() throws IOException {
+    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    for (int i = 0; i < logs.size(); i++) {
+      LoadedLog log = logs.get(i);
+      if ((log.use() == LoadedLog.Use.SERVED || log.use() == LoadedLog.Use.RENAMED_TO_STRAY)
+          && !log.partition().equals(PartitionStart.METADATA)
+          && unserved.addLoaded(log, cluster)) {
+        logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
+      }
+    }
+    List<Hazard> found = unserved.hazards(own.first());
+    found.forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    return found.stream().map(Hazard::cause).collect(Collectors.toSet());
+  }
+
+  private boolean processStarts() {
+    return hazards.stream()
+            .noneMatch(hazard -> hazard.cause().result() == Hazard.Result.PROCESS_ENDS)
+        && !cluster.quorum().endsOnJoining(name)
+        && !logDirs.stream().allMatch(this::goesOffline);
+  }
+
+  private boolean goesOffline(LogDirStart logDir) {
+    return hazards.stream()
+        .anyMatch(
+            hazard ->
+                hazard.cause().result() == Hazard.Result.LOG_DIR_OFFLINE
+                    && hazard.path().startsWith(logDir.path()));
+  }
+
+  private void tell(Hazard hazard, String partition) {
+    hazards.add(hazard);
+    new StartFindings(name, nodeId(), partition)
+        .of(hazard)
+        .ifPresentOrElse(
+            finding -> add(partition, finding),
+            () ->
+                notes.add(
+                    new NotExamined(
+                        name,
+                        hazard.path().toString(),
+                        hazard.seen() + "; " + HazardWords.happens(hazard),
+                        true)));
+  }
+
+  private void requireOne(TopicPartition partition, List<LoadedLog> same) {
+    if (same.size() > 1) {
+      List<PartitionCopy> copies =
+          PartitionCopy.latestFirst(
+              same.stream().map(log -> PartitionCopy.of(log.directory(), partition)).toList());
+      Hazard hazard =
+          new Hazard(
+              Hazard.Cause.DUPLICATE_DIRECTORY,
+              same.get(0).directory(),
+              null,
+              "the broker has it more than once: "
+                  + copies
+                  + "; "
+                  + PartitionCopy.whichCounts(copies),
+              copies.stream().map(copy -> copy.directory().toString()).toList(),
+              null);
+      hazards.add(hazard);
+      Finding finding =
+          new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
+      add(
+          partition.toString(),
+          finding.withDetail(
+              finding
+                  .detail()
+                  .with(
+                      Detail.Fact.FIRST_WAS_USED_LAST,
+                      PartitionCopy.usedLast(copies).isPresent())));
+    }
+  }
+
+  /** Source: {@code MetaPropertiesEnsemble.verify}, Kafka 4.4.0. */
+  private void requireOneIdentity() {
+    Set<List<?>> nodes = new HashSet<>();
+    Set<KafkaUuid> directories = new HashSet<>();
+    for (LogDirStart logDir : logDirs) {
+      logDir
+          .meta()
+          .ifPresent(
+              meta -> {
+                boolean isOfOther =
+                    nodes.add(List.of(meta.nodeId(), meta.clusterId())) && nodes.size() > 1;
+                if (isOfOther
+                    || meta.directoryId().filter(id -> !directories.add(id)).isPresent()) {
+                  tell(
+                      new Hazard(
+                          Hazard.Cause.META_PROPERTIES,
+                          logDir.path().resolve(MetaProperties.FILE_NAME),
+                          isOfOther
+                              ? "its node id or cluster id differs from that of the first log dir"
+                              : "another log dir has the same directory.id"),
+                      StartFindings.LOG_DIR);
+                }
+              });
+    }
+  }
+
+  private void asLeader(
+      Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Hazard> missingEnds)
+      throws IOException {
+    Set<TopicPartition> told =
+        logs.stream()
+            .filter(
+                log ->
+                    log.use() == LoadedLog.Use.RENAMED_TO_STRAY
+                        || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt))
+            .map(LoadedLog::partition)
+            .collect(Collectors.toCollection(HashSet::new));
+    told.addAll(replacedByShorter);
+    Predicate<TopicPartition> isUnknown =
+        logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
+    List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
+    ShortLogs rule = new ShortLogs(own, others, metadata, request.config());
+    Set<TopicPartition> partitions = new TreeSet<>();
+    cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
+    Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
+    for (TopicPartition partition : partitions.stream().filter(isUnknown.negate()).toList()) {
+      rule.of(partition, served.getOrDefault(partition, List.of()).stream().findFirst())
+          .ifPresent(hazard -> shortLogs.put(partition, hazard));
+    }
+    againstAssignment(
+        new AssignedLogs(own, others, metadata, request.config()),
+        served,
+        isUnknown.or(shortLogs::containsKey));
+    judgeMissingEnds(missingEnds, shortLogs, rule);
+    List<String> ofUnknownIsr =
+        shortLogs.entrySet().stream()
+            .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
+            .filter(entry -> rule.roles(entry.getKey()).isEmpty())
+            .map(entry -> entry.getKey().toString())
+            .toList();
+    if (!ofUnknownIsr.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              name,
+              "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
+              "no metadata shows the ISR. Start it only if kafka-topics.sh"
+                  + " --describe shows another leader; on ZooKeeper, give that output with --config",
+              true));
+    }
+    boolean mayStartUnclean =
+        shortLogs.values().stream().anyMatch(BrokerStart::isOfEligibleLeader)
+            && mayStartUnclean(served.keySet(), shortLogs.keySet());
+    shortLogs.forEach(
+        (partition, hazard) -> {
+          Finding finding =
+              new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
+          add(
+              partition.toString(),
+              finding.withDetail(
+                  finding
+                      .detail()
+                      .with(
+                          Detail.Fact.MAY_START_UNCLEAN,
+                          mayStartUnclean && isOfEligibleLeader(hazard))));
+        });
+  }
+
+  /**
+   * @param isReported the partitions whose log is unknown, or already reported as short
+   */
+  private void againstAssignment(
+      AssignedLogs assigned,
+      Map<TopicPartition, List<LoadedLog>> served,
+      Predicate<TopicPartition> isReported)
+      throws IOException {
+    int configured = request.config().directoryCount(nodeId());
+    boolean isPartial = logDirs.stream().anyMatch(LogDirStart::isPartial);
+    List<String> elsewhere = new ArrayList<>();
+    for (TopicPartition partition : assigned.partitions()) {
+      if (!isPartial && !served.containsKey(partition) && own.inUse(partition).isEmpty()) {
+        absent.add(partition);
+      }
+      if (isReported.test(partition)) {
+        continue;
+      }
+      Optional<Hazard> hazard = Optional.empty();
+      if (served.containsKey(partition)) {
+        hazard = assigned.ofLoaded(served.get(partition).get(0));
+      } else if (isPartial) {
+        continue;
+      } else if (logDirs.size() + newDisks < configured) {
+        elsewhere.add(partition.toString());
+      } else {
+        hazard = assigned.ofAbsent(partition);
+      }
+      hazard.ifPresent(found -> tell(found, partition.toString()));
+    }
+    if (!elsewhere.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              name,
+              Words.some(elsewhere, PARTITIONS_NAMED),
+              "assigned to this broker, but not in the given log dirs. Its properties file names %d directories; give them all"
+                  .formatted(configured),
+              true));
+    }
+  }
+
+  /** A broker that cannot be elected fetches the end of its log again. */
+  private void judgeMissingEnds(
+      Map<TopicPartition, Hazard> missingEnds,
+      Map<TopicPartition, Hazard> shortLogs,
+      ShortLogs rule) {
+    Set<TopicPartition> fetched = new HashSet<>();
+    missingEnds.forEach(
+        (partition, hazard) -> {
+          Hazard reported = shortLogs.get(partition);
+          if (reported != null
+              ? reported.cause().result() != Hazard.Result.RECORDS_LOST
+              : rule.roles(partition)
+                  .filter(roles -> rule.whyItCanLead(partition, roles).isEmpty())
+                  .isPresent()) {
+            fetched.add(partition);
+          } else if (reported == null) {
+            tell(hazard, partition.toString());
+          }
+        });
+    dropouts.replaceAll(
+        dropout ->
+            fetched.contains(dropout.partition())
+                    && dropout.offsets().equals(missingEnds.get(dropout.partition()).offsets())
+                ? dropout.fetchedAgain()
+                : dropout);
+  }
+
+  private static boolean isOfEligibleLeader(Hazard hazard) {
+    return hazard.cause() == Hazard.Cause.LEADS_WITH_SHORT_LOG;
+  }
+
+  /** A stopped broker's own metadata may be too old to tell who else can lead. */
+  private boolean mayStartUnclean(Set<TopicPartition> served, Set<TopicPartition> shortLogs)
+      throws IOException {
+    int node = nodeId().orElse(-1);
+    boolean isLastEligible =
+        Stream.concat(served.stream(), shortLogs.stream())
+            .flatMap(partition -> state(partition).stream())
+            .anyMatch(
+                last ->
+                    Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
+                        .allMatch(other -> other == node));
+    if (request.beside().isEmpty()
+        || isLastEligible
+        || logDirs.stream().anyMatch(LogDirStart::isQuoted)) {
+      return false;
+    }
+    for (LogDirStart logDir : logDirs) {
+      for (PartitionDirectoryName partition : logDir.partitions()) {
+        if (!logDir.load(partition, false, request.config(), request.atMs()).hazards().isEmpty()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private Optional<PartitionEvent> state(TopicPartition partition) {
+    return ShortLogs.state(metadata, partition);
+  }
+
+  /** Source: {@code LogManager.recoverAbandonedFutureLogs}, Kafka 4.4.0. */
+  private void takeOver(LoadedLog future, Map<TopicPartition, List<LoadedLog>> served) {
+    List<LoadedLog> current = served.getOrDefault(future.partition(), List.of());
+    long end = current.stream().mapToLong(LoadedLog::logEndOffset).max().orElse(0);
+    boolean isShorter = future.logEndOffset() < end;
+    String ends = "it ends at " + future.logEndOffset() + ", the replica at " + end;
+    Optional<KafkaUuid> assigned =
+        state(future.partition()).flatMap(last -> nodeId().flatMap(last::directoryOf));
+    if (assigned.isPresent()
+        && logDirs.stream()
+            .anyMatch(
+                logDir ->
+                    future.directory().startsWith(logDir.path())
+                        && logDir.meta().flatMap(MetaProperties::directoryId).equals(assigned))) {
+      LoadedLog promoted = future.usedAs(LoadedLog.Use.SERVED);
+      logs.replaceAll(log -> current.contains(log) ? log.usedAs(LoadedLog.Use.DELETED) : log);
+      logs.set(logs.indexOf(future), promoted);
+      served.put(future.partition(), List.of(promoted));
+      if (isShorter) {
+        replacedByShorter.add(future.partition());
+        tell(
+            new Hazard(
+                Hazard.Cause.SHORT_FUTURE_LOG,
+                future.directory(),
+                new OffsetRange(future.logEndOffset(), end - 1),
+                "the metadata assigns the partition to this log dir; " + ends),
+            future.directory().getFileName().toString());
+      }
+    } else if (isShorter && (assigned.isEmpty() || request.beside().isEmpty())) {
+      notes.add(
+          new NotExamined(
+              name,
+              future.directory().toString(),
+              "it replaces the replica if the controller has since assigned the partition to this log dir, which newer metadata would show (--beside); "
+                  + ends,
+              true));
+    }
+  }
+}

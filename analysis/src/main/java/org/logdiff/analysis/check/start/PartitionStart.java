@@ -1,0 +1,298 @@
+package org.logdiff.analysis.check.start;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * What a broker does with one partition directory when it starts. Source: {@code
+ * LogManager.loadLog}, {@code KafkaRaftLog.createLog}, Kafka 4.4.0.
+ *
+ * @param meta of its log dir; empty if that cannot be read
+ * @param cleaned whether its log dir's cleaner-offset-checkpoint names a topic
+ * @param atMs when it starts; milliseconds since 1970
+ */
+public record PartitionStart(
+    Optional<MetaProperties> meta,
+    ClusterMetadataLog metadata,
+    GivenConfig given,
+    Predicate<String> cleaned,
+    long atMs,
+    CleanerProfile version) {
+  static final String METADATA_TOPIC = "__cluster_metadata";
+  static final TopicPartition METADATA = new TopicPartition(METADATA_TOPIC, 0);
+
+  /** Of the version that the broker has registered with; else of the latest. */
+  PartitionStart(
+      Optional<MetaProperties> meta,
+      ClusterMetadataLog metadata,
+      GivenConfig given,
+      Predicate<String> cleaned,
+      long atMs) {
+    this(
+        meta,
+        metadata,
+        given,
+        cleaned,
+        atMs,
+        meta.flatMap(own -> metadata.metadataVersion(own.nodeId().orElse(-1)))
+            .map(CleanerProfile::ofMetadataVersion)
+            .orElse(CleanerProfile.V4_4));
+  }
+
+  /**
+   * What goes wrong with a replica that the caller has read whole; nothing if its log dir's own
+   * files were not given.
+   *
+   * @param isIntact whether no damage was found in its log
+   * @throws IOException if the medium fails
+   */
+  public static List<Hazard> hazardsOf(
+      ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
+      throws IOException {
+    return of(source, metadata, given, isIntact).map(LoadedLog::hazards).orElse(List.of());
+  }
+
+  static Optional<LoadedLog> of(
+      ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
+      throws IOException {
+    LogDir logDir = source.logDir();
+    String topic = source.partition().topic();
+    if (logDir.meta().isEmpty()
+        || (logDir.stoppedCleanly().isEmpty() && !topic.equals(METADATA_TOPIC))) {
+      return Optional.empty();
+    }
+    Optional<QuotedStart> quoted = QuotedStart.in(logDir.path());
+    return quoted.isPresent()
+        ? quoted.map(start -> start.logs().get(source.partition().toString()))
+        : unlessChanged(
+            source.directory(),
+            () ->
+                new PartitionStart(
+                        logDir.meta(),
+                        metadata,
+                        given,
+                        logDir::hasCleaned,
+                        System.currentTimeMillis())
+                    .of(
+                        source.directory(),
+                        PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
+                        logDir.stoppedCleanly().orElse(false),
+                        LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
+                        LogDir.entry(logDir.logStartOffsets(), source.partition()).orElse(0),
+                        isIntact));
+  }
+
+  /** The metadata log of a log dir; empty if a running node has changed it meanwhile. */
+  static Optional<LoadedLog> metadataLog(
+      Path logDir, Optional<MetaProperties> meta, ClusterMetadataLog metadata) throws IOException {
+    Optional<QuotedStart> quoted = QuotedStart.in(logDir);
+    if (quoted.isPresent()) {
+      return Optional.ofNullable(quoted.get().logs().get(METADATA.toString()));
+    }
+    Path directory = logDir.resolve(METADATA.toString());
+    return unlessChanged(
+        directory,
+        () ->
+            new PartitionStart(meta, metadata, GivenConfig.NONE, topic -> false, 0)
+                .of(
+                    directory,
+                    PartitionDirectoryName.parse(METADATA.toString()).orElseThrow(),
+                    false,
+                    0,
+                    0,
+                    false));
+  }
+
+  interface Replay {
+    LoadedLog run() throws IOException;
+  }
+
+  /** Empty if it goes wrong while a broker writes there: that one will start with other files. */
+  static Optional<LoadedLog> unlessChanged(Path directory, Replay replay) throws IOException {
+    try {
+      Optional<PartitionDirectory> before = PartitionDirectory.list(directory);
+      LoadedLog log = replay.run();
+      return log.hazards().isEmpty()
+              || PartitionDirectory.list(directory)
+                  .flatMap(after -> before.map(after::isSameListing))
+                  .orElse(false)
+          ? Optional.of(log)
+          : Optional.empty();
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  LoadedLog of(
+      Path directory,
+      PartitionDirectoryName name,
+      boolean wasClean,
+      long recoveryPoint,
+      long logStartOffset,
+      boolean isKnownIntact)
+      throws IOException {
+    TopicPartition partition = name.partition();
+    boolean isMetadata = partition.topic().equals(METADATA_TOPIC);
+    ReplicaConfig config =
+        TopicConfiguration.of(
+                partition.topic(),
+                given,
+                metadata,
+                metadata.topic(partition.topic()),
+                cleaned.test(partition.topic()))
+            .last(nodeId());
+    List<Hazard> hazards = new ArrayList<>();
+    try {
+      // The metadata log is opened as after a crash each time, and no checkpoint names it.
+      LogLoading log =
+          new LogLoading(
+              directory,
+              new LogLoading.Given(
+                  wasClean && !isMetadata,
+                  recoveryPoint,
+                  logStartOffset,
+                  config.longValue(ConfigKey.INDEX_INTERVAL_BYTES),
+                  isKnownIntact,
+                  version),
+              hazards);
+      Optional<KafkaUuid> topicId =
+          BrokerTexts.topicId(directory.resolve(PartitionMetadata.FILE_NAME));
+      LoadedLog.Use use = isMetadata ? LoadedLog.Use.SERVED : use(name, topicId);
+      int expired = 0;
+      String assumed = null;
+      RaftLog raft = null;
+      if (isMetadata) {
+        // No recovery point says what was flushed; after a clean shutdown all was, so nothing is
+        // merely torn.
+        if (wasClean
+            && hazards.isEmpty()
+            && log.segments(0).stream()
+                .anyMatch(segment -> segment.fate() == LoadedLog.Fate.TRUNCATED)) {
+          hazards.add(
+              new Hazard(
+                  Hazard.Cause.METADATA_TRUNCATED,
+                  log.kept().get(log.kept().size() - 1).log.path(),
+                  "it ends in damage, from offset " + log.logEndOffset() + " on"));
+        }
+        hazards.replaceAll(
+            hazard ->
+                new Hazard(
+                    Hazard.Cause.METADATA_TRUNCATED,
+                    hazard.path(),
+                    hazard.offsets(),
+                    hazard.seen()));
+        // On ZooKeeper it is left from a migration, and nothing opens it as a raft log.
+        if (!metadata.isOnZooKeeper(meta)) {
+          raft = new RaftStart(directory, log, hazards).replay(nodeId(), topicId);
+        }
+      } else if (use == LoadedLog.Use.SERVED) {
+        Retention retention = new Retention(log, config, atMs);
+        expired = isKnownIntact ? 0 : retention.expired();
+        assumed = expired == 0 ? null : retention.assumed().orElse(null);
+        hazards.addAll(retention.hazards());
+        // A copy made while the broker stopped has the active time index at full size. With a
+        // cleanup.policy that is only assumed, that is too little for an error.
+        boolean isPolicyAssumed =
+            config.value(ConfigKey.CLEANUP_POLICY).certainty()
+                == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT;
+        hazards.removeIf(
+            hazard ->
+                isPolicyAssumed
+                    && hazard.cause() == Hazard.Cause.EARLY_RETENTION
+                    && hazard.offsets().last() + 1 == log.logEndOffset());
+      } else if (use == LoadedLog.Use.RENAMED_TO_STRAY
+          && log.logEndOffset() > log.logStartOffset()) {
+        strayByMistake(
+                directory,
+                partition,
+                topicId,
+                new OffsetRange(log.logStartOffset(), log.logEndOffset() - 1))
+            .ifPresent(hazards::add);
+      }
+      return new LoadedLog(
+          partition,
+          directory,
+          use,
+          log.logStartOffset(),
+          log.logEndOffset(),
+          log.segments(expired),
+          hazards,
+          assumed,
+          raft);
+    } catch (LoadFailure e) {
+      hazards.add(e.hazard());
+      return new LoadedLog(
+          partition, directory, LoadedLog.Use.NOT_LOADED, -1, -1, List.of(), hazards);
+    }
+  }
+
+  Optional<Integer> nodeId() {
+    return meta.flatMap(properties -> properties.nodeId().stream().boxed().findFirst());
+  }
+
+  private LoadedLog.Use use(PartitionDirectoryName name, Optional<KafkaUuid> topicId) {
+    boolean isKRaft = !metadata.isOnZooKeeper(meta);
+    if (name.state() == PartitionDirectoryName.State.STRAY) {
+      return LoadedLog.Use.LEFT_AS_STRAY;
+    }
+    if (isKRaft && (topicId.isEmpty() || isPlacedElsewhere(name.partition(), topicId.get()))) {
+      return LoadedLog.Use.RENAMED_TO_STRAY;
+    }
+    return name.state() == PartitionDirectoryName.State.FUTURE
+        ? LoadedLog.Use.FUTURE
+        : LoadedLog.Use.SERVED;
+  }
+
+  /**
+   * The broker asks the controller first, so a topic that this copy of the metadata lacks proves
+   * nothing.
+   */
+  private boolean isPlacedElsewhere(TopicPartition partition, KafkaUuid topicId) {
+    List<Integer> replicas = metadata.replicas(partition);
+    return metadata
+            .topic(partition.topic())
+            .filter(topic -> topic.removed().isPresent() || !topic.topicId().equals(topicId))
+            .isPresent()
+        || (!replicas.isEmpty() && nodeId().filter(node -> !replicas.contains(node)).isPresent());
+  }
+
+  /** A replica of a topic that was deleted, or one that was reassigned, is meant to go. */
+  private Optional<Hazard> strayByMistake(
+      Path directory, TopicPartition partition, Optional<KafkaUuid> topicId, OffsetRange offsets) {
+    String known =
+        metadata
+            .topic(partition.topic())
+            .map(topic -> Hazard.TOPIC_ID_IN_METADATA + topic.topicId())
+            .orElse("");
+    return topicId.flatMap(metadata::topic).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            new Hazard(
+                topicId.isEmpty() ? Hazard.Cause.NO_TOPIC_ID : Hazard.Cause.OTHER_TOPIC_ID,
+                directory.resolve(PartitionMetadata.FILE_NAME),
+                offsets,
+                topicId.map(id -> "it has topic id " + id).orElse("it is missing") + known));
+  }
+}

@@ -1,0 +1,124 @@
+package org.logdiff.analysis.check.start;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+
+/**
+ * What goes wrong when the brokers of a compared partition start.
+ *
+ * @param failures takes what cannot be read
+ */
+public record ReplicaStarts(
+    List<ReplicaSource> sources,
+    ClusterMetadataLog metadata,
+    GivenConfig given,
+    List<String> failures) {
+  /**
+   * Where all replicas have one of these, it is the way of copying that has left out, added or
+   * changed a file.
+   */
+  private static final Set<Hazard.Cause> OF_COPIES =
+      EnumSet.of(
+          Hazard.Cause.NO_TOPIC_ID,
+          Hazard.Cause.MALFORMED_PARTITION_FILE,
+          Hazard.Cause.FATAL_PARTITION_FILE,
+          Hazard.Cause.NO_METADATA_SNAPSHOT,
+          Hazard.Cause.FOREIGN_NAME);
+
+  /** The report with these findings, and the verdict that they give. */
+  public PartitionReport addedTo(PartitionReport compared) {
+    List<List<Hazard>> hazards = new ArrayList<>();
+    List<QuorumNode> nodes = new ArrayList<>();
+    for (ReplicaSummary replica : compared.replicas()) {
+      LogDir logDir = sourceOf(replica).logDir();
+      Optional<LoadedLog> log = load(replica);
+      hazards.add(
+          StartFindings.ofKnownFormats(
+              log.map(LoadedLog::hazards).orElse(List.of()), compared.notExamined()));
+      log.map(LoadedLog::raft)
+          .map(raft -> raft.orStaticVoters(given.quorumVoters()))
+          .flatMap(
+              raft ->
+                  QuorumNode.of(
+                      replica.name(),
+                      logDir.meta(),
+                      logDir.path(),
+                      logDir.stoppedCleanly().orElse(false),
+                      raft))
+          .ifPresent(nodes::add);
+    }
+    Predicate<Hazard> isOfCopy =
+        hazard ->
+            OF_COPIES.contains(hazard.cause())
+                && hazards.stream()
+                    .allMatch(
+                        ofReplica ->
+                            ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
+    // Records of two histories differ, and the raft layer has no unclean election to blame.
+    Quorum quorum = new Quorum(nodes);
+    List<Finding> findings = StartFindings.of(quorum).map(List::of).orElse(compared.findings());
+    List<NotExamined> notes = new ArrayList<>();
+    for (int r = 0; r < hazards.size(); r++) {
+      ReplicaSummary replica = compared.replicas().get(r);
+      List<Hazard> own = new ArrayList<>(hazards.get(r));
+      own.removeIf(isOfCopy);
+      if (own.removeIf(TopicIdsLeftOut::explains)) {
+        notes.add(TopicIdsLeftOut.note(replica.name()));
+      }
+      findings =
+          new StartFindings(
+                  replica.name(), Optional.ofNullable(replica.nodeId()), compared.partition())
+              .addedTo(findings, own);
+    }
+    hazards.get(0).stream()
+        .filter(isOfCopy)
+        .map(
+            hazard ->
+                new NotExamined(
+                    null,
+                    hazard.path().getFileName().toString(),
+                    "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
+                    false))
+        .forEach(notes::add);
+    PartitionReport judged = compared.judgedBy(findings, notes);
+    return judged.withBackground(judged.background().withQuorum(quorum.copies()));
+  }
+
+  private ReplicaSource sourceOf(ReplicaSummary replica) {
+    return sources.stream()
+        .filter(each -> each.directory().equals(replica.directory()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<LoadedLog> load(ReplicaSummary replica) {
+    if (FetchedReplica.isIn(replica.directory())) {
+      return Optional.empty(); // its broker is running, on other files than these
+    }
+    try {
+      return PartitionStart.of(sourceOf(replica), metadata, given, replica.damagedBytes() == 0);
+    } catch (IOException e) {
+      String failure = replica.name() + ": " + Unreadable.why(e);
+      if (!failures.contains(failure)) {
+        failures.add(failure);
+      }
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package org.logdiff.analysis.check.start;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Step;
+
+/**
+ * Makes findings of hazards, the same for all commands.
+ *
+ * @param broker its name, to be shown
+ * @param partition as in {@code foo-0}; {@link #LOG_DIR} for what belongs to none
+ */
+public record StartFindings(String broker, Optional<Integer> nodeId, String partition) {
+  public static final String LOG_DIR = Assessment.LOG_DIR;
+
+  /**
+   * Those of which {@code check} and the comparison have an error of their own that says the same.
+   */
+  private static final Set<Hazard.Cause> TOLD_ANYWAY =
+      EnumSet.of(
+          Hazard.Cause.APPENDS_BEHIND_DAMAGE,
+          Hazard.Cause.OTHER_TOPIC_ID,
+          Hazard.Cause.LOG_START_BEYOND_END);
+
+  /** What is wrong with the quorum as a whole, as a finding of the voter at fault. */
+  static Optional<Finding> of(Quorum quorum) {
+    return quorum
+        .hazard()
+        .flatMap(
+            hazard ->
+                new StartFindings(
+                        quorum.culprit().name(),
+                        Optional.of(quorum.culprit().id()),
+                        PartitionStart.METADATA.toString())
+                    .of(hazard));
+  }
+
+  /** Empty for what is not replayed. */
+  public Optional<Finding> of(Hazard hazard) {
+    FindingKind kind =
+        switch (hazard.cause().result()) {
+          case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
+          case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
+          case UNACCOUNTED -> FindingKind.UNACCOUNTED_RECORDS;
+          case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
+          case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;
+          case BELOW_RECOVERY_POINT -> FindingKind.RECOVERY_POINT_BEYOND_LOG_END;
+          case RECORDS_LOST -> FindingKind.START_LOSES_RECORDS;
+          case PROCESS_ENDS -> FindingKind.BROKER_DOES_NOT_START;
+          case LOG_DIR_OFFLINE -> FindingKind.LOG_DIR_GOES_OFFLINE;
+          case RECORDS_SET_ASIDE -> FindingKind.STRAY_HOLDS_RECORDS;
+          case KEPT_FOR_EVER -> FindingKind.FUTURE_TIMESTAMP;
+          case NOT_REPLAYED -> null;
+        };
+    if (kind == null) {
+      return Optional.empty();
+    }
+    String happens = HazardWords.happens(hazard);
+    boolean isOfMany = partition.equals(LOG_DIR) && !hazard.details().isEmpty();
+    String file =
+        isOfMany
+            ? ""
+            : (partition.equals(LOG_DIR) || hazard.path().endsWith(partition)
+                    ? ""
+                    : partition + "/")
+                + hazard.path().getFileName();
+    OffsetRange offsets = hazard.offsets();
+    return Optional.of(
+        new FindingBuilder(
+                kind,
+                Fingerprint.of(
+                    kind,
+                    file + " " + hazard.cause(),
+                    null,
+                    Fingerprint.node(nodeId, broker),
+                    null,
+                    0),
+                broker,
+                isOfMany ? happens : file + ": " + happens)
+            .confidence(Confidence.DERIVED)
+            .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
+            .reasoning(
+                Stream.concat(
+                        Stream.of(
+                            new Step(
+                                Confidence.DERIVED,
+                                SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
+                                "docs/start.md")),
+                        hazard.details().stream()
+                            .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
+                    .toList())
+            .assumptions(
+                List.of("these files equal the broker's own, and it runs Kafka 3.9 to 4.4"))
+            .detail(Detail.of(hazard))
+            .build());
+  }
+
+  /**
+   * Adds them to the findings of another command. What those say of the same file gives way, since
+   * they know nothing of the start: a tail that costs records is no torn tail.
+   */
+  public List<Finding> addedTo(List<Finding> others, List<Hazard> hazards) {
+    List<Finding> all = new ArrayList<>(others);
+    for (Hazard hazard : hazards) {
+      of(hazard)
+          .filter(finding -> !TOLD_ANYWAY.contains(hazard.cause()))
+          .ifPresent(
+              finding -> {
+                all.removeIf(
+                    other -> other.kind() == FindingKind.TORN_TAIL && isAbout(other, hazard));
+                all.removeIf(
+                    other ->
+                        other.kind() == FindingKind.LEFTOVER_FILES
+                            && (isAbout(other, hazard) || isListedIn(hazard, other)));
+                all.replaceAll(
+                    other ->
+                        isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
+                            ? other
+                                .withEffects(List.of(new Effect(broker, null, finding.summary())))
+                                .withDetail(other.detail().with(hazard))
+                            : other);
+                all.add(finding);
+              });
+    }
+    return all;
+  }
+
+  private static boolean isListedIn(Hazard hazard, Finding leftover) {
+    return leftover.exhibits().stream()
+        .map(exhibit -> exhibit.file().getFileName() + ":")
+        .anyMatch(name -> hazard.details().stream().anyMatch(line -> line.startsWith(name)));
+  }
+
+  private static boolean isAbout(Finding finding, Hazard hazard) {
+    return hazard.cause() != Hazard.Cause.FUTURE_TIMESTAMP
+        && finding.key() == null
+        && finding.producerId() == null
+        && !finding.exhibits().isEmpty()
+        && finding.exhibits().get(0).file().equals(hazard.path())
+        && finding.kind() != FindingKind.CONFLICTING_RECORD
+        && finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL;
+  }
+
+  /**
+   * Without those of files in the format of a later Kafka, which has written them and can read
+   * them.
+   */
+  public static List<Hazard> ofKnownFormats(List<Hazard> hazards, List<NotExamined> notes) {
+    return hazards.stream()
+        .filter(
+            hazard ->
+                notes.stream().noneMatch(note -> SmallFiles.isLaterVersion(note, hazard.path())))
+        .toList();
+  }
+}

@@ -1,0 +1,103 @@
+package org.logdiff.analysis.check.start;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What brokers do when they start.
+ *
+ * @param quorum the metadata logs of all nodes that were given
+ * @param otherErrors what the comparison has found on the brokers beside
+ * @param failures what was asked for and could not be done
+ * @param assessments of the partitions and log dirs that have findings
+ */
+public record StartReport(
+    long atMs,
+    List<StartedBroker> brokers,
+    List<MetadataCopy> quorum,
+    List<ReplicaError> otherErrors,
+    List<String> failures,
+    List<NotExamined> notExamined,
+    List<Assessment> assessments) {
+
+  public StartReport {
+    assessments = List.copyOf(assessments);
+    brokers = List.copyOf(brokers);
+    quorum = List.copyOf(quorum);
+    otherErrors = List.copyOf(otherErrors);
+    failures = List.copyOf(failures);
+    notExamined = List.copyOf(notExamined);
+  }
+
+  /** Whether they can be started. */
+  public enum Answer {
+    NOT_SAFE,
+    UNDETERMINED,
+    SAFE
+  }
+
+  /**
+   * One broker.
+   *
+   * @param logs as each would be loaded if the process lived that long
+   * @param findings of the start, the gravest first
+   * @param replicaErrors what is wrong with its replicas, whether it starts or not
+   * @param dropouts the offsets that it does not serve after the start, intended or not
+   * @param absent the partitions that are assigned to it, and for which it creates an empty log
+   */
+  public record StartedBroker(
+      String name,
+      boolean processStarts,
+      List<StartedLogDir> logDirs,
+      List<LoadedLog> logs,
+      List<Finding> findings,
+      List<ReplicaError> replicaErrors,
+      List<Dropout> dropouts,
+      List<TopicPartition> absent) {
+    public StartedBroker {
+      logDirs = List.copyOf(logDirs);
+      logs = List.copyOf(logs);
+      findings = findings.stream().sorted(PartitionReport.ORDER).toList();
+      replicaErrors = List.copyOf(replicaErrors);
+      dropouts = List.copyOf(dropouts);
+      absent = List.copyOf(absent);
+    }
+
+    /** Whether records may drop out that the evidence does not account for. */
+    public boolean hasUnaccountedRecords() {
+      return findings.stream()
+          .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS);
+    }
+
+    /** Whether the start itself does harm, or fails. */
+    public boolean mustNotStart() {
+      return findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+    }
+  }
+
+  /** An error of the comparison. */
+  public record ReplicaError(String partition, Finding finding, boolean isOfPreferredLeader) {}
+
+  /** One of its log dirs. */
+  public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}
+
+  public Answer answer() {
+    if (brokers.stream()
+        .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty())) {
+      return Answer.NOT_SAFE;
+    }
+    return failures.isEmpty()
+            && brokers.stream().noneMatch(StartedBroker::hasUnaccountedRecords)
+            && notExamined.stream().noneMatch(NotExamined::leavesVerdictOpen)
+        ? Answer.SAFE
+        : Answer.UNDETERMINED;
+  }
+}

@@ -1,0 +1,264 @@
+package org.logdiff.analysis.check.start;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.replica.intake.SameNode;
+import org.logdiff.analysis.replica.request.DirectoryNames;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
+
+/** Finds the brokers of a request, and replays the start of each. */
+public final class Starts {
+  private static final String INCOMPLETE =
+      ": is not a complete log dir; give the directory that has meta.properties and the checkpoints";
+
+  private final StartRequest request;
+  private final List<String> failures = new ArrayList<>();
+  private final List<NotExamined> notes = new ArrayList<>();
+
+  public Starts(StartRequest request) {
+    this.request = request;
+  }
+
+  /**
+   * Bad input is in the report's failures, never an exception.
+   *
+   * @param comparison of all brokers; asked only if there are several
+   */
+  public StartReport replay(Supplier<ComparisonReport> comparison) {
+    List<StartReport.StartedBroker> started = new ArrayList<>();
+    List<MetadataCopy> copies = List.of();
+    List<StartReport.ReplicaError> otherErrors = List.of();
+    List<Assessment> assessed = List.of();
+    try {
+      List<Path> empty = new ArrayList<>();
+      List<List<Path>> asked = found(withoutEmpty(request.brokers(), empty));
+      for (List<Path> own : asked) {
+        FetchManifest.requireBrokersOwn(own.get(0), "start");
+      }
+      List<BrokerLogDirs> all =
+          named(
+              SameNode.joined(
+                  Stream.concat(asked.stream(), found(request.beside()).stream()).toList()));
+      List<BrokerLogDirs> brokers = all.subList(0, asked.size());
+      BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
+      copies = cluster.quorum().copies();
+      boolean hasNewDisks = admitNewDisks(empty, brokers, cluster.metadata());
+      ComparedReplicas compared =
+          new ComparedReplicas(compare(cluster, comparison), cluster.metadata(), request.config());
+      StartAssessments assessments =
+          new StartAssessments(
+              compared,
+              request.config(),
+              brokers.stream()
+                  .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
+                  .toList());
+      for (BrokerLogDirs broker : brokers) {
+        started.add(
+            new BrokerStart(broker, hasNewDisks ? empty.size() : 0, cluster, request, notes)
+                .replay(compared, assessments));
+      }
+      assessed = assessments.all();
+      otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
+      notes.addAll(compared.notes());
+    } catch (IOException e) {
+      failures.add(Unreadable.why(e));
+    }
+    return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
+  }
+
+  /** Takes the empty directories out, unless nothing else was given. */
+  private static List<List<Path>> withoutEmpty(List<List<Path>> given, List<Path> empty)
+      throws IOException {
+    List<List<Path>> others = new ArrayList<>();
+    for (List<Path> paths : given) {
+      List<Path> kept = new ArrayList<>();
+      for (Path path : paths) {
+        DirectoryEntry entry = ReadOnlyFile.describe(path);
+        boolean isEmpty = entry != null && entry.isDirectory() && ReadOnlyFile.list(path).isEmpty();
+        (isEmpty ? empty : kept).add(path);
+      }
+      if (!kept.isEmpty()) {
+        others.add(kept);
+      }
+    }
+    if (others.isEmpty()) {
+      empty.clear();
+      return given;
+    }
+    return others;
+  }
+
+  /**
+   * A broker in ZooKeeper mode takes an empty log dir into use ({@code KafkaServer.startup}, Kafka
+   * 3.9.1). A KRaft node needs it formatted.
+   */
+  private boolean admitNewDisks(
+      List<Path> empty, List<BrokerLogDirs> brokers, ClusterMetadataLog metadata) {
+    boolean isAdmitted =
+        brokers.size() == 1
+            && metadata.isOnZooKeeper(brokers.get(0).meta(brokers.get(0).first()))
+            && !request.startsInKRaftMode(brokers.get(0).nodeId());
+    boolean isAssignmentUnknown = request.config().describedPartitions().isEmpty();
+    for (Path path : empty) {
+      if (isAdmitted) {
+        notes.add(
+            new NotExamined(
+                brokers.get(0).name(),
+                path.toString(),
+                "it is empty, and is taken for a new disk. If the old disk is only unmounted, mount it first"
+                    + (isAssignmentUnknown
+                        ? ". To see which partitions were on it, give the output of kafka-topics.sh --describe with --config"
+                        : ""),
+                isAssignmentUnknown));
+      } else {
+        failures.add(path + INCOMPLETE);
+      }
+    }
+    return isAdmitted;
+  }
+
+  private List<BrokerLogDirs> named(List<List<Path>> all) throws IOException {
+    List<String> names = DirectoryNames.ofBrokers(all, request.namesNodes());
+    List<BrokerLogDirs> nodes = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      List<LogDirectory> listings = new ArrayList<>();
+      for (Path path : all.get(i)) {
+        listings.add(
+            LogDirectory.list(path).orElseThrow(() -> new NoSuchFileException(path.toString())));
+      }
+      BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings);
+      for (BrokerLogDirs earlier : nodes) {
+        if (earlier.nodeId().equals(node.nodeId())
+            && SameNode.areCopies(earlier.paths(), node.paths())) {
+          throw new IOException(
+              "%s and %s are the same log dir or copies of it; give each broker once"
+                  .formatted(earlier.first(), node.first()));
+        }
+      }
+      nodes.add(node);
+    }
+    return nodes;
+  }
+
+  /** The log dirs of each broker, without brokers of which something else was given. */
+  private List<List<Path>> found(List<List<Path>> given) throws IOException {
+    Intake intake = Intake.of(given);
+    notes.addAll(intake.notes());
+    failures.addAll(intake.failures());
+    List<List<Path>> brokers = new ArrayList<>();
+    for (List<Path> paths : intake.brokers()) {
+      int failed = failures.size();
+      for (Path path : paths) {
+        DirectoryEntry entry = ReadOnlyFile.describe(path);
+        if (entry == null) {
+          failures.add(path + ": does not exist");
+        } else if (!entry.isDirectory()
+            || LogDirectory.list(path).filter(own -> !own.brokerFiles().isEmpty()).isEmpty()) {
+          failures.add(path + INCOMPLETE);
+        }
+      }
+      if (failures.size() == failed) {
+        brokers.add(paths);
+      }
+    }
+    return brokers;
+  }
+
+  /** The cluster goes by the metadata of the quorum's leader, even if a broker's copy is longer. */
+  private BrokerStart.Cluster cluster(List<BrokerLogDirs> all, List<BrokerLogDirs> beside)
+      throws IOException {
+    // A broker that is restarted in KRaft mode goes by the metadata log of its migration.
+    boolean isMigrating =
+        request.config().isMigrating()
+            || all.stream().anyMatch(node -> request.startsInKRaftMode(node.nodeId()));
+    ClusterMetadataLog metadata =
+        metadataOf(all.stream().flatMap(node -> node.paths().stream()).toList(), isMigrating);
+    Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, request.config(), notes));
+    Optional<Path> deciding =
+        quorum
+            .decidingLogDir()
+            .filter(
+                logDir ->
+                    SlimCopies.holding(logDir).stream()
+                        .allMatch(copy -> copy.manifest().selection().takesAll()));
+    if (deciding.isPresent() && all.size() > 1) {
+      metadata = metadataOf(List.of(deciding.get()), isMigrating);
+    }
+    notes.addAll(metadata.notes());
+    notes.addAll(quorum.doubts());
+    return new BrokerStart.Cluster(
+        all, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
+  }
+
+  /** Of all topics, since a broker may have lost every trace of one. */
+  private static ClusterMetadataLog metadataOf(List<Path> logDirs, boolean isMigrating) {
+    return ClusterMetadataLog.readMatching(logDirs, topic -> true, isMigrating);
+  }
+
+  private List<PartitionReport> compare(
+      BrokerStart.Cluster cluster, Supplier<ComparisonReport> comparison) {
+    List<BrokerLogDirs> all = cluster.nodes();
+    if (all.size() == 1) {
+      notes.add(
+          new NotExamined(
+              all.get(0).name(),
+              "truncation as a follower"
+                  + (cluster.quorum().copies().isEmpty() ? "" : ", and the KRaft quorum"),
+              "give the other nodes' log dirs with --beside",
+              false));
+      return List.of();
+    }
+    Quorum quorum = cluster.quorum();
+    if (quorum.copies().size() == 1
+        && all.stream().anyMatch(node -> FetchManifest.isIn(node.first()))) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the KRaft quorum",
+              "metadata logs are not fetched; give the controllers' log dirs with --beside",
+              false));
+    }
+    if (quorum.hazard().isPresent()
+        || all.stream().anyMatch(node -> quorum.hazardOf(node.name()).isPresent())) {
+      notes.add(
+          new NotExamined(
+              null, "the replicas of the topics", "the nodes do not agree on the cluster", true));
+      return List.of();
+    }
+    if (!failures.isEmpty() || !shareAPartition(all)) {
+      return List.of();
+    }
+    ComparisonReport report = comparison.get();
+    failures.addAll(report.failures());
+    return report.partitions();
+  }
+
+  private static boolean shareAPartition(List<BrokerLogDirs> all) {
+    Set<TopicPartition> seen = new HashSet<>();
+    return all.stream()
+        .flatMap(node -> node.partitions().stream().filter(each -> node.inUse(each).isPresent()))
+        .anyMatch(partition -> !seen.add(partition));
+  }
+}

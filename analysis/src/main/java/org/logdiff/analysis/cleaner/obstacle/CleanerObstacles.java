@@ -1,0 +1,320 @@
+package org.logdiff.analysis.cleaner.obstacle;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import org.logdiff.analysis.cleaner.CleanerConfig;
+import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.cleaner.CleanerReplay;
+import org.logdiff.analysis.cleaner.CleaningRange;
+import org.logdiff.analysis.cleaner.LogSegment;
+import org.logdiff.analysis.cleaner.LogState;
+import org.logdiff.analysis.cleaner.PassResult;
+import org.logdiff.analysis.cleaner.ProducerStates;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.format.batch.SegmentCursor;
+
+/**
+ * What keeps the cleaner from a replica's bytes, by the range that the replay gives its next pass.
+ */
+public final class CleanerObstacles {
+  private final Replica replica;
+  private final LogState log;
+  private final ReplicaConfig config;
+  private final CleanerReplay replay;
+  private final CleaningRange range;
+  private final long atMs;
+
+  /**
+   * Reads no records.
+   *
+   * @throws IOException if the medium fails
+   */
+  public CleanerObstacles(Replica replica, LogState log, ReplicaConfig config, long atMs)
+      throws IOException {
+    this.replica = replica;
+    this.log = log;
+    this.config = config;
+    this.atMs = atMs;
+    replay = new CleanerReplay(CleanerConfig.of(config), CleanerProfile.V4_4, bytes -> {});
+    range = replay.range(log, atMs);
+  }
+
+  public CleaningRange range() {
+    return range;
+  }
+
+  /**
+   * All that stand in the way, the one that ends last first.
+   *
+   * @param next the replay of the next pass, if the caller has read the records
+   * @throws IOException if the medium fails
+   */
+  public List<Obstacle> all(Optional<PassResult> next) throws IOException {
+    List<Obstacle> found = new ArrayList<>();
+    if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
+      return found;
+    }
+    heldByTransaction().ifPresent(found::add);
+    if (range.choice().isPass()) {
+      stopped(next).ifPresent(found::add);
+      next.filter(PassResult::isMapFull).map(this::mapFull).ifPresent(found::add);
+    }
+    if (range.stop() == CleaningRange.Stop.MIN_COMPACTION_LAG) {
+      found.add(lag());
+    }
+    if (range.choice() == CleaningRange.Choice.NOT_DIRTY_ENOUGH) {
+      found.add(dirtyRatio());
+    }
+    LogSegment active = active();
+    boolean isOnlyReason = found.isEmpty() && !range.choice().isPass();
+    if (active.sizeBytes() > 0 && (isOnlyReason || active.sizeBytes() > replica.sizeBytes() / 2)) {
+      found.add(
+          activeSegment(
+              active.baseOffset(),
+              active.sizeBytes(),
+              DuePass.firstTimestampMs(replica.segments().get(log.segments().size() - 1)),
+              config));
+    }
+    return found;
+  }
+
+  /**
+   * When the cleaner makes its next pass if nothing more is written; empty for never.
+   *
+   * @throws IOException if the medium fails
+   */
+  public OptionalLong nextPassMs() throws IOException {
+    if (range.choice().isPass()) {
+      return OptionalLong.of(atMs);
+    }
+    // Time changes the answer only where a segment outgrows the least lag, or the most is overdue.
+    TreeSet<Long> moments = new TreeSet<>();
+    long minLagMs = config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS);
+    if (minLagMs > 0) {
+      log.segments()
+          .forEach(segment -> Figures.after(ageMs(segment), minLagMs).ifPresent(moments::add));
+    }
+    long farMs = Long.MAX_VALUE / 2;
+    long overdueMs = replay.range(log, farMs).overdueMs();
+    if (overdueMs > 0) {
+      moments.add(farMs - overdueMs + 1);
+    }
+    List<Long> later = List.copyOf(moments.tailSet(atMs, false));
+    int low = 0;
+    int high = later.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (replay.range(log, later.get(middle)).choice().isPass()) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low < later.size() ? OptionalLong.of(later.get(low)) : OptionalLong.empty();
+  }
+
+  private Optional<Obstacle> heldByTransaction() {
+    long stable = log.lastStableOffset();
+    long bytes = closedBytesFrom(Math.max(stable, range.firstDirtyOffset()));
+    return stable >= active().baseOffset() || bytes == 0
+        ? Optional.empty()
+        : log.producers().firstOpen().map(open -> openTransaction(open, bytes, "compaction"));
+  }
+
+  /**
+   * An open transaction holds the last stable offset.
+   *
+   * @param blocked what does not go beyond it
+   */
+  public static Obstacle openTransaction(ProducerStates.Open open, long bytes, String blocked) {
+    return new Obstacle(
+            Kind.OPEN_TRANSACTION,
+            bytes,
+            "The open transaction of producer id %d at offset %d blocks %s."
+                .formatted(open.producerId(), open.firstOffset(), blocked),
+            "Its last record is from "
+                + Figures.time(open.lastTimestampMs())
+                + ". Only its marker lifts the block, but do not abort it before logdiff txns --open has shown whether it was committed.")
+        .at(open.firstOffset());
+  }
+
+  private Optional<Obstacle> stopped(Optional<PassResult> next) throws IOException {
+    long bytes = range.dirtyBytes();
+    String untilRebuilt = "Nothing is compacted while the damage is there.";
+    Optional<String> refusal = next.flatMap(PassResult::obstacle);
+    if (refusal.isPresent()) {
+      return Optional.of(
+          new Obstacle(
+              Kind.DAMAGED_BATCH,
+              bytes,
+              "The cleaner marks the partition as uncleanable if it cannot read "
+                  + refusal.get()
+                  + ".",
+              untilRebuilt));
+    }
+    Optional<DuePass> due = DuePass.missed(replica, 0, config, new Times());
+    if (due.isEmpty()) {
+      return Optional.empty();
+    }
+    String missed =
+        "Compaction has been due since %s by %s, and has not happened"
+            .formatted(Figures.time(due.get().sinceMs()), Figures.setting(due.get().setting()));
+    Optional<UncleanableBatch> batch =
+        UncleanableBatch.of(replica, config, SegmentCursor.ofHeaders());
+    Obstacle found;
+    if (batch.isEmpty()) {
+      found =
+          new Obstacle(
+              Kind.STALLED_CLEANER,
+              bytes,
+              missed
+                  + ": the cleaner has died, is disabled, or has marked the partition as uncleanable.",
+              "Nothing is compacted until the broker's cleaner runs again.",
+              due.get().setting());
+    } else {
+      boolean isDamaged = batch.get().isDamaged();
+      found =
+          new Obstacle(
+              isDamaged ? Kind.DAMAGED_BATCH : Kind.OVERSIZED_BATCH,
+              bytes,
+              missed + "; " + batch.get().observation() + ".",
+              isDamaged ? untilRebuilt : "From Kafka 2.0 on the cleaner takes such a batch.",
+              due.get().setting());
+    }
+    return Optional.of(found.at(range.firstDirtyOffset()));
+  }
+
+  private Obstacle mapFull(PassResult pass) {
+    ConfigValue buffer = config.value(ConfigKey.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
+    return new Obstacle(
+            Kind.OFFSET_MAP_FULL,
+            closedBytesFrom(pass.cleanedTo()) - closedBytesFrom(range.firstUncleanableOffset()),
+            "The offset map holds %s by %s, so the next pass ends at offset %d instead of %d."
+                .formatted(
+                    Figures.count(pass.keysPerPass(), "key", "keys"),
+                    Figures.setting(buffer),
+                    pass.cleanedTo(),
+                    range.firstUncleanableOffset()),
+            "Further passes follow only while the rest is dirty enough, and each rewrites the whole log up to there.",
+            buffer)
+        .at(pass.cleanedTo());
+  }
+
+  private Obstacle lag() {
+    ConfigValue lag = config.value(ConfigKey.MIN_COMPACTION_LAG_MS);
+    LogSegment young = log.segments().get(replica.segmentOf(range.stopOffset()));
+    long youngMs = ageMs(young);
+    boolean isPaused = KafkaCommands.isPause(lag.key().kafkaName(), lag.text());
+    OptionalLong untilMs = isPaused ? OptionalLong.empty() : Figures.after(youngMs, lag.asLong());
+    return new Obstacle(
+            Kind.COMPACTION_LAG,
+            closedBytesFrom(range.stopOffset()),
+            isPaused
+                ? "Compaction is paused by " + lag.inWords() + "."
+                : "Compaction stops at offset %d: that segment has %s%s, which is within %s."
+                    .formatted(
+                        range.firstUncleanableOffset(),
+                        Figures.age(youngMs, young.largestTimestampMs() >= 0),
+                        young.largestTimestampMs() > atMs ? ", in the future" : "",
+                        Figures.setting(lag)),
+            untilMs.isPresent()
+                ? "The segment can be compacted from " + Figures.time(untilMs.getAsLong()) + " on."
+                : "Nothing is compacted until that setting is lowered.",
+            lag)
+        .at(range.firstUncleanableOffset())
+        .until(untilMs);
+  }
+
+  private Obstacle dirtyRatio() throws IOException {
+    ConfigValue least = config.value(ConfigKey.MIN_CLEANABLE_DIRTY_RATIO);
+    double ratio = least.asDouble();
+    OptionalLong passMs = nextPassMs();
+    String outlook = "No dirty ratio is above 1, so nothing is compacted.";
+    if (passMs.isPresent()) {
+      outlook = "The next pass comes at " + Figures.time(passMs.getAsLong()) + " at the latest.";
+    } else if (ratio < 1) {
+      long missingBytes =
+          (long) (range.cleanBytes() * ratio / (1 - ratio)) + 1 - range.dirtyBytes();
+      outlook =
+          "The next pass comes when " + Figures.bytes(missingBytes) + " more can be compacted.";
+    }
+    return new Obstacle(
+            Kind.DIRTY_RATIO,
+            range.dirtyBytes(),
+            String.format(
+                Locale.ROOT,
+                "The dirty ratio is %.2f, which is not above %s.",
+                Math.floor(range.dirtyRatio() * 100) / 100,
+                Figures.setting(least)),
+            outlook,
+            least)
+        .at(range.firstDirtyOffset())
+        .until(passMs);
+  }
+
+  /**
+   * The active segment is never compacted.
+   *
+   * @param firstMs the timestamp of its first batch; negative for none
+   */
+  public static Obstacle activeSegment(
+      long baseOffset, long bytes, long firstMs, ReplicaConfig config) {
+    SegmentRoll roll = new SegmentRoll(config);
+    return new Obstacle(
+            Kind.ACTIVE_SEGMENT,
+            bytes,
+            "The cleaner does not touch the active segment, which begins at offset "
+                + baseOffset
+                + ".",
+            roll.inWords(firstMs),
+            roll.age(),
+            roll.size())
+        .at(baseOffset);
+  }
+
+  private LogSegment active() {
+    return log.segments().get(log.segments().size() - 1);
+  }
+
+  private long closedBytesFrom(long offset) {
+    return log.segments().subList(replica.segmentOf(offset), log.segments().size() - 1).stream()
+        .mapToLong(LogSegment::sizeBytes)
+        .sum();
+  }
+
+  private static long ageMs(LogSegment segment) {
+    return segment.largestTimestampMs() >= 0
+        ? segment.largestTimestampMs()
+        : segment.lastModifiedMs();
+  }
+
+  /** A timestamp from the future does not show that the log went on for so long. */
+  private final class Times implements SegmentTimes {
+    private final long latestMs =
+        log.segments().stream()
+            .mapToLong(LogSegment::largestTimestampMs)
+            .filter(ms -> ms <= atMs)
+            .max()
+            .orElse(NO_TIMESTAMP);
+
+    @Override
+    public long latestMs(int any, int segment) {
+      return log.segments().get(segment).largestTimestampMs();
+    }
+
+    @Override
+    public long latestMs(int any) {
+      return latestMs;
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package org.logdiff.analysis.cleaner.obstacle;
+
+import java.util.OptionalLong;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ReplicaConfig;
+
+/**
+ * When the active segment is closed: only by a write, and by the timestamps of the records, not by
+ * the broker's clock. Source: {@code LogSegment.shouldRoll}, {@code LogConfig.maxSegmentMs}, Kafka
+ * 4.2.1.
+ */
+public record SegmentRoll(ConfigValue age, ConfigValue size) {
+  public SegmentRoll(ReplicaConfig config) {
+    this(
+        config.isCompacted()
+                && config.longValue(ConfigKey.MAX_COMPACTION_LAG_MS)
+                    < config.longValue(ConfigKey.SEGMENT_MS)
+            ? config.value(ConfigKey.MAX_COMPACTION_LAG_MS)
+            : config.value(ConfigKey.SEGMENT_MS),
+        config.value(ConfigKey.SEGMENT_BYTES));
+  }
+
+  /**
+   * A sentence about the active segment.
+   *
+   * @param firstMs the timestamp of its first batch; negative for none
+   */
+  public String inWords(long firstMs) {
+    OptionalLong rollMs = firstMs < 0 ? OptionalLong.empty() : Figures.after(firstMs, age.asLong());
+    return "It rolls at "
+        + Figures.setting(size)
+        + (rollMs.isEmpty()
+            ? ""
+            : ", or by "
+                + Figures.setting(age)
+                + " with the first record stamped after "
+                + Figures.time(rollMs.getAsLong()))
+        + ".";
+  }
+}

@@ -1,0 +1,264 @@
+package org.logdiff.analysis.compare.cluster;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.Leadership;
+import org.logdiff.analysis.compare.evidence.TransactionUse;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.ProducerProtocols;
+import org.logdiff.analysis.transaction.sibling.Siblings;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.witness.MarkerTime;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * The internal topics in the given log dirs, read once and only when somebody asks. Serves several
+ * threads.
+ */
+public final class Witnesses {
+  private final List<Path> logDirs;
+  private final MetadataEnds metadataEnds;
+  private final List<String> topics;
+  private final Set<String> cleanedTopics;
+  private final Map<Integer, String> names;
+  private final GivenConfig given;
+  private final FetchedCluster fetched;
+  private final Map<GivenConfig, GivenConfig> withFetched = new IdentityHashMap<>();
+  private final Siblings siblings;
+  private TransactionCoordinatorLog coordinator;
+  private ClusterMetadataLog metadata;
+
+  /**
+   * @param logDirs the brokers' names by log dir
+   * @param topics that will be asked about
+   * @param cleanedTopics those of them that a cleaner's checkpoint names
+   * @param given configuration given by hand
+   */
+  public Witnesses(
+      Map<Path, String> logDirs,
+      Map<Integer, String> names,
+      List<String> topics,
+      Set<String> cleanedTopics,
+      GivenConfig given) {
+    this(logDirs, names, topics, cleanedTopics, given, new FetchedCluster(List.of()));
+  }
+
+  public Witnesses(
+      Map<Path, String> logDirs,
+      Map<Integer, String> names,
+      List<String> topics,
+      Set<String> cleanedTopics,
+      GivenConfig given,
+      FetchedCluster fetched) {
+    this.fetched = fetched;
+    this.cleanedTopics = cleanedTopics;
+    this.given = given;
+    this.names = names;
+    this.siblings = new Siblings(logDirs);
+    this.logDirs = List.copyOf(logDirs.keySet());
+    this.metadataEnds = new MetadataEnds(logDirs);
+    this.topics = List.copyOf(topics);
+  }
+
+  /** The cluster metadata's word on a partition. */
+  public ClusterWord clusterOf(TopicPartition partition, String topicId) {
+    return clusterOf(partition, topicId, List.of());
+  }
+
+  /** The same, knowing the brokers of its replicas. */
+  public ClusterWord clusterOf(
+      TopicPartition partition, String topicId, List<ReplicaSource> sources) {
+    Optional<TopicHistory> topic = topicOf(partition, topicId);
+    TopicConfiguration configuration = configurationOf(partition, topicId, given);
+    if (topic.isEmpty()) {
+      return ClusterWord.silent(
+          configuration,
+          given.described(partition),
+          sources.stream().anyMatch(source -> metadata().isOnZooKeeper(source.logDir().meta())));
+    }
+    PartitionHistory history = topic.get().partitions().get(partition.partition());
+    return new MetadataWord(
+        topic.get(),
+        partition.partition(),
+        configuration,
+        new Leadership(
+            metadata(),
+            partition.topic(),
+            history == null ? List.of() : history.events(),
+            metadataEnds::of,
+            names));
+  }
+
+  /** The configuration of a partition's topic, as given, or by the cluster metadata's word. */
+  public synchronized TopicConfiguration configurationOf(
+      TopicPartition partition, String topicId, GivenConfig given) {
+    Optional<TopicHistory> topic = topicOf(partition, topicId);
+    return TopicConfiguration.of(
+        partition.topic(),
+        withFetched.computeIfAbsent(given, own -> own.with(fetched)),
+        metadata(),
+        topic,
+        cleanedTopics.contains(partition.topic()));
+  }
+
+  /** The latest topic of the partition's name; empty if the cluster metadata is silent. */
+  public synchronized Optional<TopicHistory> latestTopic(TopicPartition partition) {
+    return metadata().topic(partition.topic());
+  }
+
+  private synchronized Optional<TopicHistory> topicOf(TopicPartition partition, String topicId) {
+    return topicId == null
+        ? latestTopic(partition)
+        : KafkaUuid.parse(topicId).flatMap(metadata()::topic);
+  }
+
+  public synchronized ClusterMetadataLog metadata() {
+    if (metadata == null) {
+      // Beside a running cluster, a stopped broker's copy is stale: it is in the ISR there for
+      // ever.
+      List<Path> current =
+          fetched.manifests().isEmpty()
+              ? logDirs
+              : logDirs.stream().filter(FetchManifest::isIn).toList();
+      metadata = ClusterMetadataLog.read(current, Set.copyOf(topics), given.isMigrating());
+    }
+    return metadata;
+  }
+
+  /** The transaction coordinators' word on the transactions of a partition. */
+  public synchronized CoordinatorWord coordinatorOf(
+      TopicPartition partition, ProducerProtocols protocols) {
+    return new CoordinatorOfPartition(coordinator(), partition, protocols);
+  }
+
+  private record CoordinatorOfPartition(
+      TransactionCoordinatorLog log, TopicPartition partition, ProducerProtocols protocols)
+      implements CoordinatorWord {
+    @Override
+    public Optional<Decision> decision(
+        long producerId, short dataEpoch, long firstMs, long lastMs) {
+      return log.outcomeOf(
+              producerId,
+              dataEpoch,
+              firstMs,
+              lastMs,
+              partition,
+              () -> protocols.speaksProtocol2(producerId, dataEpoch))
+          .map(Witnesses::decision);
+    }
+
+    @Override
+    public OptionalLong timeoutAtMs(long producerId, short dataEpoch) {
+      return log.presentEntryOf(producerId)
+          .filter(last -> last.isOngoingIn(partition) && last.producerEpoch() == dataEpoch)
+          .map(last -> OptionalLong.of(last.timeoutAtMs()))
+          .orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long currentAsOfMs(long producerId) {
+      return log.currentAsOfMs(producerId);
+    }
+
+    /** Under the older protocol the epoch may stay: then the last entry tells, by the clocks. */
+    @Override
+    public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {
+      return log.endOfEpoch(producerId, dataEpoch)
+          .or(
+              () ->
+                  log.of(producerId).stream()
+                      .reduce((earlier, later) -> later)
+                      .filter(
+                          last ->
+                              last.status().isComplete()
+                                  && last.producerEpoch() == dataEpoch
+                                  && !last.speaksProtocol2()
+                                  && last.timestampMs() >= lastMs))
+          .map(
+              entry ->
+                  new Ended(
+                      entry.statement(),
+                      entry.timestampMs(),
+                      entry.isAfterEpoch(producerId, dataEpoch),
+                      entry.exhibits()));
+    }
+  }
+
+  /** What the coordinators' logs show of transactions that may have left nothing in a partition. */
+  public synchronized TransactionUse transactionUseIn(TopicPartition partition) {
+    if (coordinator().names(partition)) {
+      return TransactionUse.IN_PARTITION;
+    }
+    return coordinator().isSilent() ? TransactionUse.NOT_SEEN : TransactionUse.IN_CLUSTER;
+  }
+
+  private TransactionCoordinatorLog coordinator() {
+    if (coordinator == null) {
+      coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
+    }
+    return coordinator;
+  }
+
+  /** What of the internal topics could not be read. */
+  public synchronized List<NotExamined> notes() {
+    List<NotExamined> notes = new ArrayList<>(siblings.notes());
+    if (coordinator != null) {
+      notes.addAll(coordinator.notes());
+    }
+    if (metadata != null) {
+      notes.addAll(metadata.notes());
+    }
+    return notes;
+  }
+
+  private static CoordinatorWord.Decision decision(CoordinatorOutcome outcome) {
+    String what =
+        outcome.statement()
+            + outcome
+                .markerTime()
+                .map(t -> ", decided at " + Instant.ofEpochMilli(t.decidedMs()))
+                .orElse("");
+    return new CoordinatorWord.Decision(
+        outcome.isCommit(),
+        what,
+        outcome.confidence(),
+        outcome.assumptions(),
+        outcome.exhibits(),
+        outcome.markerTime().map(t -> OptionalLong.of(t.decidedMs())).orElse(OptionalLong.empty()),
+        outcome.markerTime().map(MarkerTime::completedMs).orElse(OptionalLong.empty()));
+  }
+
+  public Siblings siblings() {
+    return siblings;
+  }
+
+  /** Who led a partition when; nothing if damage may hide later changes. */
+  public List<PartitionEvent> eventsOf(PartitionReport report) {
+    return topicOf(new TopicPartition(report.topic(), report.number()), report.topicId())
+        .filter(topic -> metadata().isReadToTheEnd())
+        .map(topic -> topic.partitions().get(report.number()))
+        .map(PartitionHistory::events)
+        .orElse(List.of());
+  }
+}

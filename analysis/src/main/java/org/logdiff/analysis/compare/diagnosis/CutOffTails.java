@@ -1,0 +1,327 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.Leadership;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.Presence;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Whether a replica may lack a value because of a later one that is no part of the log any more. A
+ * leader that was elected uncleanly lacks the tail of the one before, which cuts it off when it is
+ * back; but its cleaner may have gone by that tail already, and what it removed does not come back
+ * (docs/semantics.md, 5.1 d).
+ *
+ * <p>An unclean election that nothing records is ruled out by the traces of docs/semantics.md, 5.7,
+ * unless the replica with the value can have been the one elected: its log ended just where a
+ * leader epoch begins, or a later restart may have erased that. If it stays possible, the finding
+ * is disputed-value where fewer replicas lack the value than have it, where one that has it stopped
+ * just at the new epoch, or where the others show a truncation. {@code
+ * unclean.leader.election.enable} only ranks: where it is true, a possible unclean election makes
+ * the finding disputed-value; where it is false, that cause is listed last.
+ */
+public final class CutOffTails {
+  /** What speaks for that, the weakest first. */
+  enum Sign {
+    /** It is ruled out for a replica that lacks the value. */
+    NONE,
+    /** A leader was elected since, and nobody knows how. */
+    POSSIBLE,
+    /** It explains the files as well as a lost tombstone does. */
+    AS_LIKELY,
+    /** A leader was elected uncleanly, and there is no place for a tombstone that was missed. */
+    ONLY_EXPLANATION
+  }
+
+  private record Cut(int replica, long offset) {}
+
+  private final PartitionContext context;
+  private final RecordGaps gaps;
+  private final Outages outages;
+  private final Map<Cut, Long> lastSuperseded = new HashMap<>();
+
+  CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages) {
+    this.outages = outages;
+    this.context = context;
+    this.gaps = gaps;
+  }
+
+  /**
+   * Where a tombstone is there that may have been committed, a cut is never the only explanation.
+   */
+  Sign sign(Difference difference) throws IOException {
+    if (difference.judgement().row() != KeyCase.C) {
+      return sign(difference.value(), difference.losers());
+    }
+    KeyRecord tombstone = difference.key().history.at(difference.judgement().tombstoneOffset());
+    Sign sign =
+        sign(
+            difference.value(),
+            difference.losers().stream().filter(loser -> !tombstone.isOn(loser)).toList());
+    return sign.compareTo(Sign.AS_LIKELY) >= 0 ? Sign.AS_LIKELY : Sign.NONE;
+  }
+
+  /** The losers, each by itself, that a cut can well have cost the value. */
+  List<Integer> likelyAmong(Difference difference) throws IOException {
+    List<Integer> likely = new ArrayList<>();
+    KeyRecord value = difference.value();
+    for (int loser : difference.losers()) {
+      boolean hasLater =
+          difference.key().history.records().stream()
+              .anyMatch(
+                  record ->
+                      record.isOn(loser)
+                          && record.offset() > value.offset()
+                          && !record.isTransactional());
+      if (!value.isOn(loser)
+          && !hasLater
+          && !context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
+          && sign(value, List.of(loser)).compareTo(Sign.AS_LIKELY) >= 0) {
+        likely.add(loser);
+      }
+    }
+    return likely;
+  }
+
+  /**
+   * @param losers the replicas that cover the value's offset and lack it
+   */
+  private Sign sign(KeyRecord value, List<Integer> losers) throws IOException {
+    if (losers.isEmpty()) {
+      return Sign.NONE;
+    }
+    long offset = value.offset();
+    int epoch =
+        holders(value)
+            .map(r -> context.replicas().get(r).leaderEpochs().epochAt(offset).orElse(-1))
+            .max()
+            .orElse(-1);
+    List<PartitionEvent> elections =
+        context.cluster().leadership().uncleanElectionsAfter(epoch).stream()
+            .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
+            .toList();
+    Sign ofUnknown =
+        context.knowsElectionsAfter(epoch) || context.statement().hadNoUncleanElection()
+            ? Sign.NONE
+            : withoutMetadata(value, losers, epoch);
+    // A trimmed metadata log can have one unclean election, and lack an earlier one.
+    return elections.isEmpty()
+        ? ofUnknown
+        : Collections.max(List.of(ofUnknown, after(elections, value, losers)));
+  }
+
+  private Sign after(List<PartitionEvent> elections, KeyRecord value, List<Integer> losers)
+      throws IOException {
+    long offset = value.offset();
+    int first = elections.get(0).leaderEpoch();
+    long cut = context.startOfEpoch(first);
+    if (losers.stream().anyMatch(loser -> context.receivedAllSinceEpoch(loser, first))
+        || !mayHaveCleanedBeyond(losers, offset, cut)) {
+      return Sign.NONE;
+    }
+    boolean hasAllAboveCut =
+        holders(value)
+            .anyMatch(r -> context.receivedAllSinceEpoch(r, first) && !context.isBehind(r));
+    return hasGap(offset, hasAllAboveCut ? cut : Long.MAX_VALUE)
+        ? Sign.AS_LIKELY
+        : Sign.ONLY_EXPLANATION;
+  }
+
+  /**
+   * Offsets of values, of keys in unproven transactions, that an unclean election can well have
+   * cost all who lack them. That they are gone says nothing of the outcome.
+   */
+  Set<Long> explained(List<KeyEvaluation> keys) throws IOException {
+    Set<Long> offsets = new HashSet<>();
+    for (KeyEvaluation key : keys) {
+      for (KeyRecord value : key.history.records()) {
+        TransactionPart part = key.partOf(value);
+        OutcomeReading counting =
+            part == null ? OutcomeReading.NONE : OutcomeReading.NONE.with(part, true);
+        if (!value.isTombstone()
+            && !key.unprovenParts().isEmpty()
+            && sign(value, key.witnesses(value.offset(), counting)).compareTo(Sign.AS_LIKELY)
+                >= 0) {
+          offsets.add(value.offset());
+        }
+      }
+    }
+    return offsets;
+  }
+
+  /**
+   * Any election may have been unclean. Message formats before magic 2 show no elections at all. It
+   * is as likely as a missed tombstone if the setting allows it, if it blames fewer replicas, if a
+   * holder stopped just where its next epoch begins, or if the losers show a truncation.
+   */
+  private Sign withoutMetadata(KeyRecord value, List<Integer> losers, int epoch)
+      throws IOException {
+    long offset = value.offset();
+    long cut = firstPossibleCut(value, losers, epoch);
+    if (epoch >= 0 && (cut == Long.MAX_VALUE || !mayHaveCleanedBeyond(losers, offset, cut))) {
+      return Sign.NONE;
+    }
+    boolean isAsLikely =
+        (epoch >= 0 && context.isUncleanElectionSetTo(true))
+            || losers.size() < holders(value).filter(r -> !context.isBehind(r)).count()
+            || holders(value)
+                .anyMatch(
+                    r ->
+                        outages.lastStopOffset(r).equals(OptionalLong.of(cut))
+                            && context.replicas().get(r).leaderEpochs().nextStartAbove(cut - 1)
+                                == cut)
+            || showTruncation(losers, offset);
+    return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
+  }
+
+  /** One of them does, and each that does not can have restarted or copied that log since. */
+  private boolean showTruncation(List<Integer> losers, long offset) {
+    List<Integer> without =
+        losers.stream().filter(r -> !seemsTruncated(context.replicas().get(r), offset)).toList();
+    return without.size() < losers.size()
+        && without.stream()
+            .allMatch(r -> outages.above(offset).presence(r).compareTo(Presence.UNKNOWN) >= 0);
+  }
+
+  /**
+   * Where the first leader epoch begins that can have cut off a tail; MAX_VALUE if none can. If the
+   * traces rule out that the losers were away or are copies of each other, they all had the tail,
+   * and the new leader was a holder.
+   */
+  private long firstPossibleCut(KeyRecord value, List<Integer> losers, int epoch) {
+    long offset = value.offset();
+    boolean isHolderElected =
+        outages.above(offset).tracesRuleOut(losers, holders(value).boxed().toList());
+    // One that stopped after the value had it then, and so must have had the tail itself.
+    long runsSince =
+        losers.stream()
+            .filter(r -> isHolderElected || outages.lastStopOffset(r).orElse(-1) > offset)
+            .flatMapToLong(r -> outages.lastStopOffset(r).stream())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    long first = context.startOfEpoch(epoch + 1);
+    if (!isHolderElected && first <= runsSince) {
+      return first;
+    }
+    return holders(value)
+        .boxed()
+        .flatMap(
+            r ->
+                context.replicas().get(r).leaderEpochs().entries().stream()
+                    .filter(
+                        entry ->
+                            entry.epoch() > epoch
+                                && mayHaveBeenElected(r, entry, runsSince < entry.startOffset())))
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * A new leader notes its epoch at its log end, so nobody has it begin earlier. And it was down,
+   * with its log ending there: that shows, unless a later restart has erased it.
+   *
+   * @param hasLoserRun whether a loser has neither restarted nor truncated since before that epoch
+   */
+  private boolean mayHaveBeenElected(int r, LeaderEpochs.Entry entry, boolean hasLoserRun) {
+    long lastStop = outages.lastStopOffset(r).orElse(Long.MAX_VALUE);
+    return entry.startOffset() == context.startOfEpoch(entry.epoch())
+        && (entry.startOffset() == lastStop || (entry.startOffset() < lastStop && !hasLoserRun));
+  }
+
+  /**
+   * A truncation leaves a producer snapshot where the later epoch begins, as a restart does, and
+   * sets the cleaner's checkpoint back. Source: {@code UnifiedLog.truncateTo}, {@code
+   * LogManager.truncateTo}, Kafka 4.4.0.
+   */
+  private static boolean seemsTruncated(Replica replica, long aboveOffset) {
+    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= aboveOffset
+        || replica.snapshots().stream()
+            .map(Replica.SnapshotAt::offset)
+            .filter(
+                at -> at > aboveOffset && at < replica.logEndOffset() && !replica.isSegmentBase(at))
+            .anyMatch(at -> replica.leaderEpochs().nextStartAbove(at - 1) == at);
+  }
+
+  private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
+      throws IOException {
+    for (int loser : losers) {
+      Cut cut = new Cut(loser, cutOffset);
+      if (!lastSuperseded.containsKey(cut)) {
+        lastSuperseded.put(
+            cut, RepeatedKeys.lastSuperseded(context.replicas().get(loser), cutOffset));
+      }
+      if (lastSuperseded.get(cut) > offset) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasGap(long aboveOffset, long belowOffset) {
+    long end = context.ranges().stream().mapToLong(ReplicaRange::end).max().orElse(0);
+    return !gaps.within(aboveOffset + 1, Math.min(belowOffset, end) - 1, 1).isEmpty();
+  }
+
+  private IntStream holders(KeyRecord value) {
+    return IntStream.range(0, context.replicas().size()).filter(value::isOn);
+  }
+
+  /**
+   * Whether a record may lie in the tail of those that have it. A replica that has copied a cleaned
+   * log knows only from its first batch on that an epoch has begun, so the logs may part earlier
+   * than it says.
+   */
+  boolean mayBeOfTail(KeyRecord record, List<Integer> lacking) throws IOException {
+    if (!holders(record).allMatch(this::mayHaveTail)) {
+      return false;
+    }
+    int holder = Integer.numberOfTrailingZeros(record.mask());
+    long parting = context.ranges().get(holder).end();
+    int lastEpoch =
+        context.replicas().get(holder).leaderEpochs().latest().orElse(Integer.MAX_VALUE);
+    for (int loser : lacking) {
+      if (new BatchLocator()
+          .firstEndingAtOrAbove(context.replicas().get(loser), record.offset())
+          .filter(
+              batch ->
+                  batch.header().baseOffset() < parting
+                      && batch.header().partitionLeaderEpoch() <= lastEpoch)
+          .isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** It has one, or has not followed anybody since an unclean election. */
+  private boolean mayHaveTail(int r) {
+    Replica replica = context.replicas().get(r);
+    Leadership leadership = context.cluster().leadership();
+    return context.ranges().get(r).partsAtEnd()
+        || (!leadership.isInSync(replica)
+            && !leadership
+                .uncleanElectionsAfter(replica.leaderEpochs().latest().orElse(Integer.MAX_VALUE))
+                .isEmpty());
+  }
+}

@@ -1,0 +1,42 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+
+/**
+ * What has happened to the transactions and the suspicious keys of a partition.
+ *
+ * @param outcomes of the transactions that nothing proves
+ * @param values one for each replica that the sieve has something to say of, key by key
+ */
+public record Diagnosis(
+    OutcomeDecisions outcomes, List<LostEnds.LostEnd> ends, List<Explanation> values) {
+  /** Empty if nothing is suspicious. */
+  public static Optional<Diagnosis> of(PartitionEvidence evidence) throws IOException {
+    if (evidence.details().isEmpty()) {
+      return Optional.empty();
+    }
+    PartitionEvidence.Details details = evidence.details().get();
+    CutOffTails tails = new CutOffTails(evidence.context(), details.gaps(), details.outages());
+
+    OutcomeDecisions outcomes = new OutcomeDecisions(evidence, tails.explained(details.keys()));
+    LostEnds lostEnds =
+        new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
+    // An offset held a marker or a tombstone, never both: each narrows the other's places.
+    List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
+    List<Explanation> values =
+        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends))
+            .explanations();
+    OffsetRanges tombstones =
+        OffsetRanges.of(
+            values.stream().flatMap(value -> value.provenTombstone().stream()).toList());
+    return Optional.of(
+        new Diagnosis(
+            outcomes,
+            ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
+            values));
+  }
+}

@@ -1,0 +1,109 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.evidence.UnseenRecords;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.transaction.MissedEnd;
+
+/** What the judgements of a key weigh against an outcome (docs/semantics.md, 5.1 f). */
+final class KeyFaults {
+  /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
+  static final int IMPOSSIBLE = 1000;
+
+  /** What no cleaner does weighs more than one thing lost. */
+  private static final int UNEXPLAINED = 2;
+
+  private final Outages outages;
+  private final PartitionTransactions transactions;
+  private final UnseenRecords unseen;
+  private final Set<Long> cutOff;
+
+  /**
+   * @param cutOff offsets of values whose loss a tail that was cut off explains
+   */
+  KeyFaults(PartitionEvidence evidence, Set<Long> cutOff) {
+    outages = evidence.details().orElseThrow().outages();
+    transactions = evidence.transactions();
+    unseen = evidence.details().orElseThrow().unseen();
+    this.cutOff = cutOff;
+  }
+
+  int faults(List<KeyEvaluation> keys, OutcomeReading tried) {
+    return keys.stream().mapToInt(key -> faults(key, tried, key.judge(tried))).sum();
+  }
+
+  /**
+   * The fewest faults that explain a key: where several replicas would have lost something, it may
+   * be that one missed an ABORT, which misled its cleaner.
+   */
+  int faults(KeyEvaluation key, OutcomeReading tried, List<KeyJudgement> judgements) {
+    int faults = faults(judgements);
+    if (faults < 2) {
+      return faults;
+    }
+    Set<List<MissedEnd>> missed = new HashSet<>();
+    int others = faults(key.judgeIfMisled(tried, 1, missed));
+    return Math.min(faults, others + missed.stream().mapToInt(m -> m.get(0).faults()).sum());
+  }
+
+  /** What there is to be said, whether it has gone wrong already or not. */
+  int weight(List<KeyJudgement> judgements) {
+    return judgements.stream().mapToInt(each -> isUnexplained(each) ? UNEXPLAINED : 1).sum();
+  }
+
+  private int faults(List<KeyJudgement> judgements) {
+    int faults = 0;
+    for (KeyJudgement judgement : judgements) {
+      if (judgement.row() == KeyCase.D && cutOff.contains(judgement.offset())) {
+        continue;
+      }
+      if (hasGoneWrong(judgement)) {
+        faults +=
+            judgement.row() == KeyCase.C
+                    && outages.isInSync(judgement.replica(), judgement.offset())
+                ? IMPOSSIBLE
+                : 1;
+      } else if (isUnexplained(judgement)) {
+        faults += UNEXPLAINED;
+      }
+    }
+    return faults;
+  }
+
+  /**
+   * A value that is gone, and no offset at which it can have been deleted, or an older value still
+   * there, which the same tombstone would have deleted too: no cleaner does that.
+   */
+  boolean isUnexplained(KeyJudgement judgement) {
+    return judgement.row() == KeyCase.G
+        || (judgement.row() == KeyCase.D
+            && !unseen.hidesTombstone(judgement.offset())
+            && !isExplainedByIndex(judgement));
+  }
+
+  /** The tombstone went with a transaction that the replica certainly took for aborted. */
+  private boolean isExplainedByIndex(KeyJudgement judgement) {
+    return transactions.commitMissedByIndex(judgement.replica(), judgement.offset()).isPresent();
+  }
+
+  /**
+   * What is at risk, hidden by damage, or past the end of a replica that is behind, has not yet.
+   */
+  private boolean hasGoneWrong(KeyJudgement judgement) {
+    return switch (judgement.row()) {
+      case C -> true;
+      case D ->
+          unseen.hasLostWithin(judgement.replica(), judgement.offset())
+              && !isExplainedByIndex(judgement);
+      case E_AT_RISK, G, Q -> false;
+    };
+  }
+}

@@ -1,0 +1,139 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/**
+ * Where an end marker was that nobody holds any more (docs/semantics.md, section 6): the candidates
+ * of the table, narrowed by the replica's own snapshots.
+ *
+ * <p>A {@code .log.deleted} segment that still has it counts as a witness ({@code
+ * DeletedSegments}): its marker is the transaction's end in all rows of section 5.2, observed where
+ * a replica's marker would be, and what else lies in such segments can have been no marker. They
+ * are read only if an end is missing or an outcome unproven, and what was cut off with another
+ * lineage is not believed. To a replica that is behind they are of no use: nobody fetches from them
+ * (l).
+ *
+ * <p>Else candidates are the gaps after the data and before the producer's next batch, but for
+ * those where a lost tombstone was for certain. Narrowed by:
+ *
+ * <ol>
+ *   <li>The first snapshot of the replica off a segment boundary that shows the transaction open:
+ *       the end lies there or above (not if it was away more than once).
+ *   <li>If the first gap is of just one offset and lies directly at that snapshot: taken for the
+ *       offset, as an assumption. Without such a snapshot the gap may be of another producer's
+ *       data, which the replica had received. Not if a tombstone was lost on the same replica too,
+ *       of a value outside this transaction: it may have been there as well. Only a marker without
+ *       another candidate takes its offset from the candidates of tombstones.
+ * </ol>
+ *
+ * @param offset the only one, or the likeliest under the assumptions; null if several remain
+ * @param showsOpen the snapshot that shows the transaction open; null without one
+ */
+public record MarkerPlace(
+    Candidates candidates,
+    Long offset,
+    List<String> assumptions,
+    List<Step> steps,
+    Replica.SnapshotAt showsOpen) {
+
+  /**
+   * @param isCutOffUnclear whether the replica was cut off more than once, so that its last
+   *     snapshot narrows nothing
+   * @param isContested whether something else is missing that may have been at the same place
+   */
+  static MarkerPlace find(
+      Replica replica,
+      TransactionPart part,
+      Candidates candidates,
+      boolean isCutOffUnclear,
+      boolean isContested) {
+    List<Step> steps = new ArrayList<>();
+    List<String> assumptions = new ArrayList<>();
+    Candidates remaining = candidates;
+    if (!remaining.isEmpty()) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "no replica has a batch at "
+                  + Offsets.text(remaining)
+                  + "; the marker was at one of these offsets",
+              "section 6"));
+    }
+    Replica.SnapshotAt open = isCutOffUnclear ? null : cutOffWhileOpen(replica, part);
+    if (open != null) {
+      Candidates narrowed = remaining.from(open.offset());
+      if (!narrowed.isEmpty() && !narrowed.equals(remaining)) {
+        steps.add(
+            new Step(
+                Confidence.INFERRED,
+                replica.name()
+                    + "'s producer snapshot at offset "
+                    + open.offset()
+                    + " shows the transaction still open, so its marker is at or above that offset",
+                "section 6"));
+        assumptions.add(
+            replica.name()
+                + " went offline with log end offset "
+                + open.offset()
+                + " ("
+                + open.file().getFileName()
+                + ")");
+        remaining = narrowed;
+      }
+    }
+    OptionalLong only = remaining.only();
+    Long offset = only.isPresent() ? only.getAsLong() : null;
+    // Without a cut-off, what is missing after the data may be another producer's that the replica
+    // had received.
+    if (offset == null && !isContested && open != null && !remaining.isEmpty()) {
+      long after = Math.max(open.offset(), part.lastOffset() + 1);
+      if (remaining.beginsWithSingle(after)) {
+        offset = after;
+        String where = "at the log end offset that the replica had when it went offline";
+        steps.add(
+            new Step(Confidence.INFERRED, "exactly one offset is missing " + where, "section 6"));
+        assumptions.add("the marker was the one offset that is missing " + where);
+      }
+    }
+    return new MarkerPlace(remaining, offset, assumptions, steps, open);
+  }
+
+  /**
+   * The first snapshot off a segment's boundary that shows the transaction open: where the log
+   * ended when the replica was cut off. Later ones show it open only because the end was lost.
+   */
+  private static Replica.SnapshotAt cutOffWhileOpen(Replica replica, TransactionPart part) {
+    for (Replica.SnapshotAt snapshot : replica.snapshots()) {
+      boolean isBoundary =
+          replica.segments().stream().anyMatch(s -> s.baseOffset() == snapshot.offset());
+      if (!isBoundary
+          && snapshot.offset() > part.firstOffset()
+          && snapshot.offset() <= part.nextOffset()
+          && showsOpen(snapshot, part)) {
+        return snapshot;
+      }
+    }
+    return null;
+  }
+
+  private static boolean showsOpen(Replica.SnapshotAt snapshot, TransactionPart part) {
+    for (ProducerEntry entry : snapshot.state().producerEntries()) {
+      if (entry.producerId() == part.producerId()
+          && entry.epoch() == part.producerEpoch()
+          && entry.hasOpenTransaction()
+          && entry.currentTxnFirstOffset() <= part.firstOffset()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,151 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import static org.logdiff.analysis.compare.diagnosis.Story.Support.POSSIBLE;
+import static org.logdiff.analysis.compare.diagnosis.Story.Support.TRACED;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.VanishedTransaction;
+
+/**
+ * The event "misled cleaner", by a missed COMMIT: the replica with the value had received the
+ * tombstone, and removed it as aborted.
+ */
+final class MissedCommits {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final List<VanishedTransaction> vanished;
+  private final Map<Integer, List<Story.CommitBetweenIndexes>> longerAborts = new HashMap<>();
+
+  MissedCommits(
+      PartitionContext context,
+      PartitionTransactions transactions,
+      List<VanishedTransaction> vanished) {
+    this.context = context;
+    this.transactions = transactions;
+    this.vanished = vanished;
+  }
+
+  /** A COMMIT above the value that is known to be lost, with nothing left of its data. */
+  List<Story> traced(Difference difference) {
+    return difference.judgement().row() != KeyCase.D
+        ? List.of()
+        : Stream.<Story.Cause>concat(
+                transactions.commitMissedByIndex(difference.holder(), difference.offset()).stream()
+                    .map(Story.CommitInIndex::new),
+                above(difference)
+                    .filter(VanishedTransaction::isCommitLost)
+                    .map(Story.CommitInSnapshot::new))
+            .limit(1)
+            .map(cause -> new Story(difference.holder(), TRACED, cause))
+            .toList();
+  }
+
+  /** That of a tombstone which others still have. */
+  Optional<Story> ofTombstone(Difference difference, long tombstone) {
+    return Optional.ofNullable(difference.key().partOf(difference.key().history.at(tombstone)))
+        .flatMap(part -> TakenForAborted.of(context, transactions, difference.holder(), part))
+        .map(
+            taken ->
+                new Story(
+                    difference.holder(),
+                    taken.part().outcome() == Outcomes.Outcome.COMMITTED
+                            && (taken.isInIndex() || taken.showsOpen() != null)
+                        ? TRACED
+                        : POSSIBLE,
+                    new Story.CommitOfData(taken)));
+  }
+
+  /** Those that a tombstone which is gone may have had; of the ones without data, only the best. */
+  List<Story> beside(Difference difference, Story.TombstoneGone gone) {
+    int holder = difference.holder();
+    long offset = difference.offset();
+    List<Story> ofData =
+        MissedTombstones.unprovenTombstones(difference.key(), difference.judgement()).stream()
+            .flatMap(tombstone -> ofTombstone(difference, tombstone).stream())
+            .toList();
+    if (!ofData.isEmpty()) {
+      return ofData;
+    }
+    for (Story.CommitBetweenIndexes longer :
+        longerAborts.computeIfAbsent(holder, this::longerAborts)) {
+      long after = Math.max(offset, longer.own().entry().firstOffset() - 1);
+      if (gone.kind() == FindingKind.LOST_TOMBSTONE
+          && difference.losers().contains(longer.witness())
+          && transactions
+              .ledger()
+              .gapsBetween(after, longer.others().entry().firstOffset(), 2)
+              .haveRoomFor(2)) {
+        return List.of(new Story(holder, TRACED, longer));
+      }
+    }
+    return Stream.<Stream<Story.Cause>>of(
+            transactions.missedByIndex().stream()
+                .filter(
+                    missed ->
+                        missed.replica() == holder
+                            && missed.kind().isEmpty()
+                            && offset < missed.endOffset())
+                .map(Story.CommitInIndex::new),
+            above(difference)
+                .filter(transaction -> transaction.decision().isEmpty())
+                .map(Story.CommitInSnapshot::new),
+            Stream.of(difference.key().missedCommits(holder, offset))
+                .filter(commits -> !commits.isEmpty())
+                .map(Story.CommitUnseen::new))
+        .flatMap(causes -> causes)
+        .limit(1)
+        .map(cause -> new Story(holder, POSSIBLE, cause))
+        .toList();
+  }
+
+  private Stream<VanishedTransaction> above(Difference difference) {
+    return vanished.stream()
+        .filter(
+            transaction ->
+                transaction.replica() == difference.holder()
+                    && difference.offset() < transaction.lastOffset());
+  }
+
+  /** To the other replica, the producer's earlier data had ended before the aborted data began. */
+  private List<Story.CommitBetweenIndexes> longerAborts(int replica) {
+    Map<Long, Replica.AbortedIn> own = new HashMap<>();
+    context
+        .replicas()
+        .get(replica)
+        .abortedTransactions()
+        .forEach(aborted -> own.put(aborted.entry().lastOffset(), aborted));
+    List<Story.CommitBetweenIndexes> found = new ArrayList<>();
+    for (int r = 0; r < context.replicas().size(); r++) {
+      for (Replica.AbortedIn others : context.replicas().get(r).abortedTransactions()) {
+        Replica.AbortedIn same = own.get(others.entry().lastOffset());
+        if (same != null
+            && same.entry().producerId() == others.entry().producerId()
+            && same.entry().firstOffset() < others.entry().firstOffset()
+            && context.ranges().get(r).covers(same.entry().firstOffset())
+            && transactions
+                .ledger()
+                .partOf(same.entry().producerId(), same.entry().firstOffset())
+                .isEmpty()
+            && transactions.missedByIndex().stream()
+                .noneMatch(
+                    missed ->
+                        missed.replica() == replica
+                            && missed.abortOffset() == same.entry().lastOffset())) {
+          found.add(new Story.CommitBetweenIndexes(same, r, others));
+        }
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,508 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeysOfParts;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.evidence.Presence;
+import org.logdiff.analysis.compare.evidence.UnseenRecords;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.transaction.MarkerCase;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionEnd;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * Reads the outcome of transactions that nothing proves from the keys they touch
+ * (docs/semantics.md, 5.1 f): the outcome that needs the fewest faults; if both need as many, the
+ * one that the coordinator's clocks speak for, or else that the replica's own marker gave.
+ *
+ * <p>Where keys decide an outcome, a fault weighs:
+ *
+ * <ul>
+ *   <li>0: a value that an unclean election can have cost all who lack it; the first lost marker of
+ *       a transaction that a replica had open when it stopped.
+ *   <li>1: a lost tombstone; any other lost marker, on each replica that would have lost it.
+ *   <li>2: a value that went without a place for its tombstone, or although an older value is still
+ *       there.
+ *   <li>ruled out: an end, or a tombstone that others have, lost on a replica that was in sync
+ *       (5.7).
+ * </ul>
+ */
+public final class OutcomeDecisions {
+  private static final int ROUNDS = 3;
+
+  /** More open questions about the same keys than this are not tried in all combinations. */
+  static final int TRIED_TOGETHER = 6;
+
+  /**
+   * What was decided of one part.
+   *
+   * @param isCommit the outcome taken
+   * @param isByKeys whether the keys speak for it
+   * @param isByCoordinator whether the keys do not, and the coordinator's log does; if neither
+   *     does, it is only the replica's own marker's
+   * @param isProvenByOlderRecord ABORT, because a replica without the data still has an older
+   *     record of one of its keys where a COMMIT would have superseded it
+   * @param faultsIfCommitted faults among keys that a COMMIT would need
+   * @param faultsIfAborted likewise for an ABORT
+   */
+  public record Decision(
+      TransactionPart part,
+      boolean isCommit,
+      boolean isByKeys,
+      boolean isByCoordinator,
+      boolean isProvenByOlderRecord,
+      int faultsIfCommitted,
+      int faultsIfAborted) {
+    private Decision leftToOwnCommit() {
+      return new Decision(part, true, false, false, false, faultsIfCommitted, faultsIfAborted);
+    }
+
+    /** Whether anything but the replica's own marker speaks for the outcome. */
+    public boolean isSettled() {
+      return isByKeys || isByCoordinator;
+    }
+
+    /**
+     * Whether the other outcome stays possible: keys speak for one by the number of faults only.
+     */
+    public boolean isInDoubt() {
+      return !isByCoordinator && !isProvenByOlderRecord;
+    }
+  }
+
+  private final List<KeyEvaluation> keys;
+  private final PartitionTransactions transactions;
+  private final UnseenRecords unseen;
+  private final Outages outages;
+  private final PartitionContext context;
+  private final KeysOfParts keysOfParts;
+  private final KeyFaults weights;
+  private final List<TransactionPart> undecided;
+  private final Set<Integer> withLostTombstone;
+  private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
+  private final OutcomeReading.Draft draft = new OutcomeReading.Draft();
+  private final OutcomeReading reading = draft.reading();
+
+  /** Of all keys, under the reading as it stands. */
+  private int keyFaults;
+
+  /**
+   * @param cutOff offsets of values whose loss a tail that was cut off explains
+   */
+  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
+    weights = new KeyFaults(evidence, cutOff);
+    keysOfParts = evidence.details().orElseThrow().keysOfParts();
+    context = evidence.context();
+    transactions = evidence.transactions();
+    keys = evidence.details().orElseThrow().keys();
+    unseen = evidence.details().orElseThrow().unseen();
+    outages = evidence.details().orElseThrow().outages();
+    decide();
+    List<TransactionPart> byKeysAlone =
+        decisions.keySet().stream()
+            .filter(
+                part ->
+                    !reading.isCommitted(part)
+                        && ownIsCommit(part)
+                        && transactions.contradicting(part, false) > 0
+                        && mayHaveEndedOtherwise(part))
+            .toList();
+    new UnlikelyAborts(evidence, reading)
+        .among(byKeysAlone)
+        .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
+    undecided =
+        decisions.values().stream()
+            .filter(d -> !d.isSettled() && isTold(d.part()))
+            .map(Decision::part)
+            .toList();
+    withLostTombstone =
+        keys.stream()
+            .filter(key -> !decisions.isEmpty() && key.unprovenParts().isEmpty())
+            .flatMap(key -> key.judge(reading).stream())
+            .filter(each -> each.row() == KeyCase.C || each.row() == KeyCase.D)
+            .map(KeyJudgement::replica)
+            .collect(Collectors.toSet());
+  }
+
+  /** The reading that was taken. */
+  public OutcomeReading reading() {
+    return reading;
+  }
+
+  /** The reading that was taken, but where nothing but a marker speaks for a COMMIT. */
+  OutcomeReading settledReading() {
+    OutcomeReading.Draft settled = new OutcomeReading.Draft();
+    decisions
+        .values()
+        .forEach(each -> settled.set(each.part(), each.isSettled() && each.isCommit()));
+    return settled.reading();
+  }
+
+  public Optional<Decision> of(TransactionPart part) {
+    return Optional.ofNullable(decisions.get(part));
+  }
+
+  /** Whether a part was committed, proven or by more than a replica's own marker; else empty. */
+  public Optional<Boolean> settled(TransactionPart part) {
+    return switch (part.outcome()) {
+      case COMMITTED -> Optional.of(true);
+      case ABORTED -> Optional.of(false);
+      case OPEN -> Optional.empty();
+      case UNPROVEN -> of(part).filter(Decision::isSettled).map(Decision::isCommit);
+    };
+  }
+
+  /** Whether nothing but the number of faults speaks against the outcome that was not taken. */
+  boolean mayHaveEndedOtherwise(TransactionPart part) {
+    boolean other = !reading.isCommitted(part);
+    return of(part).filter(Decision::isInDoubt).isPresent()
+        && isDisputable(part)
+        && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
+        && !isAgainstIsr(part, other)
+        && !leavesLossUnexplained(part, other);
+  }
+
+  public List<Decision> all() {
+    return List.copyOf(decisions.values());
+  }
+
+  /**
+   * Parts whose kind of end stays open although they lost one for certain. A loss that only indexes
+   * speak for is told only if it was a COMMIT, so it does not stand in for what keys say.
+   */
+  List<TransactionPart> undecided() {
+    return undecided;
+  }
+
+  private boolean isTold(TransactionPart part) {
+    return transactions.losses().stream()
+        .filter(loss -> loss.part().equals(part) && PartitionTransactions.isCertain(loss))
+        .anyMatch(loss -> loss.row() != MarkerCase.K_INDEX);
+  }
+
+  private boolean isCertainlyLost(TransactionPart part) {
+    for (MarkerLoss loss : transactions.losses()) {
+      if (loss.part().equals(part) && PartitionTransactions.isCertain(loss)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void decide() {
+    List<TransactionPart> parts = openParts();
+    if (parts.isEmpty()) {
+      return;
+    }
+    parts.forEach(part -> draft.set(part, ownIsCommit(part)));
+    keys.stream().map(KeyEvaluation::unprovenParts).distinct().forEach(this::tryTogether);
+    boolean hasChanged = true;
+    for (int round = 0; round < ROUNDS && hasChanged; round++) {
+      hasChanged = false;
+      keyFaults = weights.faults(keys, reading);
+      for (TransactionPart part : parts) {
+        boolean wasCommit = reading.isCommitted(part);
+        decide(part);
+        hasChanged |= wasCommit != reading.isCommitted(part);
+      }
+    }
+  }
+
+  private void take(Decision decision) {
+    draft.set(decision.part(), decision.isCommit());
+    decisions.put(decision.part(), decision);
+  }
+
+  /**
+   * Where every replica still has the data and ends it alike, there is no difference to explain.
+   */
+  private boolean isDisputable(TransactionPart part) {
+    return transactions.isGoneSomewhere(part) || isCertainlyLost(part);
+  }
+
+  private List<KeyEvaluation> keysToAsk(TransactionPart part) {
+    return isDisputable(part) ? keysOfParts.touchedBy(part) : keysOfParts.writtenIn(part);
+  }
+
+  /**
+   * Where several outcomes meet in a key, each alone may explain nothing. So all combinations are
+   * tried; the own markers' stays, unless another needs fewer faults. Of several such, the one that
+   * contradicts the fewest markers.
+   */
+  private void tryTogether(List<TransactionPart> parts) {
+    if (parts.size() < 2 || parts.size() > TRIED_TOGETHER) {
+      return;
+    }
+    OutcomeReading best = reading;
+    int fewest = faults(reading, parts);
+    if (fewest == 0) {
+      return;
+    }
+    int fewestContradicted = 0;
+    for (int bits = 0; bits < 1 << parts.size(); bits++) {
+      OutcomeReading tried = reading;
+      int contradicted = 0;
+      for (int i = 0; i < parts.size(); i++) {
+        boolean isCommit = (bits & 1 << i) != 0;
+        tried = tried.with(parts.get(i), isCommit);
+        contradicted += transactions.contradicting(parts.get(i), isCommit);
+      }
+      int faults = faults(tried, parts);
+      if (faults < fewest || (faults == fewest && contradicted < fewestContradicted)) {
+        fewest = faults;
+        fewestContradicted = contradicted;
+        best = tried;
+      }
+    }
+    for (TransactionPart part : parts) {
+      draft.set(part, best.isCommitted(part));
+    }
+  }
+
+  /** Faults among the keys of some parts, and the ends that these would have lost. */
+  private int faults(OutcomeReading tried, List<TransactionPart> parts) {
+    int faults = 0;
+    for (TransactionPart part : parts) {
+      faults += lostMarkers(part, tried.isCommitted(part));
+    }
+    return faults
+        + weights.faults(
+            parts.stream().flatMap(part -> keysToAsk(part).stream()).distinct().toList(), tried);
+  }
+
+  /**
+   * Each replica that would have lost the part's marker is one fault; of several, one may be a
+   * copy. Where a marker is lost for certain, that loss is no fault of the outcome.
+   */
+  private int lostMarkers(TransactionPart part, boolean isCommit) {
+    int contradicting = transactions.contradicting(part, isCommit);
+    if (contradicting == 0 || isCertainlyLost(part)) {
+      return contradicting;
+    }
+    if (isAgainstIsr(part, isCommit)) {
+      return KeyFaults.IMPOSSIBLE;
+    }
+    long withRecords =
+        IntStream.range(0, context.replicas().size())
+            .filter(
+                r -> (part.holders() & 1 << r) != 0 && transactions.ledger().hasRecords(r, part))
+            .count();
+    return withRecords > 1 || UnlikelyAborts.wasOpenAtAStop(context, part)
+        ? contradicting - 1
+        : contradicting;
+  }
+
+  /**
+   * Whether an outcome takes a lost marker that the outages rule out. A replica has not missed a
+   * marker for which it was in sync, unless it was copied later from one that had; and the source
+   * must still lack the marker then, or have been copied again itself.
+   */
+  boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
+    for (int r = 0; r < context.replicas().size(); r++) {
+      if (transactions.endsOtherwise(r, part, isCommit)) {
+        Outages.Miss marker =
+            outages.above(
+                part.firstOffset(),
+                part.lastOffset(),
+                transactions.ledger().decidingOn(r, part).orElseThrow().lastTimestamp());
+        if (marker.presence(r) == Presence.IN_SYNC
+            || (!isCommit
+                && !isCertainlyLost(part)
+                && !marker.mayBeLackedBy(List.of(r), withoutValuesOf(part)))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The replicas that have nothing of a part, and lack a value of it that nothing supersedes. An
+   * ABORT explains that only if they have received it.
+   */
+  private List<Integer> withoutValuesOf(TransactionPart part) {
+    OutcomeReading committed = reading.with(part, true);
+    return keysOfParts.writtenIn(part).stream()
+        .flatMap(
+            key ->
+                key.judge(committed).stream()
+                    .filter(each -> each.row() == KeyCase.D)
+                    .filter(each -> part.equals(key.partOf(key.history.at(each.offset()))))
+                    .flatMap(each -> key.witnesses(each.offset(), committed).stream()))
+        .filter(r -> (part.holders() & 1 << r) == 0)
+        .distinct()
+        .toList();
+  }
+
+  private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
+    OutcomeReading tried = reading.with(part, isCommit);
+    return keysOfParts.writtenIn(part).stream()
+        .flatMap(key -> key.judge(tried).stream())
+        .anyMatch(weights::isUnexplained);
+  }
+
+  /** Parts without a proven outcome that a suspect key meets, or of which an end was lost. */
+  private List<TransactionPart> openParts() {
+    Set<TransactionPart> parts = new HashSet<>();
+    keys.forEach(key -> parts.addAll(key.unprovenParts()));
+    for (MarkerLoss loss : transactions.losses()) {
+      if (loss.part().outcome() == Outcomes.Outcome.UNPROVEN) {
+        parts.add(loss.part());
+      }
+    }
+    List<TransactionPart> sorted = new ArrayList<>(parts);
+    sorted.sort(
+        Comparator.comparingLong(TransactionPart::firstOffset)
+            .thenComparingLong(TransactionPart::producerId));
+    return sorted;
+  }
+
+  /** The marker by which a holder ends a part, or will, when it comes with the catching up. */
+  private Optional<ProducerEvent.Kind> markerOf(TransactionPart part) {
+    for (int r = 0; r < Integer.SIZE; r++) {
+      if ((part.holders() & 1 << r) != 0) {
+        Optional<ProducerEvent.Kind> own = transactions.ownOutcome(r, part);
+        if (own.isPresent()) {
+          return own;
+        }
+      }
+    }
+    return transactions.endOf(part).flatMap(TransactionEnd::kind);
+  }
+
+  private boolean ownIsCommit(TransactionPart part) {
+    return markerOf(part).filter(kind -> kind == ProducerEvent.Kind.COMMIT).isPresent();
+  }
+
+  private void decide(TransactionPart part) {
+    OutcomeReading ifCommitted = reading.with(part, true);
+    OutcomeReading ifAborted = reading.with(part, false);
+    List<KeyEvaluation> asked = keysToAsk(part);
+    int ofOtherKeys = keyFaults - weights.faults(asked, reading);
+    int committed = ofOtherKeys + lostMarkers(part, true);
+    int aborted = ofOtherKeys + lostMarkers(part, false);
+    int judgedIfCommitted = 0;
+    int judgedIfAborted = 0;
+    boolean hasOlder = false;
+    for (KeyEvaluation key : asked) {
+      List<KeyJudgement> underCommit = key.judge(ifCommitted);
+      List<KeyJudgement> underAbort = key.judge(ifAborted);
+      judgedIfCommitted += weights.weight(underCommit);
+      judgedIfAborted += weights.weight(underAbort);
+      committed += weights.faults(key, ifCommitted, underCommit);
+      aborted += weights.faults(key, ifAborted, underAbort);
+      hasOlder |= showsOlder(key, part, underCommit, underAbort);
+    }
+
+    // If what has not gone wrong yet speaks for the other outcome, the keys contradict themselves.
+    boolean isContradictory =
+        committed < aborted
+            ? judgedIfCommitted > judgedIfAborted
+            : judgedIfAborted > judgedIfCommitted;
+    // One fault more or less is no better a witness than the coordinator's own log.
+    boolean isCommitByKeys = committed < aborted;
+    boolean isOutweighed =
+        Math.abs(committed - aborted) == 1
+            && part.decision().filter(d -> d.isCommit() != isCommitByKeys).isPresent();
+    boolean isByKeys =
+        isDisputable(part)
+            && !transactions.isKept(part)
+            && committed != aborted
+            && !isContradictory
+            && !isOutweighed;
+    boolean isByCoordinator =
+        !isByKeys
+            && part.decision().filter(hint -> !isAgainstIsr(part, hint.isCommit())).isPresent()
+            && (isCertainlyLost(part) || (committed > 0 && !isAgainstAll(part, aborted)));
+    // What has not gone wrong yet decides nothing. But where there is no marker to go by, the
+    // outcome is taken that leaves less to be said.
+    boolean isLikelierCommit =
+        markerOf(part).isPresent() ? ownIsCommit(part) : judgedIfCommitted < judgedIfAborted;
+    boolean isCommit =
+        isByKeys
+            ? committed < aborted
+            : isByCoordinator ? part.decision().get().isCommit() : isLikelierCommit;
+    take(
+        new Decision(
+            part, isCommit, isByKeys, isByCoordinator, hasOlder && !isCommit, committed, aborted));
+    keyFaults = ofOtherKeys + weights.faults(asked, reading);
+  }
+
+  /**
+   * Whether only clocks speak against the markers, which takes too much: an ABORT leaves nothing to
+   * explain, or several replicas would have lost the end, and not all were away. A producer's
+   * timestamps can be of any time.
+   */
+  private boolean isAgainstAll(TransactionPart part, int faultsIfAborted) {
+    boolean isCommit = part.decision().orElseThrow().isCommit();
+    List<Integer> blamed =
+        IntStream.range(0, context.replicas().size())
+            .filter(r -> transactions.endsOtherwise(r, part, isCommit))
+            .boxed()
+            .toList();
+    Outages.Miss end = outages.above(part.firstOffset(), part.lastOffset(), -1);
+    return (isCommit
+            && faultsIfAborted == 0
+            && markerOf(part).filter(kind -> kind == ProducerEvent.Kind.ABORT).isPresent())
+        || (blamed.size() > 1 && blamed.stream().anyMatch(r -> end.presence(r) != Presence.AWAY));
+  }
+
+  /**
+   * A COMMIT would have superseded the older record of a key of this part that a replica without
+   * the part's data still has; so there was none, unless the replica never had that data.
+   */
+  private boolean showsOlder(
+      KeyEvaluation key,
+      TransactionPart part,
+      List<KeyJudgement> underCommit,
+      List<KeyJudgement> underAbort) {
+    if (!key.unprovenParts().contains(part) || !underAbort.isEmpty()) {
+      return false;
+    }
+    for (KeyJudgement judgement : underCommit) {
+      KeyRecord record = key.history.at(judgement.offset());
+      boolean isOfPart = record != null && part.equals(key.partOf(record));
+      if (judgement.row() == KeyCase.G
+          && isOfPart
+          && (part.holders() & 1 << judgement.replica()) == 0
+          && !mayBeLateCopy(judgement.replica(), part, record)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether a replica may have copied a log from which a record was gone, superseded by a tombstone
+   * that is gone too: there is a place for that tombstone, beside the marker's.
+   */
+  private boolean mayBeLateCopy(int replica, TransactionPart part, KeyRecord record) {
+    long needed = transactions.endOf(part).isPresent() ? 1 : 2;
+    return unseen.missingAbove(record.offset(), replica) >= needed
+        && !outages.isInSync(replica, record.offset());
+  }
+
+  /** Whether a tombstone was lost on a replica whatever the outcomes that were decided here. */
+  public boolean hasLostTombstone(int replica) {
+    return withLostTombstone.contains(replica);
+  }
+}

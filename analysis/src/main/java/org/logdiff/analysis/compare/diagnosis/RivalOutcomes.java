@@ -1,0 +1,123 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeysOfParts;
+import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * Outcomes that were not taken, by which a blamed replica lacks nothing at all and others are at
+ * fault instead. Counting faults does not decide that: several replicas with one fault may be
+ * copies of each other.
+ */
+final class RivalOutcomes {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final OutcomeDecisions decisions;
+  private final List<KeyEvaluation> keys;
+  private final KeysOfParts keysOfParts;
+  private final Map<Integer, Long> judgedAsTaken = new HashMap<>();
+  private final Map<TransactionPart, Blamed> blamed = new HashMap<>();
+
+  /**
+   * @param byPart what replicas lack of the transaction and its keys
+   * @param all that lack anything
+   */
+  private record Blamed(Map<Integer, FindingKind> byPart, Set<Integer> all) {}
+
+  RivalOutcomes(PartitionEvidence evidence, OutcomeDecisions decisions) {
+    context = evidence.context();
+    transactions = evidence.transactions();
+    keys = evidence.details().orElseThrow().keys();
+    this.decisions = decisions;
+    keysOfParts = evidence.details().orElseThrow().keysOfParts();
+  }
+
+  /** Those that clear a replica which is blamed for a difference. */
+  List<Story> of(Difference difference, int accused) {
+    List<Story> stories = new ArrayList<>();
+    for (TransactionPart part : difference.key().unprovenParts()) {
+      Blamed others = blamed.computeIfAbsent(part, this::blamedOtherwise);
+      if (!others.all.contains(accused)) {
+        others.byPart.forEach((replica, kind) -> stories.add(story(part, replica, kind)));
+      }
+    }
+    return stories;
+  }
+
+  private Story story(TransactionPart part, int replica, FindingKind kind) {
+    boolean isCommit = decisions.reading().isCommitted(part);
+    return new Story(
+        replica,
+        Story.Support.ORDINARY,
+        new Story.OtherOutcome(
+            new Reading(
+                kind, context.name(replica), List.of(OutcomeReadings.outcome(part, !isCommit))),
+            List.of(OutcomeReadings.outcome(part, isCommit))));
+  }
+
+  /** Nobody, if something speaks against the other outcome. */
+  private Blamed blamedOtherwise(TransactionPart part) {
+    Blamed others = new Blamed(new TreeMap<>(), new HashSet<>());
+    if (!decisions.mayHaveEndedOtherwise(part)) {
+      return others;
+    }
+    boolean isCommit = !decisions.reading().isCommitted(part);
+    OutcomeReading otherwise = decisions.reading().with(part, isCommit);
+    List<KeyEvaluation> touched = keysOfParts.touchedBy(part);
+    for (KeyEvaluation key : touched) {
+      for (KeyJudgement judgement : key.judge(otherwise)) {
+        if (judgement.row() != KeyCase.Q) {
+          others.all.add(judgement.replica());
+          if (key.unprovenParts().contains(part)) {
+            others.byPart.put(judgement.replica(), OutcomeReadings.kindOf(judgement.row()));
+          }
+        }
+      }
+    }
+    for (int r = 0; r < context.replicas().size(); r++) {
+      if (judgedAsTaken.computeIfAbsent(r, replica -> judged(keys, replica)) > judged(touched, r)) {
+        others.all.add(r);
+      }
+      if (lacksEnd(r, part, isCommit)) {
+        others.byPart.put(
+            r, isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER);
+        others.all.add(r);
+      }
+    }
+    others.all.addAll(LostEnds.lackingAny(transactions, decisions));
+    return others;
+  }
+
+  private boolean lacksEnd(int replica, TransactionPart part, boolean isCommit) {
+    return transactions.loss(part, replica).filter(PartitionTransactions::isCertain).isPresent()
+        || ((part.holders() & 1 << replica) != 0
+            && transactions
+                .outcomeAfterCatchUp(replica, part)
+                .filter(end -> (end == ProducerEvent.Kind.COMMIT) != isCommit)
+                .isPresent());
+  }
+
+  /** How many of some keys are amiss on a replica by the outcomes that were taken. */
+  private long judged(List<KeyEvaluation> some, int replica) {
+    return some.stream()
+        .flatMap(key -> key.judge(decisions.reading()).stream())
+        .filter(each -> each.replica() == replica && each.row() != KeyCase.Q)
+        .count();
+  }
+}

@@ -1,0 +1,199 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import static org.logdiff.analysis.compare.diagnosis.Story.Support.ORDINARY;
+import static org.logdiff.analysis.compare.diagnosis.Story.Support.POSSIBLE;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.report.FindingKind;
+
+/**
+ * Tries every event of the table on each difference, and keeps the stories that no trace rules out
+ * (docs/semantics.md, section 5).
+ */
+final class StorySearch {
+  private final PartitionContext context;
+
+  private final PartitionEvidence.Details details;
+  private final List<Difference> differences = new ArrayList<>();
+  private final MissedTombstones tombstones;
+  private final MissedCommits commits;
+  private final MissedAborts aborts;
+  private final CutOffTails tails;
+  private final OutcomeReadings outcomes;
+  private final RivalOutcomes rivals;
+  private final SharedFaults shared;
+  private final OpenOutcomes open;
+  private final LostValues lostValues;
+
+  StorySearch(
+      PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
+      throws IOException {
+    context = evidence.context();
+    PartitionTransactions transactions = evidence.transactions();
+    details = evidence.details().orElseThrow();
+    for (KeyEvaluation key : details.keys()) {
+      CertainJudgements.of(key, decisions)
+          .forEach(
+              judgement -> differences.add(Difference.of(key, judgement, decisions.reading())));
+    }
+    tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
+    commits = new MissedCommits(context, transactions, details.vanished());
+    aborts = new MissedAborts(evidence, decisions.reading(), decisions.undecided());
+    this.tails = tails;
+    outcomes = new OutcomeReadings(context, transactions, decisions);
+    rivals = new RivalOutcomes(evidence, decisions);
+    shared = new SharedFaults(context, transactions, decisions, details.outages());
+    open = new OpenOutcomes(evidence, decisions, tails, aborts);
+    lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
+  }
+
+  List<Explanation> explanations() throws IOException {
+    List<Explanation> all = new ArrayList<>();
+    for (Difference difference : differences) {
+      all.add(explain(difference));
+    }
+    List<Explanation> certain = new MissingStretches(context).weigh(all, this::explain);
+    return Stream.concat(certain.stream(), open.doubts(certain).stream()).toList();
+  }
+
+  private Explanation explain(Difference difference) throws IOException {
+    int inSync =
+        difference.holders().filter(r -> wouldHaveTombstone(r, difference)).findFirst().orElse(-1);
+    // Beside an overlap, the value's own offset can be the damaged one.
+    boolean isUnsure =
+        difference
+            .holders()
+            .allMatch(
+                r -> context.ranges().get(r).mayHide(difference.offset(), difference.offset()));
+    List<Story> stories =
+        switch (isUnsure ? KeyCase.Q : difference.judgement().row()) {
+          case Q -> Story.only(difference, Story.Harmless.HIDDEN_BY_DAMAGE);
+          case E_AT_RISK -> Story.only(difference, new Story.TombstoneAtRisk());
+          case G -> lostValues.of(difference, tails.sign(difference), inSync >= 0);
+          case C, D ->
+              ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
+        };
+    return new Explanation(difference, withDoubtedLosers(difference, stories), inSync);
+  }
+
+  /**
+   * Where it stays open whether the value should be there, one that lacks it after an unclean
+   * election is in doubt too.
+   */
+  private List<Story> withDoubtedLosers(Difference difference, List<Story> stories)
+      throws IOException {
+    if (!(stories.get(0).cause() instanceof Story.Harmless why)
+        || why == Story.Harmless.CATCHES_UP) {
+      return stories;
+    }
+    List<Story> all = new ArrayList<>(stories);
+    tails
+        .likelyAmong(difference)
+        .forEach(loser -> all.add(new Story(loser, POSSIBLE, Story.Harmless.MAY_BE_CUT_OFF)));
+    return all;
+  }
+
+  /**
+   * Whether there is a place for a tombstone, and a replica would have received and would show it.
+   */
+  private boolean wouldHaveTombstone(int replica, Difference difference) {
+    long offset = difference.offset();
+    return details.outages().isInSync(replica, offset)
+        && !difference.key().mayBeHiddenAbove(replica, offset)
+        && (details.unseen().hasLostWithin(replica, offset)
+            || (!context.isBehind(replica)
+                && !MissedTombstones.unprovenTombstones(difference.key(), difference.judgement())
+                    .isEmpty()));
+  }
+
+  /** The losers have no value of the key at all. */
+  private List<Story> ofVanishedKey(Difference difference, boolean isHolderInSync)
+      throws IOException {
+    Optional<Story.TombstoneSeen> seen = tombstones.inLogs(difference);
+    if (seen.isPresent()) {
+      return tails.mayBeOfTail(
+              difference.key().history.at(seen.get().offset()), List.of(difference.holder()))
+          ? Story.only(difference, Story.Harmless.BEYOND_PARTING)
+          : ofSeenTombstone(difference, seen.get());
+    }
+    CutOffTails.Sign cut = tails.sign(difference);
+    if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {
+      return lostValues.of(difference, cut, true);
+    }
+    // A segment that awaits deletion may hold the very tail that was cut off.
+    seen =
+        cut == CutOffTails.Sign.AS_LIKELY
+            ? Optional.empty()
+            : tombstones.inDeletedSegments(difference);
+    if (seen.isPresent()) {
+      return ofSeenTombstone(difference, seen.get());
+    }
+    List<Story> stories = new ArrayList<>(commits.traced(difference));
+    Story.Cause missed = tombstones.gone(difference).orElse(null);
+    if (missed instanceof Story.TombstoneGone gone) {
+      stories.add(new Story(difference.holder(), ORDINARY, gone));
+      stories.addAll(outcomes.of(difference.key(), difference.judgement(), gone.kind()));
+      stories.addAll(rivals.of(difference, difference.holder()));
+      stories.addAll(shared.of(difference));
+      stories.addAll(commits.beside(difference, gone));
+      stories.addAll(aborts.ofOpenTransaction(difference, gone.place()));
+      if (gone.witnessHas() >= 0 && gone.witnessHas() < difference.offset()) {
+        stories.add(new Story(gone.witness(), POSSIBLE, new Story.Lost()));
+      }
+    } else if (stories.isEmpty()) {
+      return missed == null
+          ? lostValues.of(difference, cut, false)
+          : Story.only(difference, missed);
+    }
+    stories.addAll(
+        aborts.inPlaceOfDeletion(
+            difference,
+            stories.stream().anyMatch(story -> story.support() == Story.Support.TRACED)));
+    if (cut != CutOffTails.Sign.NONE) {
+      difference
+          .losers()
+          .forEach(
+              loser ->
+                  stories.add(
+                      new Story(
+                          loser,
+                          cut == CutOffTails.Sign.AS_LIKELY ? ORDINARY : POSSIBLE,
+                          new Story.TailCutOff())));
+    }
+    return stories;
+  }
+
+  /** A tombstone that counts rules out that the key lives. */
+  private List<Story> ofSeenTombstone(Difference difference, Story.TombstoneSeen seen) {
+    List<Story> stories = new ArrayList<>(commits.traced(difference));
+    stories.add(new Story(difference.holder(), ORDINARY, seen));
+    if (seen.inDeleted() == null) {
+      Optional<Story> taken = commits.ofTombstone(difference, seen.offset());
+      stories.addAll(
+          taken
+              .map(List::of)
+              .orElseGet(
+                  () ->
+                      outcomes.of(
+                          difference.key(),
+                          new KeyJudgement(
+                              KeyCase.C,
+                              difference.holder(),
+                              seen.witness(),
+                              difference.offset(),
+                              seen.offset()),
+                          FindingKind.LOST_TOMBSTONE)));
+    }
+    return stories;
+  }
+}

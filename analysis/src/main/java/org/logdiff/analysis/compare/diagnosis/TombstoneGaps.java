@@ -1,0 +1,52 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.List;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
+
+/** The gaps that are left for tombstones beside the places of lost end markers. */
+final class TombstoneGaps {
+  private final RecordGaps gaps;
+  private final OffsetRanges certainMarkers;
+  private final OffsetRanges assumedMarkers;
+
+  TombstoneGaps(RecordGaps gaps, List<LostEnds.LostEnd> ends) {
+    this.gaps = gaps;
+    certainMarkers = places(ends, true);
+    assumedMarkers = places(ends, false);
+  }
+
+  /**
+   * From one offset to another, both inclusive. Where no other gap remains, a marker has to yield.
+   */
+  Candidates within(long from, long to) {
+    Candidates all = gaps.within(from, to, gaps.listedPerKey());
+    Candidates narrowed = without(all, certainMarkers);
+    return narrowed.isEmpty() ? all : narrowed;
+  }
+
+  /**
+   * Without the offsets where a marker is taken to have been, though it can have been elsewhere.
+   */
+  Candidates withoutAssumedMarkers(Candidates candidates) {
+    return without(candidates, assumedMarkers);
+  }
+
+  private static Candidates without(Candidates candidates, OffsetRanges taken) {
+    return new Candidates(
+        OffsetRanges.of(candidates.ranges()).without(taken).toList(), candidates.isCut());
+  }
+
+  private static OffsetRanges places(List<LostEnds.LostEnd> ends, boolean areCertain) {
+    return OffsetRanges.of(
+        ends.stream()
+            .map(LostEnds.LostEnd::place)
+            .filter(
+                place ->
+                    place.offset() != null && place.candidates().only().isPresent() == areCertain)
+            .map(place -> new OffsetRange(place.offset(), place.offset()))
+            .toList());
+  }
+}

@@ -1,0 +1,71 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerTransaction;
+import org.logdiff.analysis.transaction.TransactionEnd;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Relates times to offsets, by the clocks of brokers and controllers only: producers' clocks may be
+ * days off. No cleaner reaches an offset before its leader epoch began, nor before the transactions
+ * that began below it have ended (law D). What it then removes stays for {@code
+ * delete.retention.ms} more, so the clocks may differ by as much.
+ */
+final class CleanableSince {
+  /** For each time, the lowest offset that no cleaner had reached by then. */
+  private final TreeMap<Long, Long> offsets = new TreeMap<>();
+
+  /**
+   * @param timesMs all that will be asked about
+   */
+  CleanableSince(PartitionContext context, TransactionLedger ledger, Collection<Long> timesMs) {
+    timesMs.forEach(timeMs -> offsets.put(timeMs, Long.MAX_VALUE));
+    int epochBefore = -1;
+    for (PartitionEvent event : context.cluster().leadership().events()) {
+      if (event.leaderEpoch() > epochBefore && event.kind() != PartitionEvent.Kind.SNAPSHOT) {
+        note(context.startOfEpoch(event.leaderEpoch()), event.timestampMs());
+      }
+      epochBefore = event.leaderEpoch();
+    }
+    for (ProducerTransaction transaction : ledger.transactions()) {
+      TransactionPart last = transaction.parts().get(transaction.parts().size() - 1);
+      transaction
+          .end()
+          .ifPresent(
+              end ->
+                  note(
+                      isOwnEnd(ledger, last, end) ? last.firstOffset() : end.offset(),
+                      end.timestamp()));
+    }
+    long lowest = Long.MAX_VALUE;
+    for (Map.Entry<Long, Long> entry : offsets.descendingMap().entrySet()) {
+      lowest = Math.min(lowest, entry.getValue());
+      entry.setValue(lowest);
+    }
+  }
+
+  private static boolean isOwnEnd(
+      TransactionLedger ledger, TransactionPart part, TransactionEnd end) {
+    return (end.kind().equals(Optional.of(ProducerEvent.Kind.COMMIT))
+            && end.producerEpoch() == part.producerEpoch() + 1)
+        || ledger.gapsBetween(part.lastOffset(), end.offset(), 1).isEmpty();
+  }
+
+  private void note(long offset, long timeMs) {
+    Long before = offsets.lowerKey(timeMs);
+    if (before != null) {
+      offsets.merge(before, offset, Math::min);
+    }
+  }
+
+  /** Whether a cleaner can have reached an offset by a time. */
+  boolean mayBeReached(long offset, long timeMs) {
+    return offset < offsets.get(timeMs);
+  }
+}

@@ -1,0 +1,348 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.scan.BeyondStableScan;
+import org.logdiff.analysis.compare.scan.DeletedSegments;
+import org.logdiff.analysis.compare.scan.DetailScan;
+import org.logdiff.analysis.compare.scan.KeyHistory;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.compare.scan.LonelyBatches;
+import org.logdiff.analysis.compare.scan.MarkerKeys;
+import org.logdiff.analysis.compare.scan.ProducerSequences;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.compare.scan.SequenceScan;
+import org.logdiff.analysis.compare.scan.Survey;
+import org.logdiff.analysis.compare.scan.Suspect;
+import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.HashRange;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyNotes;
+import org.logdiff.analysis.replica.key.KeyTable;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.DeletedBatches;
+import org.logdiff.analysis.transaction.EndMissedByIndex;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerProtocols;
+import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.VanishedTransactions;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Gathers the evidence of a partition: a pass that finds what differs; if keys are touched, a pass
+ * for their final states; if any of these are suspicious, a pass for their histories. Owns the
+ * memory of what it gives until it is closed.
+ */
+public final class EvidenceScan implements AutoCloseable {
+  private final ScanRequest request;
+  private final List<Replica> replicas;
+  private final ParallelWalk walk;
+  private final List<NotExamined> notes;
+  private final KeyTable table;
+  private final KeyNotes notedKeys;
+  private Survey survey;
+  private List<ReplicaRange> ranges;
+  private DeletedSegments deletedSegments;
+  private PartitionTransactions transactions;
+  private CoordinatorWord coordinator;
+  private SecondOpinion word;
+  private TransactionLedger ledger;
+  private List<EndMissedByIndex> missedByIndex;
+
+  /**
+   * @param notes takes what could not be examined
+   */
+  public EvidenceScan(ScanRequest request, ParallelWalk walk, List<NotExamined> notes) {
+    this.request = request;
+    this.replicas = request.replicas();
+    this.walk = walk;
+    this.notes = notes;
+    table = new KeyTable(request.memory());
+    notedKeys = new KeyNotes(table, request.memory());
+  }
+
+  /**
+   * @throws IOException if the medium fails or a file shrinks while it is read
+   */
+  public PartitionEvidence run() throws IOException {
+    try {
+      return gather();
+    } finally {
+      notedKeys.close();
+      table.close();
+    }
+  }
+
+  /** What the coordinators' logs say of the partition's transactions; after {@link #run}. */
+  public CoordinatorWord coordinator() {
+    return coordinator;
+  }
+
+  @Override
+  public void close() {
+    if (survey != null) {
+      survey.close();
+    }
+    if (ledger != null) {
+      ledger.close();
+    }
+  }
+
+  private PartitionEvidence gather() throws IOException {
+    survey();
+    Lineage lineage = new Lineage(survey, request.cluster().leadership(), request.statement());
+    ranges = withMisplaced(lineage.ranges());
+    coordinator =
+        survey.hasTransactions()
+            ? request.coordinator().apply(new ProducerProtocols(survey.events))
+            : CoordinatorWord.SILENT;
+    word = new SecondOpinion(coordinator, request.siblings());
+    long[] stable = readTransactions();
+    PartitionContext context =
+        new PartitionContext(
+            request.partition(),
+            request.topic(),
+            request.topicId(),
+            replicas,
+            ranges,
+            stable,
+            beyondStable(stable),
+            request.cluster(),
+            request.statement());
+    deletedSegments = new DeletedSegments(replicas, survey.events, notes);
+    judgeTransactions();
+    Suspects suspects =
+        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions).sift();
+    MissingSegments missing = new MissingSegments(context, isSuspicious(suspects));
+    if (!missing.found().isEmpty()) {
+      narrowTo(missing.ranges());
+    }
+    Optional<PartitionEvidence.Details> details =
+        isSuspicious(suspects) ? Optional.of(details(context, suspects)) : Optional.empty();
+    return new PartitionEvidence(
+        context.with(ranges), survey, lineage, transactions, missing, suspects, details);
+  }
+
+  /** Makes the ledger; gives the replicas' last stable offsets. */
+  private long[] readTransactions() throws IOException {
+    long[] stable = new long[replicas.size()];
+    List<WorkThreads.Worker> longestFirst = new ArrayList<>();
+    longestFirst.add(() -> ledger = ledger(DeletedBatches.NONE));
+    longestFirst.add(() -> missedByIndex = missedByIndex());
+    for (int r = 0; r < stable.length; r++) {
+      int replica = r;
+      longestFirst.add(
+          () ->
+              stable[replica] = StableOffset.of(replica, survey.byProducer, replicas.get(replica)));
+    }
+    WorkThreads.share(
+        request.threads(), longestFirst.size(), piece -> longestFirst.get(piece).work());
+    return stable;
+  }
+
+  private void judgeTransactions() throws IOException {
+    transactions = transactions();
+    if (transactions.hasOpenQuestions()) {
+      DeletedBatches deleted = deletedSegments.batches();
+      boolean hasNews =
+          word.askAbout(transactions.losses().stream().map(MarkerLoss::part).toList());
+      if (hasNews || !deleted.isEmpty()) {
+        ledger.close();
+        ledger = ledger(deleted);
+        transactions = transactions();
+      }
+    }
+  }
+
+  private boolean isSuspicious(Suspects suspects) {
+    return !suspects.isEmpty() || !transactions.losses().isEmpty() || transactions.hasDisputes();
+  }
+
+  private List<EndMissedByIndex> missedByIndex() {
+    return EndMissedByIndex.find(
+        replicas.stream().map(Replica::abortedEntries).toList(), ranges, survey.byProducer);
+  }
+
+  private TransactionLedger ledger(DeletedBatches deleted) {
+    return new TransactionLedger(
+        survey.byProducer, ranges, survey.nobody, deleted, word::known, request.memory());
+  }
+
+  private PartitionTransactions transactions() throws IOException {
+    return new PartitionTransactions(ledger, ranges, replicas, missedByIndex, request.threads());
+  }
+
+  /** The first pass; once more if damage lies where chunks meet. */
+  private void survey() throws IOException {
+    while (true) {
+      table.restart(HashRange.ALL);
+      notedKeys.restart();
+      close();
+      survey = new Survey(replicas, request.memory());
+      walk.walk(
+          () -> survey.newScan(notedKeys),
+          scan -> {
+            survey.take(scan);
+            table.shrinkToFit();
+          },
+          request.progress().apply("comparing"));
+      if (!walk.joinAcrossDamage()) {
+        survey.finish();
+        return;
+      }
+    }
+  }
+
+  /** Per replica: what lies at or above its last stable offset; one more pass if any has that. */
+  private List<BeyondStable> beyondStable(long[] stable) throws IOException {
+    BeyondStableScan all = new BeyondStableScan(stable);
+    boolean isAny = false;
+    for (int r = 0; r < stable.length; r++) {
+      isAny |= stable[r] < replicas.get(r).logEndOffset();
+    }
+    if (isAny) {
+      walk.walkFrom(
+          stable,
+          () -> new BeyondStableScan(stable),
+          all::add,
+          request.progress().apply("counting records beyond the last stable offset"));
+    }
+    return IntStream.range(0, stable.length).mapToObj(all::of).toList();
+  }
+
+  /** A batch whose base offset is damaged hides what lies between its two places. */
+  private List<ReplicaRange> withMisplaced(List<ReplicaRange> lineageRanges) {
+    if (survey.lonely.misplaced().isEmpty()) {
+      return lineageRanges;
+    }
+    List<ReplicaRange> hidden = new ArrayList<>(lineageRanges);
+    for (LonelyBatches.Misplaced misplaced : survey.lonely.misplaced()) {
+      OffsetRange range =
+          new OffsetRange(
+              Math.min(misplaced.offset(), misplaced.otherOffset()), misplaced.lastOffset());
+      hidden.replaceAll(each -> each.hiding(range));
+    }
+    return hidden;
+  }
+
+  private PartitionEvidence.Details details(PartitionContext context, Suspects suspects)
+      throws IOException {
+    List<Suspect> sorted = suspects.sorted();
+    Map<KeyHash, Suspect> byHash = suspects.byHash();
+    long lowest = suspects.lowestOffset();
+    RecordGaps gaps = new RecordGaps(lowest, sorted.size());
+    Map<KeyHash, KeyHistory> histories = new HashMap<>();
+    byHash.forEach((hash, suspect) -> histories.put(hash, new KeyHistory(suspect)));
+    MarkerKeys markerKeys = new MarkerKeys();
+    walk.walk(
+        () -> new DetailScan(byHash, lowest, ranges),
+        scan -> {
+          gaps.take(scan);
+          markerKeys.addAll(scan.markerKeys);
+          scan.histories.forEach((hash, history) -> histories.get(hash).addAll(history));
+        },
+        request.progress().apply("reading key histories"));
+    gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
+    hideMisplacedRecords(sorted, histories);
+    if (word.askAbout(partsOf(sorted, histories))) {
+      ledger.close();
+      ledger = ledger(deletedSegments.batches());
+      transactions = transactions();
+    }
+    Outages outages = new Outages(context.with(ranges), ledger, gaps);
+    TransactionUse use = transactionUse();
+    UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps, use);
+    TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
+    List<KeyEvaluation> keys =
+        sorted.stream()
+            .map(
+                suspect ->
+                    new KeyEvaluation(
+                        histories.get(suspect.hash()), ranges, ledger, unseen, outages, taken))
+            .toList();
+    return new PartitionEvidence.Details(
+        keys,
+        new KeysOfParts(keys, taken),
+        gaps,
+        unseen,
+        outages,
+        use,
+        markerKeys,
+        deletedSegments,
+        VanishedTransactions.find(replicas, survey.byProducer, word::ask),
+        this::sequences);
+  }
+
+  private TransactionUse transactionUse() {
+    if (InternalTopic.of(request.topic()).isPresent()) {
+      return TransactionUse.NO_TOMBSTONES;
+    }
+    boolean isInSnapshot =
+        replicas.stream()
+            .flatMap(replica -> replica.snapshots().stream())
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .anyMatch(entry -> entry.hasOpenTransaction() || entry.coordinatorEpoch() >= 0);
+    return survey.hasTransactions() || isInSnapshot
+        ? TransactionUse.IN_PARTITION
+        : request.transactionUse().get();
+  }
+
+  private void hideMisplacedRecords(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories)
+      throws IOException {
+    List<LonelyBatches.Misplaced> found =
+        sorted.stream()
+            .map(suspect -> histories.get(suspect.hash()))
+            .flatMap(history -> history.misplaced(ranges).stream())
+            .toList();
+    if (!found.isEmpty()) {
+      found.forEach(survey.lonely::add);
+      narrowTo(withMisplaced(ranges));
+    }
+  }
+
+  /** Judges the transactions again, within ranges that hide more. */
+  private void narrowTo(List<ReplicaRange> narrower) throws IOException {
+    ranges = narrower;
+    ledger.close();
+    ledger = ledger(DeletedBatches.NONE);
+    judgeTransactions();
+  }
+
+  /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
+  private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
+    ProducerSequences sequences = new ProducerSequences(replicas);
+    if (!gapsOf.isEmpty()) {
+      walk.walk(
+          () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
+    }
+    sequences.finish();
+    return sequences;
+  }
+
+  /** Those without a proven outcome in which the keys occur. */
+  private List<TransactionPart> partsOf(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories) {
+    return sorted.stream()
+        .flatMap(suspect -> histories.get(suspect.hash()).records().stream())
+        .filter(KeyRecord::isTransactional)
+        .flatMap(record -> ledger.partOf(record.producerId(), record.batchBaseOffset()).stream())
+        .filter(part -> part.outcome() == Outcomes.Outcome.UNPROVEN)
+        .distinct()
+        .toList();
+  }
+}

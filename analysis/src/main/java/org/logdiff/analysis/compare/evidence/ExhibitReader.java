@@ -1,0 +1,152 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.ReadOnlyFile;
+
+/** Reads back what lies at the places that findings name. */
+public final class ExhibitReader {
+  /** More than that does not belong into a document. */
+  static final int MOST_BYTES = 1 << 20;
+
+  /** Longer stretches, of damage, are named and not digested. */
+  private static final long LONGEST_DIGESTED_BYTES = 256L << 20;
+
+  private final boolean withBytes;
+  private final List<String> failures;
+  private final Map<Path, String> logDirs;
+
+  /**
+   * @param logDirs the names of the brokers that they are of; an exhibit in one of them is of that
+   *     broker
+   * @param withBytes whether the bytes themselves are wanted
+   * @param failures takes what could not be read
+   */
+  public ExhibitReader(Map<Path, String> logDirs, boolean withBytes, List<String> failures) {
+    this.logDirs = logDirs;
+    this.withBytes = withBytes;
+    this.failures = failures;
+  }
+
+  /** The same findings, their exhibits with what lies there. */
+  public List<Finding> read(List<Finding> findings) {
+    return findings.stream().map(this::read).toList();
+  }
+
+  /** The same exhibits with what lies there. */
+  public List<Exhibit> readAll(List<Exhibit> exhibits) {
+    List<Exhibit> read = new ArrayList<>();
+    for (Exhibit exhibit : exhibits) {
+      read.add(read(named(withOriginal(exhibit))));
+    }
+    return read;
+  }
+
+  /** The same findings, each exhibit with the name of its broker; nothing is read. */
+  public List<Finding> named(List<Finding> findings) {
+    return findings.stream()
+        .map(
+            finding ->
+                finding.with(
+                    finding.timeline(), finding.exhibits().stream().map(this::named).toList()))
+        .toList();
+  }
+
+  /** Witnesses know only the log dir that they have read. */
+  private Exhibit named(Exhibit exhibit) {
+    return logDirs.entrySet().stream()
+        .filter(logDir -> exhibit.file().startsWith(logDir.getKey()))
+        .findFirst()
+        .map(logDir -> exhibit.of(logDir.getValue()))
+        .orElse(exhibit);
+  }
+
+  private Finding read(Finding finding) {
+    return finding.with(finding.timeline(), readAll(finding.exhibits()));
+  }
+
+  private Exhibit read(Exhibit exhibit) {
+    if (exhibit.length() > LONGEST_DIGESTED_BYTES) {
+      return exhibit;
+    }
+    try {
+      return exhibit.with(content(exhibit, withBytes));
+    } catch (IOException e) {
+      failures.add("the evidence could not be read again: " + e.getMessage());
+      return exhibit;
+    }
+  }
+
+  /**
+   * What lies at an exhibit's place now.
+   *
+   * @throws IOException if the file cannot be read or ends before
+   */
+  public static ExhibitContent content(Exhibit exhibit, boolean withBytes) throws IOException {
+    try (ReadOnlyFile file = ReadOnlyFile.open(exhibit.file())) {
+      return content(file, exhibit.position(), exhibit.length(), withBytes);
+    }
+  }
+
+  private static ExhibitContent content(
+      ReadOnlyFile file, long position, long length, boolean withBytes) throws IOException {
+    String digest = new FileDigest().of(file, position, length);
+    Optional<Bytes> bytes = Optional.empty();
+    if (withBytes && length <= MOST_BYTES) {
+      byte[] read = new byte[(int) length];
+      file.readFully(read, 0, read.length, position);
+      bytes = Optional.of(Bytes.copyOf(read));
+    }
+    return new ExhibitContent(digest, header(file, position, length), bytes);
+  }
+
+  /** Of a batch that fills the place and whose checksum holds; older messages have no such one. */
+  private static Optional<RecordBatchHeader> header(ReadOnlyFile file, long position, long length)
+      throws IOException {
+    if (length < RecordBatchHeader.SIZE_BYTES) {
+      return Optional.empty();
+    }
+    byte[] head = new byte[RecordBatchHeader.SIZE_BYTES];
+    file.readFully(head, 0, head.length, position);
+    RecordBatchHeader header = RecordBatchHeader.read(head, 0);
+    if (header.magic() != RecordBatchHeader.MAGIC) {
+      return Optional.empty();
+    }
+    SegmentCursor cursor = new SegmentCursor();
+    cursor.open(file, 0, position, position + length, 0);
+    boolean isBatch = cursor.next() == SpanKind.BATCH && cursor.length() == length;
+    return isBatch ? Optional.of(header) : Optional.empty();
+  }
+
+  private static Exhibit withOriginal(Exhibit exhibit) {
+    return SlimCopies.originalPosition(exhibit.file(), exhibit.position())
+        .map(
+            position ->
+                new Exhibit(
+                    exhibit.replica(),
+                    exhibit.file(),
+                    exhibit.position(),
+                    exhibit.length(),
+                    exhibit.offset(),
+                    exhibit.shows()
+                        + " (slim copy; in the original: position "
+                        + position
+                        + ", length "
+                        + SlimCopies.originalLength(
+                            exhibit.file(), exhibit.position(), exhibit.length())
+                        + ")"))
+        .orElse(exhibit);
+  }
+}

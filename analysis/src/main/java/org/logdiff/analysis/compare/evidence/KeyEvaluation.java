@@ -1,0 +1,328 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.scan.KeyHistory;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.key.KeyJudge;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.replica.key.KeyState;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.transaction.MissedEnd;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * One key under suspicion with its history: what the table says of it, given how the transactions
+ * without a proven outcome ended.
+ */
+public final class KeyEvaluation {
+  /** More than are named: then any producer's can have been the one. */
+  public static final int MISSED_ENDS = 4;
+
+  public final KeyHistory history;
+  private final List<ReplicaRange> ranges;
+  private final TakenForCommitted taken;
+  private final UnseenRecords unseen;
+  private final Outages outages;
+  private final Map<KeyRecord, TransactionPart> partOf = new LinkedHashMap<>();
+  private final List<TransactionPart> unproven = new ArrayList<>();
+
+  KeyEvaluation(
+      KeyHistory history,
+      List<ReplicaRange> ranges,
+      TransactionLedger ledger,
+      UnseenRecords unseen,
+      Outages outages,
+      TakenForCommitted taken) {
+    this.outages = outages;
+    this.history = history;
+    this.ranges =
+        ranges.stream()
+            .map(
+                range ->
+                    range.hidingOnly(
+                        hidden ->
+                            unseen.mayHoldUnknownRecord(hidden)
+                                || history.records().stream()
+                                    .anyMatch(record -> hidden.contains(record.offset()))))
+            .toList();
+    this.unseen = unseen;
+    this.taken = taken;
+    for (KeyRecord record : history.records()) {
+      if (!record.isTransactional()) {
+        continue;
+      }
+      ledger
+          .partOf(record.producerId(), record.batchBaseOffset())
+          .ifPresent(
+              part -> {
+                partOf.put(record, part);
+                if (part.outcome() == Outcomes.Outcome.UNPROVEN && !unproven.contains(part)) {
+                  unproven.add(part);
+                }
+              });
+    }
+    unproven.sort(Comparator.comparingLong(TransactionPart::firstOffset));
+  }
+
+  /** The parts of transactions without a proven outcome in which this key occurs. */
+  public List<TransactionPart> unprovenParts() {
+    return unproven;
+  }
+
+  /** The producer of the key's record at an offset; null if it has none. */
+  public Long producerAt(long offset) {
+    KeyRecord record = history.at(offset);
+    return record == null || record.producerId() < 0 ? null : record.producerId();
+  }
+
+  /** The part that a record belongs to; null for none. */
+  public TransactionPart partOf(KeyRecord record) {
+    return partOf.get(record);
+  }
+
+  /** The final states under a reading of the unproven transactions. */
+  public long[] states(OutcomeReading reading) {
+    long[] states = new long[ranges.size()];
+    for (KeyRecord record : history.records()) {
+      if (!counts(record, reading)) {
+        continue;
+      }
+      long state = KeyState.of(record.offset(), record.isTombstone());
+      for (int r = 0; r < states.length; r++) {
+        if (record.isOn(r) && ranges.get(r).covers(record.offset())) {
+          states[r] = Math.max(states[r], state);
+        }
+      }
+    }
+    return states;
+  }
+
+  /**
+   * The highest offset at which a replica has a record that counts under a reading; -1 for none.
+   */
+  public long highestOffset(OutcomeReading reading) {
+    return Arrays.stream(states(reading)).map(KeyState::offset).max().orElse(-1);
+  }
+
+  /** What the table says under a reading. */
+  public List<KeyJudgement> judge(OutcomeReading reading) {
+    return new KeyJudge(ranges)
+        .judge(states(reading), (replica, offset) -> isExcused(replica, offset, reading));
+  }
+
+  /**
+   * What the table says under a reading if each replica that may have missed an ABORT has, and its
+   * own cleaner was misled.
+   *
+   * @param most of these ABORTs that are looked for on each
+   * @param used takes them, for each replica those of which it would have missed one
+   */
+  public List<KeyJudgement> judgeIfMisled(
+      OutcomeReading reading, int most, Set<List<MissedEnd>> used) {
+    return new KeyJudge(ranges)
+        .judge(
+            states(reading),
+            (replica, offset) -> {
+              if (isExcused(replica, offset, reading)) {
+                return true;
+              }
+              List<MissedEnd> missed = missedAborts(replica, offset, most);
+              if (!missed.isEmpty()) {
+                used.add(missed);
+              }
+              return !missed.isEmpty();
+            });
+  }
+
+  /**
+   * What the table says under a reading if an aborted record has cost a value only where the
+   * replica's cleaner has got to it.
+   *
+   * @param cleanedTo the offset up to which a replica is taken to be cleaned
+   */
+  public List<KeyJudgement> judgeIfCleanedTo(OutcomeReading reading, IntToLongFunction cleanedTo) {
+    return new KeyJudge(ranges)
+        .judge(
+            states(reading),
+            (replica, offset) ->
+                ranges.get(replica).partsAtEnd()
+                    || excuses(replica, offset, reading).stream()
+                        .anyMatch(part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
+  }
+
+  /** The replicas that show a value gone under a reading, and so that it was deleted. */
+  public List<Integer> witnesses(long offset, OutcomeReading reading) {
+    KeyJudge judge = new KeyJudge(ranges);
+    long[] states = states(reading);
+    return IntStream.range(0, states.length)
+        .filter(r -> !ranges.get(r).mayHide(offset, offset))
+        .filter(r -> judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)))
+        .boxed()
+        .toList();
+  }
+
+  /**
+   * The replica that shows a value gone however the open transactions ended, if there is one; else
+   * that of the judgement.
+   */
+  public int witnessOf(KeyJudgement judgement) {
+    List<Integer> sure = witnesses(judgement.offset(), OutcomeReading.NONE);
+    return sure.isEmpty() || sure.contains(judgement.witness()) ? judgement.witness() : sure.get(0);
+  }
+
+  /**
+   * ABORTs that a replica may have missed, one for each producer, that can have cost it a value of
+   * this key.
+   *
+   * @param most that are looked for
+   */
+  public List<MissedEnd> missedAborts(int replica, long offset, int most) {
+    if (!mayHaveBeenMisled(replica, offset, outages.above(offset))) {
+      return List.of();
+    }
+    return unseen.missedEnds(
+        ProducerEvent.Kind.ABORT,
+        replica,
+        offset,
+        history.records().stream()
+            .filter(record -> !record.isOn(replica) && !isCommitted(record))
+            .toList(),
+        end ->
+            mayHaveBeenMisled(
+                replica,
+                offset,
+                end.isEndGone()
+                    ? outages.above(offset, end.after() + 1, end.latestMs())
+                    : outages.above(
+                        offset,
+                        end.before(),
+                        end.latestMs() < 0 ? -1 : end.latestMs() + Outages.MOST_LAG_MS)),
+        most);
+  }
+
+  /**
+   * Whether the outages allow that a replica lacks a value because it missed a marker. Then so did
+   * all that have nothing of the key from there on, and none whose last record is that value.
+   */
+  public boolean mayHaveBeenMisled(int replica, long offset, Outages.Miss marker) {
+    List<Integer> lacking =
+        replicas(
+            r ->
+                ranges.get(r).covers(offset)
+                    && !ranges.get(r).mayHideAtOrAbove(offset)
+                    && !ranges.get(r).partsAtEnd()
+                    && lastOffsetOn(r) < offset);
+    List<Integer> suspects = lacking.contains(replica) ? lacking : List.of(replica);
+    KeyRecord value = history.at(offset);
+    return !marker.rulesOut(suspects, replicas(r -> value != null && value.isOn(r)))
+        && marker.mayBeLackedBy(suspects, replicas(r -> lastOffsetOn(r) == offset));
+  }
+
+  private long lastOffsetOn(int replica) {
+    return history.records().stream()
+        .filter(record -> record.isOn(replica))
+        .mapToLong(KeyRecord::offset)
+        .max()
+        .orElse(-1);
+  }
+
+  private List<Integer> replicas(IntPredicate which) {
+    return IntStream.range(0, ranges.size()).filter(which).boxed().toList();
+  }
+
+  /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
+  public List<MissedEnd> missedCommits(int replica, long offset) {
+    return unseen.missedEnds(
+        ProducerEvent.Kind.COMMIT, replica, offset, List.of(), end -> true, MISSED_ENDS);
+  }
+
+  /** The latest tombstone above a value that certainly counts, and that a replica lacks. */
+  public Optional<KeyRecord> missedTombstone(int replica, long value) {
+    return history.records().stream()
+        .filter(record -> record.isTombstone() && record.offset() > value)
+        .filter(record -> ranges.get(replica).covers(record.offset()) && !record.isOn(replica))
+        .filter(record -> !record.isTransactional() || isProvenCommit(record))
+        .reduce((earlier, later) -> later);
+  }
+
+  private boolean isProvenCommit(KeyRecord record) {
+    TransactionPart part = partOf.get(record);
+    return part != null && part.outcome() == Outcomes.Outcome.COMMITTED;
+  }
+
+  private boolean isCommitted(KeyRecord record) {
+    TransactionPart part = partOf.get(record);
+    return part == null || part.outcome() == Outcomes.Outcome.COMMITTED;
+  }
+
+  /**
+   * Whether a replica that lacks a value is excused under a reading: by row c', or because its
+   * cleaner may have gone by what it has beyond a parting.
+   */
+  boolean isExcused(int replica, long offset, OutcomeReading reading) {
+    return ranges.get(replica).partsAtEnd() || !excuses(replica, offset, reading).isEmpty();
+  }
+
+  /** The aborted parts that a replica takes for committed and that can have cost it a value. */
+  public List<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
+    return taken
+        .on(replica, reading)
+        .filter(part -> hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset))
+        .toList();
+  }
+
+  private boolean hasRecordAbove(TransactionPart part, long offset) {
+    return partOf.entrySet().stream()
+        .anyMatch(e -> e.getValue().equals(part) && e.getKey().offset() > offset);
+  }
+
+  private boolean counts(KeyRecord record, OutcomeReading reading) {
+    if (!record.isTransactional()) {
+      return true;
+    }
+    TransactionPart part = partOf.get(record);
+    if (part == null) {
+      return false;
+    }
+    return switch (part.outcome()) {
+      case COMMITTED -> true;
+      case ABORTED, OPEN -> false;
+      case UNPROVEN -> reading.isCommitted(part);
+    };
+  }
+
+  @Override
+  public String toString() {
+    return history.records() + " " + Arrays.toString(states(OutcomeReading.NONE));
+  }
+
+  /** Whether damage can hide a later record of this key on a replica. */
+  public boolean mayBeHiddenAbove(int replica, long offset) {
+    return ranges.get(replica).mayHideAtOrAbove(offset + 1);
+  }
+
+  /** Whether a replica lacks a value that nothing it has supersedes for certain. */
+  boolean lacksValue(int replica) {
+    long own = KeyState.offset(states(OutcomeReading.NONE)[replica]);
+    return history.records().stream()
+        .anyMatch(
+            record ->
+                !record.isTombstone()
+                    && record.offset() > own
+                    && !record.isOn(replica)
+                    && ranges.get(replica).covers(record.offset()));
+  }
+}

@@ -1,0 +1,148 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import org.logdiff.analysis.compare.scan.Survey;
+import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.HashRange;
+import org.logdiff.analysis.replica.key.KeyFilter;
+import org.logdiff.analysis.replica.key.KeyNotes;
+import org.logdiff.analysis.replica.key.KeyTable;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+
+/**
+ * Sifts all keys that a difference touches, millions of them, for the few whose latest records need
+ * a story.
+ */
+final class KeySieve {
+  private final ScanRequest request;
+  private final List<Replica> replicas;
+  private final ParallelWalk walk;
+  private final KeyTable table;
+  private final KeyNotes notedKeys;
+  private final Survey survey;
+  private final List<ReplicaRange> ranges;
+  private final PartitionTransactions transactions;
+  private final Suspects suspects;
+
+  KeySieve(
+      ScanRequest request,
+      ParallelWalk walk,
+      KeyTable table,
+      KeyNotes notedKeys,
+      Survey survey,
+      List<ReplicaRange> ranges,
+      PartitionTransactions transactions) {
+    this.request = request;
+    this.replicas = request.replicas();
+    this.walk = walk;
+    this.table = table;
+    this.notedKeys = notedKeys;
+    this.survey = survey;
+    this.ranges = ranges;
+    this.transactions = transactions;
+    suspects = new Suspects(ranges, request.mostKeys());
+  }
+
+  Suspects sift() throws IOException {
+    if (differInAbortedRecordsOnly()) {
+      return suspects;
+    }
+    if (notedKeys.isKept()) {
+      judgeNotedKeys();
+    }
+    if (!notedKeys.isKept()) {
+      judgeKeysOfTable();
+    }
+    return suspects;
+  }
+
+  /**
+   * Whether all that any replica lacks is aborted, and all else is beyond doubt. Then each record
+   * that counts is on every replica that covers its offset, and no row of 5.1 finds fault with
+   * that: the logs need not be read again.
+   */
+  private boolean differInAbortedRecordsOnly() {
+    return !survey.lacksNonTransactional
+        && !transactions.hasOpenQuestions()
+        && !transactions.hasDisputes()
+        && survey.conflicts.listed().isEmpty()
+        && Arrays.stream(survey.unknown).allMatch(OffsetRanges::isEmpty)
+        && ranges.stream().allMatch(range -> range.unknown().isEmpty())
+        && survey.lackedTransactional.stream().allMatch(this::isAborted);
+  }
+
+  private boolean isAborted(ProducerEvent batch) {
+    return transactions.of(batch.producerId(), batch.firstOffset()) == Outcomes.Outcome.ABORTED;
+  }
+
+  /** By what is noted of them, and what the first pass has left; unless this is too much. */
+  private void judgeNotedKeys() throws IOException {
+    if (notedKeys.added() == 0) {
+      return;
+    }
+    boolean hasTransactions = survey.hasTransactions();
+    if (!survey.leavingRecords.isEmpty()) {
+      KeyFilter touched = survey.leavesMuch() ? KeyFilter.of(notedKeys) : KeyFilter.NONE;
+      walk.walkSome(
+          survey.leavingRecords,
+          () -> new KeyStateScan(notedKeys, touched, ranges, transactions, hasTransactions),
+          scan -> {},
+          request.progress().apply("comparing the latest value of each key"));
+    }
+    if (notedKeys.isKept()) {
+      suspects.addAll(
+          notedKeys,
+          statesOfKey(hasTransactions),
+          KeyStateScan.statesOfMet(ranges, hasTransactions),
+          request.threads());
+      notedKeys.close();
+    }
+  }
+
+  private int statesOfKey(boolean hasTransactions) {
+    return (hasTransactions ? KeyStateScan.VIEWS : 1) * replicas.size();
+  }
+
+  /** In as many rounds as the table's budget wants. */
+  private void judgeKeysOfTable() throws IOException {
+    Deque<HashRange> postponed = new ArrayDeque<>();
+    boolean hasTransactions = survey.hasTransactions();
+    for (int round = 1; ; round++) {
+      if (!table.isEmpty()) {
+        table.giveStates(statesOfKey(hasTransactions), request.threads());
+        KeyFilter touched = KeyFilter.of(table);
+        walk.walk(
+            () -> new KeyStateScan(table, touched, ranges, transactions, hasTransactions),
+            scan -> {},
+            request
+                .progress()
+                .apply(inRound(round, postponed) + "comparing the latest value of each key"));
+        suspects.addAll(table, request.threads());
+      }
+      postponed.addAll(table.postponed());
+      if (postponed.isEmpty()) {
+        return;
+      }
+      table.restart(postponed.poll());
+      walk.walk(
+          () -> survey.newScan(notedKeys),
+          survey::drop,
+          request.progress().apply(inRound(round + 1, postponed) + "comparing"));
+    }
+  }
+
+  /** Tells how many rounds there are, if it is more than one; there may be more than are known. */
+  private String inRound(int round, Deque<HashRange> postponed) {
+    int known = round + postponed.size() + table.postponed().size();
+    return known == 1 ? "" : "round %d/%d: ".formatted(round, known);
+  }
+}

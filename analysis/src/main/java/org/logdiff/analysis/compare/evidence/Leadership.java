@@ -1,0 +1,276 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.BrokerEvent;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.ConfigSetting;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Who led a partition and who was in sync, by the cluster's metadata. Everything is ordered by
+ * leader epochs and by offsets of the metadata log, so nobody's clock is needed.
+ */
+public final class Leadership {
+  /** No metadata tells. */
+  public static final Leadership UNKNOWN =
+      new Leadership(
+          ClusterMetadataLog.read(List.of(), Set.of()),
+          "",
+          List.of(),
+          replica -> OptionalLong.empty(),
+          Map.of());
+
+  /** {@code MetadataVersion.IBP_3_7_IV0}. */
+  private static final int FIRST_LEVEL_OF_3_7 = 15;
+
+  private static final int MOST_REIGNS = 12;
+
+  private final ClusterMetadataLog metadata;
+  private final String topic;
+  private final List<PartitionEvent> events;
+  private final Function<Replica, OptionalLong> metadataEnds;
+  private final Map<Integer, String> names;
+
+  /** By the last event, else by a description; empty if neither tells. */
+  private final Optional<List<Integer>> isr;
+
+  /**
+   * @param events of the partition, in order
+   * @param metadataEnds where a broker's own copy of the metadata log ends; empty without one
+   * @param names of the brokers that were given, by node id
+   */
+  public Leadership(
+      ClusterMetadataLog metadata,
+      String topic,
+      List<PartitionEvent> events,
+      Function<Replica, OptionalLong> metadataEnds,
+      Map<Integer, String> names) {
+    this(
+        metadata,
+        topic,
+        events,
+        metadataEnds,
+        names,
+        events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).isr()));
+  }
+
+  private Leadership(
+      ClusterMetadataLog metadata,
+      String topic,
+      List<PartitionEvent> events,
+      Function<Replica, OptionalLong> metadataEnds,
+      Map<Integer, String> names,
+      Optional<List<Integer>> isr) {
+    this.names = names;
+    this.isr = isr;
+    this.metadata = metadata;
+    this.topic = topic;
+    this.events = events;
+    this.metadataEnds = metadataEnds;
+  }
+
+  /** A broker has one name in a report: that of its directory, if one was given. */
+  public String nameOf(int nodeId) {
+    return names.getOrDefault(nodeId, "broker " + nodeId);
+  }
+
+  /** Without metadata: a description has the ISR of one moment, and no elections. */
+  static Leadership without(Optional<DescribedPartition> described) {
+    return new Leadership(
+        UNKNOWN.metadata,
+        "",
+        List.of(),
+        UNKNOWN.metadataEnds,
+        UNKNOWN.names,
+        described.map(DescribedPartition::isr));
+  }
+
+  public List<PartitionEvent> events() {
+    return events;
+  }
+
+  /** Whether no damage hides later changes. */
+  public boolean isWhole() {
+    return metadata.isReadToTheEnd();
+  }
+
+  /** Whether all elections are known after one leader epoch, up to that of another. */
+  public boolean knowsElections(int afterEpoch, int untilEpoch) {
+    return !events.isEmpty()
+        && events.get(0).leaderEpoch() <= afterEpoch
+        && last().leaderEpoch() >= untilEpoch;
+  }
+
+  /** The elections from outside the ISR and the eligible leader replicas, after a leader epoch. */
+  public List<PartitionEvent> uncleanElectionsAfter(int leaderEpoch) {
+    List<PartitionEvent> elections = new ArrayList<>();
+    int epochBefore = -1;
+    for (PartitionEvent event : events) {
+      if (event.isUnclean()
+          && event.leader() >= 0
+          && event.leaderEpoch() > Math.max(leaderEpoch, epochBefore)) {
+        elections.add(event);
+      }
+      epochBefore = event.leaderEpoch();
+    }
+    return elections;
+  }
+
+  /** The states before an event in which the partition had a leader, the latest first. */
+  public List<PartitionEvent> ledBefore(PartitionEvent event) {
+    List<PartitionEvent> led = new ArrayList<>(events.subList(0, events.indexOf(event)));
+    led.removeIf(state -> state.leader() < 0);
+    Collections.reverse(led);
+    return led;
+  }
+
+  /** Whether the last state that is known has a replica in the ISR. */
+  public boolean isInSync(Replica replica) {
+    return isr.isPresent() && replica.nodeId().filter(isr.get()::contains).isPresent();
+  }
+
+  /** Whether it is known to be out of the ISR in that state. */
+  public boolean isOutOfSync(Replica replica) {
+    return isr.isPresent() && replica.nodeId().isPresent() && !isInSync(replica);
+  }
+
+  /**
+   * Whether a replica ends before others only because it was read or copied before them: it has
+   * been in the ISR ever since, so nothing was committed, let alone cleaned, without it.
+   */
+  public boolean wasReadEarlier(Replica replica, List<Replica> all) {
+    List<Replica> longer =
+        all.stream().filter(other -> other.logEndOffset() > replica.logEndOffset()).toList();
+    if (longer.isEmpty()) {
+      return false;
+    }
+    if (replica.fetched().isPresent()) {
+      return replica.fetched().get().wasInIsr();
+    }
+    if (events.isEmpty()) {
+      return replica.inventory().lacks(EvidenceKind.CLEAN_SHUTDOWN_MARKER)
+          && !isOutOfSync(replica)
+          && longer.stream().allMatch(other -> mayHaveKeptUp(replica, other));
+    }
+    // A dead broker's own copy of the metadata has it in the ISR for ever.
+    if (!isInSync(replica)
+        || !isWhole()
+        || longer.stream().allMatch(other -> metadataEnds.apply(other).isEmpty())) {
+      return false;
+    }
+    long copiedAt = metadataEnds.apply(replica).orElse(0);
+    int node = replica.nodeId().orElseThrow();
+    return IntStream.range(1, events.size())
+        .filter(i -> events.get(i).at().offset() >= copiedAt)
+        .allMatch(i -> events.get(i - 1).isr().contains(node));
+  }
+
+  /**
+   * A description can be older than the copies. But on ZooKeeper the leader epoch rises when the
+   * controller takes a dead broker out of the ISR ({@code ZkReplicaStateMachine}, Kafka 3.9.1).
+   */
+  private boolean mayHaveKeptUp(Replica replica, Replica longer) {
+    return longer.highWatermark().orElse(Long.MAX_VALUE) <= replica.logEndOffset()
+        || (isInSync(replica)
+            && replica.inventory().has(EvidenceKind.LEADER_EPOCHS)
+            && replica.leaderEpochs().latest().equals(longer.leaderEpochs().latest())
+            && longer.cleanedTo().orElse(0) <= replica.logEndOffset());
+  }
+
+  /**
+   * The state that the last leader before an election went by; empty if that is not known. Its own
+   * copy of the metadata log tells: the controller also takes followers out of the ISR of a leader
+   * that is dead already. A leader that has asked for the change itself knows it sooner.
+   */
+  Optional<PartitionEvent> knownToLeaderBefore(PartitionEvent election, Replica leader) {
+    OptionalLong end = metadataEnds.apply(leader);
+    return ledBefore(election).stream()
+        .filter(
+            state ->
+                end.isPresent() && (state.at().offset() < end.getAsLong() || !isByFencing(state)))
+        .findFirst();
+  }
+
+  /** The controller writes a fencing and the changes that it causes in one batch. */
+  private boolean isByFencing(PartitionEvent change) {
+    return change.replicas().stream()
+        .flatMap(node -> metadata.brokerEvents(node).stream())
+        .anyMatch(
+            event ->
+                event.kind() == BrokerEvent.Kind.FENCED
+                    && event.at().timestampMs() == change.timestampMs());
+  }
+
+  /** Whether a broker has served since an event, and so may have truncated its log. */
+  boolean hasRunSince(int nodeId, PartitionEvent event) {
+    return metadata.brokerEvents(nodeId).stream()
+        .reduce((earlier, later) -> later)
+        .map(
+            last ->
+                last.kind() != BrokerEvent.Kind.FENCED || last.at().offset() > event.at().offset())
+        .orElse(true);
+  }
+
+  /**
+   * The min.insync.replicas in force ever since a state; empty if it was set later, or only in a
+   * properties file. Source: {@code Partition.effectiveMinIsr}, Kafka 4.4.0.
+   */
+  Optional<Integer> minInSyncReplicasSince(PartitionEvent state) {
+    return metadata
+        .config(topic, "min.insync.replicas", state.leader())
+        .filter(setting -> setting.at().offset() <= state.at().offset())
+        .flatMap(ConfigSetting::value)
+        .map(String::strip)
+        .filter(value -> value.matches("\\d{1,9}"))
+        .map(value -> Math.min(Integer.parseInt(value), state.replicas().size()));
+  }
+
+  /**
+   * Whether a leader commits nothing while its ISR is below min.insync.replicas. Source: {@code
+   * Partition.maybeIncrementLeaderHW}, which has that test in 3.7.0 and not in 3.6.2.
+   */
+  boolean commitsNothingBelowMinIsr(int nodeId) {
+    return metadata.metadataVersion(nodeId).orElse(0) >= FIRST_LEVEL_OF_3_7;
+  }
+
+  private PartitionEvent last() {
+    return events.get(events.size() - 1);
+  }
+
+  /** Who led from when to when, the latest first. */
+  public List<TimelineEntry> latestReigns() {
+    List<TimelineEntry> reigns = new ArrayList<>();
+    Long untilMs = null;
+    for (int i = events.size() - 1; i >= 0 && reigns.size() < MOST_REIGNS; i--) {
+      PartitionEvent event = events.get(i);
+      if (i == 0 || events.get(i - 1).leader() != event.leader()) {
+        if (event.leader() >= 0) {
+          reigns.add(
+              new TimelineEntry(
+                  Confidence.OBSERVED,
+                  nameOf(event.leader())
+                      + (untilMs == null ? " has been the leader since" : " was the leader")
+                      + (event.isUnclean() ? ", after an unclean election" : ""),
+                  null,
+                  event.timestampMs(),
+                  untilMs));
+        }
+        untilMs = event.timestampMs();
+      }
+    }
+    return reigns;
+  }
+}

@@ -1,0 +1,281 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Who can have missed a tombstone or a marker: by the metadata, by what the operator states, and
+ * else by the traces in the files (docs/semantics.md, 5.7).
+ */
+public final class Outages {
+  /**
+   * By so much a replica can be late that is in the ISR: replica.lag.time.max.ms, 30 s by default,
+   * and half of that until the leader looks again.
+   */
+  static final long MOST_LAG_MS = 45_000;
+
+  /** By so much the clocks of brokers and controllers may differ; less if markers go sooner. */
+  private static final long MOST_SKEW_MS = 45_000;
+
+  private final PartitionContext context;
+  private final List<PartitionEvent> events;
+  private final IsrHistory isr;
+  private final CleanableSince cleanable;
+  private final List<RestartTraces> traces;
+  private final DeleteRetention retention;
+  private final long skewMs;
+  private final long longestMs;
+
+  /**
+   * False if something is lost although nobody was away for delete.retention.ms as far as that is
+   * known. Then a properties file has set less.
+   */
+  private final boolean isRetentionPlausible;
+
+  private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
+  private final IsrHistory.Length probablyLong = this::isProbablyLong;
+
+  Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps) {
+    this.context = context;
+    events = context.cluster().leadership().events();
+    isr = new IsrHistory(events);
+    cleanable =
+        new CleanableSince(
+            context,
+            ledger,
+            Stream.concat(
+                    events.stream().map(PartitionEvent::timestampMs),
+                    context.statement().outages().stream()
+                        .flatMap(List::stream)
+                        .map(OperatorStatement.Outage::untilMs))
+                .toList());
+    traces =
+        IntStream.range(0, context.replicas().size())
+            .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
+            .toList();
+    retention = context.cluster().deleteRetention();
+    skewMs = Math.min(MOST_SKEW_MS, retention.ever().ms());
+    List<ClusterWord.Absence> over =
+        events.stream()
+            .flatMap(event -> event.replicas().stream())
+            .distinct()
+            .flatMap(node -> context.cluster().absences(node).stream())
+            .filter(ClusterWord.Absence::isOver)
+            .toList();
+    longestMs = over.stream().mapToLong(Outages::lengthMs).max().orElse(0);
+    isRetentionPlausible =
+        retention.ever().isCertain()
+            || retention.ever().ms() == 0
+            || over.stream().anyMatch(each -> lengthMs(each) >= retention.during(each).ms());
+  }
+
+  private static long lengthMs(ClusterWord.Absence absence) {
+    return absence.untilMs() - absence.fromMs();
+  }
+
+  /** An absence of any length counts while a properties file may have set the value. */
+  private boolean isPossiblyLong(long fromMs, long untilMs) {
+    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
+    return !kept.isCertain() || untilMs - fromMs >= kept.ms();
+  }
+
+  private boolean isProbablyLong(long fromMs, long untilMs) {
+    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
+    return untilMs - fromMs
+        >= (kept.isCertain() || isRetentionPlausible ? kept.ms() : longestMs / 2);
+  }
+
+  /** About whatever followed the record at an offset. */
+  public Miss above(long offset) {
+    return new Miss(offset, offset, Long.MAX_VALUE);
+  }
+
+  /**
+   * About something that followed the record at an offset, and of which more is known.
+   *
+   * @param lowestOffset at which it can have been
+   * @param latestMs when a replica that missed it had left the ISR at the latest, by a broker's
+   *     clock; negative if unknown. That is so by the producer's next marker, since the coordinator
+   *     waits until the ISR has a marker
+   */
+  public Miss above(long offset, long lowestOffset, long latestMs) {
+    return new Miss(
+        offset, Math.max(offset, lowestOffset), latestMs < 0 ? Long.MAX_VALUE : latestMs);
+  }
+
+  /** Whether it is ruled out that a replica has missed anything above an offset. */
+  public boolean isInSync(int replica, long offset) {
+    return above(offset).presence(replica) == Presence.IN_SYNC;
+  }
+
+  /** Where a replica's log ended at the last restart or truncation that its files show. */
+  public OptionalLong lastStopOffset(int replica) {
+    return traces.get(replica).lastStopOffset();
+  }
+
+  /** One tombstone or marker that some may have missed. */
+  public final class Miss {
+    private final long offset;
+    private final long lowestOffset;
+    private final int epoch;
+    private final int firstEvent;
+    private final int lastEvent;
+
+    private Miss(long offset, long lowestOffset, long latestMs) {
+      this.offset = offset;
+      this.lowestOffset = lowestOffset;
+      epoch = context.epochAt(offset);
+      firstEvent =
+          (int)
+              events.stream()
+                  .takeWhile(event -> !cleanable.mayBeReached(lowestOffset, event.timestampMs()))
+                  .count();
+      lastEvent =
+          (int) events.stream().takeWhile(event -> event.timestampMs() - skewMs < latestMs).count()
+              - 1;
+    }
+
+    /** The operator knows of rebuilds, which the metadata cannot rule out. */
+    public Presence presence(int replica) {
+      Optional<Presence> known = byMetadata(replica);
+      return known.equals(Optional.of(Presence.IN_SYNC))
+          ? Presence.IN_SYNC
+          : byStatement(replica).or(() -> known).orElseGet(() -> byTraces(replica));
+    }
+
+    /** What a replica's own files show. They tell of any restart, be it ever so short. */
+    public Presence byTraces(int replica) {
+      return traces.get(replica).since(offset);
+    }
+
+    /**
+     * Whether it is ruled out that some replicas have all missed it.
+     *
+     * @param others otherwise it would be these that have missed something
+     */
+    public boolean rulesOut(List<Integer> suspects, List<Integer> others) {
+      return Outages.rulesOut(suspects, this::presence, others, above(offset)::presence);
+    }
+
+    /**
+     * Whether the metadata has an order of absences and copies after which some replicas lack it
+     * and others do not. True where it does not cover all the time.
+     */
+    public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
+      return !isKnown() || isr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy));
+    }
+
+    /** Whether that is ruled out, though none of the suspects is known to have been in sync. */
+    public boolean isUnlikelyFor(List<Integer> suspects, List<Integer> others) {
+      return suspects.stream().noneMatch(r -> presence(r) == Presence.IN_SYNC)
+          && Outages.rulesOut(suspects, this::presence, others, this::presence);
+    }
+
+    /** As {@link #rulesOut}, by the files alone. */
+    public boolean tracesRuleOut(List<Integer> suspects, List<Integer> others) {
+      return Outages.rulesOut(suspects, this::byTraces, others, this::byTraces);
+    }
+
+    /**
+     * Whether a replica was away, and may have had a transaction open then of which it has nothing
+     * left.
+     */
+    public boolean wasAwayInTransaction(int replica) {
+      return presence(replica) == Presence.AWAY
+          && (byMetadata(replica).isPresent()
+              || byStatement(replica).isPresent()
+              || traces.get(replica).mayHaveStoppedInTransactionAbove(offset));
+    }
+
+    /** Whether the operator's list of outages rules it out for a replica. */
+    public boolean isStatedInSync(int replica) {
+      return byStatement(replica).equals(Optional.of(Presence.IN_SYNC));
+    }
+
+    /** A replica's absences in the metadata that were long enough for certain, and late enough. */
+    public List<ClusterWord.Absence> longAbsences(int replica) {
+      return nodes(List.of(replica)).stream()
+          .flatMap(node -> context.cluster().absences(node).stream())
+          .filter(
+              each ->
+                  each.isOver()
+                      && retention.during(each).isCertain()
+                      && lengthMs(each) >= retention.during(each).ms())
+          .filter(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
+          .toList();
+    }
+
+    private Optional<Presence> byStatement(int r) {
+      return context
+          .statedOutages(r)
+          .map(
+              outages ->
+                  outages.stream()
+                          .anyMatch(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
+                      ? Presence.AWAY
+                      : Presence.IN_SYNC);
+    }
+
+    /** Empty if it shows no outage, and does not cover all the time. */
+    private Optional<Presence> byMetadata(int r) {
+      List<Integer> node = nodes(List.of(r));
+      if (context.receivedAllSince(r, offset)) {
+        return Optional.of(Presence.IN_SYNC);
+      }
+      if (node.isEmpty()) {
+        return Optional.empty();
+      }
+      if (isr.allows(absences(probablyLong), node, List.of())) {
+        return Optional.of(Presence.AWAY);
+      }
+      if (!isKnown()) {
+        return Optional.empty();
+      }
+      if (!isr.allows(absences(possiblyLong), node, List.of())) {
+        return Optional.of(Presence.IN_SYNC);
+      }
+      return Optional.of(isRetentionPlausible ? Presence.RUNNING : Presence.UNKNOWN);
+    }
+
+    private boolean isKnown() {
+      return context.knowsElectionsAfter(epoch)
+          && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
+    }
+
+    private IsrHistory.Absences absences(IsrHistory.Length length) {
+      return new IsrHistory.Absences(firstEvent, lastEvent, length);
+    }
+  }
+
+  /**
+   * It takes one suspect that is in sync. Or one of the others was away, and the suspects are
+   * several, of which one has run all the time or none shows a trace.
+   */
+  private static boolean rulesOut(
+      List<Integer> suspects,
+      IntFunction<Presence> ofSuspect,
+      List<Integer> others,
+      IntFunction<Presence> ofOther) {
+    List<Presence> all = suspects.stream().map(ofSuspect::apply).toList();
+    return all.contains(Presence.IN_SYNC)
+        || (all.size() > 1
+            && (all.contains(Presence.RUNNING) || all.stream().allMatch(Presence.NO_TRACE::equals))
+            && others.stream().map(ofOther::apply).anyMatch(Presence.AWAY::equals));
+  }
+
+  /** Of those that the metadata has as replicas now. */
+  private List<Integer> nodes(List<Integer> replicas) {
+    return replicas.stream()
+        .flatMap(r -> context.replicas().get(r).nodeId().stream())
+        .filter(context.cluster().assignedNodes()::contains)
+        .toList();
+  }
+}

@@ -1,0 +1,68 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * A reading of the transactions without a proven outcome: which of them committed. There may be as
+ * many as there are keys, so one that differs in a few shares all the rest.
+ */
+public final class OutcomeReading {
+  /** Speaks of no transaction. Records of such are left out. */
+  public static final OutcomeReading NONE = new Draft().reading();
+
+  private final Draft shared;
+  private final Map<TransactionPart, Boolean> changed;
+
+  /** Outcomes while they are being decided. */
+  public static final class Draft {
+    private final Map<TransactionPart, Boolean> committed = new HashMap<>();
+    private final Map<Integer, Set<TransactionPart>> abortedByHolders = new HashMap<>();
+
+    public void set(TransactionPart part, boolean isCommitted) {
+      committed.put(part, isCommitted);
+      Set<TransactionPart> aborted =
+          abortedByHolders.computeIfAbsent(part.holders(), mask -> new LinkedHashSet<>());
+      if (isCommitted) {
+        aborted.remove(part);
+      } else {
+        aborted.add(part);
+      }
+    }
+
+    /** A view, which follows what is set later. */
+    public OutcomeReading reading() {
+      return new OutcomeReading(this, Map.of());
+    }
+  }
+
+  private OutcomeReading(Draft shared, Map<TransactionPart, Boolean> changed) {
+    this.shared = shared;
+    this.changed = changed;
+  }
+
+  public boolean isCommitted(TransactionPart part) {
+    return changed.getOrDefault(part, shared.committed.getOrDefault(part, false));
+  }
+
+  /** The parts of which it says ABORT, and of which a replica has data. */
+  Stream<TransactionPart> abortedOn(int replica) {
+    return Stream.concat(
+        shared.abortedByHolders.entrySet().stream()
+            .filter(entry -> (entry.getKey() & 1 << replica) != 0)
+            .flatMap(entry -> entry.getValue().stream())
+            .filter(part -> !changed.containsKey(part)),
+        changed.keySet().stream()
+            .filter(part -> !isCommitted(part) && (part.holders() & 1 << replica) != 0));
+  }
+
+  public OutcomeReading with(TransactionPart part, boolean isCommitted) {
+    Map<TransactionPart, Boolean> more = new HashMap<>(changed);
+    more.put(part, isCommitted);
+    return new OutcomeReading(shared, more);
+  }
+}

@@ -1,0 +1,239 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Words;
+
+/**
+ * What all findings of a partition speak about.
+ *
+ * @param partition as in {@code foo-0}
+ * @param topic as in {@code foo}
+ * @param topicId null if unknown
+ * @param ranges per replica: where its word counts
+ * @param lastStableOffsets per replica
+ * @param beyondStable per replica: what lies at or above its last stable offset
+ * @param cluster what the cluster's metadata says
+ * @param statement what the operator says
+ */
+public record PartitionContext(
+    String partition,
+    String topic,
+    String topicId,
+    List<Replica> replicas,
+    List<ReplicaRange> ranges,
+    long[] lastStableOffsets,
+    List<BeyondStable> beyondStable,
+    ClusterWord cluster,
+    OperatorStatement statement) {
+
+  /**
+   * Whether the metadata says that a replica was away more than once. A last time that is not over
+   * counts only if the others have gone on without it.
+   */
+  public boolean wasCutOffMoreThanOnce(int replica) {
+    boolean isBehind = isBehind(replica);
+    return replicas
+            .get(replica)
+            .nodeId()
+            .map(
+                node ->
+                    cluster.absences(node).stream()
+                        .filter(absence -> absence.isOver() || isBehind)
+                        .count())
+            .orElse(0L)
+        > 1;
+  }
+
+  /**
+   * Whether a replica was in the ISR ever since a record was written, by the epochs of its leaders:
+   * no cleaner passes what one in the ISR has not got, so it has received everything since. One
+   * that was away may have been made anew from a replica that had not, however soon it was back.
+   */
+  public boolean receivedAllSince(int replica, long offset) {
+    OptionalInt epoch = replicas.get(replica).leaderEpochs().epochAt(offset);
+    return epoch.isPresent() && receivedAllSinceEpoch(replica, epoch.getAsInt());
+  }
+
+  /** As {@link #receivedAllSince}, from the beginning of a leader epoch. */
+  public boolean receivedAllSinceEpoch(int replica, int leaderEpoch) {
+    ClusterWord.Presence presence =
+        replicas
+            .get(replica)
+            .nodeId()
+            .filter(node -> knowsElectionsAfter(leaderEpoch))
+            .map(node -> cluster.presenceSince(node, leaderEpoch))
+            .orElse(ClusterWord.Presence.UNKNOWN);
+    return presence == ClusterWord.Presence.ALWAYS
+        || (presence == ClusterWord.Presence.UNTIL_IT_LEFT && !isBehind(replica));
+  }
+
+  /** Whether the metadata reaches from a leader epoch to the latest that the logs know. */
+  public boolean knowsElectionsAfter(int leaderEpoch) {
+    int latest =
+        replicas.stream()
+            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
+            .max()
+            .orElse(0);
+    return cluster.leadership().isWhole()
+        && cluster.leadership().knowsElections(leaderEpoch, latest);
+  }
+
+  /**
+   * The offset with which the log of a leader epoch, or a later one, begins; MAX_VALUE if unknown.
+   * A follower that copied a cleaned log may lack epochs, so any replica's word counts.
+   */
+  public long startOfEpoch(int leaderEpoch) {
+    return replicas.stream()
+        .flatMap(replica -> replica.leaderEpochs().firstAfter(leaderEpoch - 1).stream())
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * The leader epoch of an offset; -1 if unknown. A follower that copied a cleaned log may lack
+   * epochs, so the highest counts.
+   */
+  public int epochAt(long offset) {
+    return IntStream.range(0, replicas.size())
+        .filter(r -> ranges.get(r).covers(offset))
+        .map(r -> replicas.get(r).leaderEpochs().epochAt(offset).orElse(-1))
+        .max()
+        .orElse(-1);
+  }
+
+  /**
+   * The outages of a replica's broker by the operator's list; empty without a list, or if the list
+   * has node ids and that of the replica is not known.
+   */
+  public Optional<List<OperatorStatement.Outage>> statedOutages(int r) {
+    Replica replica = replicas.get(r);
+    return statement
+        .outages()
+        .filter(
+            all ->
+                replica.nodeId().isPresent()
+                    || all.stream().noneMatch(OperatorStatement.Outage::isByNodeId))
+        .map(
+            all ->
+                all.stream()
+                    .filter(outage -> outage.isOf(replica.name(), replica.nodeId()))
+                    .toList());
+  }
+
+  /**
+   * Whether unclean.leader.election.enable is known to have been true at some time, or to have been
+   * false whenever it is known. It only ranks causes: it may have been changed before the evidence
+   * begins, and an election by hand ignores it.
+   */
+  public boolean isUncleanElectionSetTo(boolean value) {
+    List<Boolean> known =
+        replicas.stream()
+            .flatMap(
+                replica ->
+                    cluster
+                        .configuration()
+                        .history(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE, replica.nodeId())
+                        .stream())
+            .map(TopicConfiguration.InForce::value)
+            .filter(ConfigValue::isKnown)
+            .map(ConfigValue::asBoolean)
+            .toList();
+    return !known.isEmpty() && known.contains(true) == value;
+  }
+
+  /** Whether all replicas are here that the partition has by the metadata. */
+  public boolean areAllGiven() {
+    List<Integer> given = replicas.stream().flatMap(replica -> replica.nodeId().stream()).toList();
+    return !cluster.assignedNodes().isEmpty() && given.containsAll(cluster.assignedNodes());
+  }
+
+  /** Whether the log that counts has gone on without a replica. */
+  public boolean isBehind(int replica) {
+    long end = ranges.get(replica).end();
+    return ranges.stream().anyMatch(other -> other.end() > end);
+  }
+
+  PartitionContext with(List<ReplicaRange> otherRanges) {
+    return new PartitionContext(
+        partition,
+        topic,
+        topicId,
+        replicas,
+        otherRanges,
+        lastStableOffsets,
+        beyondStable,
+        cluster,
+        statement);
+  }
+
+  public String name(int replica) {
+    return replicas.get(replica).name();
+  }
+
+  /** Names of the replicas of a mask, as they stand in a sentence. */
+  public String names(int mask) {
+    return mask == 0 ? "" : Words.and(nameList(mask));
+  }
+
+  public List<String> nameList(int mask) {
+    return IntStream.range(0, replicas.size())
+        .filter(r -> (mask & 1 << r) != 0)
+        .mapToObj(this::name)
+        .toList();
+  }
+
+  /**
+   * Whether the metadata has a replica, of today or a former one, out of the ISR for as long as
+   * tombstones are kept.
+   */
+  public boolean wasAnyAwayForLong(int but) {
+    DeleteRetention retention = cluster.deleteRetention();
+    Set<Integer> behind =
+        IntStream.range(0, replicas.size())
+            .filter(this::isBehind)
+            .boxed()
+            .flatMap(r -> replicas.get(r).nodeId().stream())
+            .collect(Collectors.toSet());
+    return cluster.leadership().events().stream()
+        .flatMap(event -> event.replicas().stream())
+        .distinct()
+        .filter(node -> !replicas.get(but).nodeId().equals(Optional.of(node)))
+        .anyMatch(
+            node ->
+                cluster.absences(node).stream()
+                    .anyMatch(
+                        absence ->
+                            absence.isOver()
+                                ? !absence.isShorterThan(retention.during(absence).ms())
+                                : behind.contains(node)));
+  }
+
+  /**
+   * The fingerprint of a fault in this partition.
+   *
+   * @param replica null if the fault belongs to no single replica
+   * @param key null if the fault is not about a key
+   * @param offset the offset of the record, the transaction or the conflict
+   */
+  public String fingerprint(FindingKind kind, Replica replica, KeyHash key, long offset) {
+    String node = replica == null ? "-" : Fingerprint.node(replica.nodeId(), replica.name());
+    return Fingerprint.of(kind, partition(), topicId(), node, key, offset);
+  }
+}

@@ -1,0 +1,51 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.compare.scan.DeletedSegments;
+import org.logdiff.analysis.compare.scan.MarkerKeys;
+import org.logdiff.analysis.compare.scan.ProducerSequences;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.compare.scan.Survey;
+import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.transaction.VanishedTransaction;
+
+/**
+ * What the files and the witnesses show of one partition.
+ *
+ * @param details empty if nothing is suspicious about keys and transactions
+ */
+public record PartitionEvidence(
+    PartitionContext context,
+    Survey survey,
+    Lineage lineage,
+    PartitionTransactions transactions,
+    MissingSegments missing,
+    Suspects suspects,
+    Optional<Details> details) {
+  /**
+   * What was gathered because something is suspicious.
+   *
+   * @param keys with their histories, by offset
+   * @param sequences reads what producers' sequences say of some gaps
+   */
+  public record Details(
+      List<KeyEvaluation> keys,
+      KeysOfParts keysOfParts,
+      RecordGaps gaps,
+      UnseenRecords unseen,
+      Outages outages,
+      TransactionUse transactionUse,
+      MarkerKeys markerKeys,
+      DeletedSegments deletedSegments,
+      List<VanishedTransaction> vanished,
+      Sequences sequences) {}
+
+  /** One more pass, if there is anything to ask. */
+  public interface Sequences {
+    ProducerSequences of(Map<Long, OffsetRanges> gapsByProducer) throws IOException;
+  }
+}

@@ -1,0 +1,56 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.ProducerProtocols;
+
+/**
+ * What to scan, and with what.
+ *
+ * @param topicId null if unknown
+ * @param replicas at least two, opened
+ * @param coordinator asked only if the partition has transactions, with what their batches show
+ * @param transactionUse by the coordinators' logs; asked only if something is suspicious
+ * @param siblings asked only about transactions that something suspicious depends on
+ * @param mostKeys suspicious ones that are worked out
+ * @param progress gives, for the name of a pass, who takes the bytes that it reads
+ */
+public record ScanRequest(
+    String partition,
+    String topic,
+    String topicId,
+    List<Replica> replicas,
+    Function<ProducerProtocols, CoordinatorWord> coordinator,
+    Supplier<TransactionUse> transactionUse,
+    CoordinatorWord siblings,
+    ClusterWord cluster,
+    OperatorStatement statement,
+    int threads,
+    PagePool memory,
+    int mostKeys,
+    Function<String, LongConsumer> progress) {
+
+  /** The same by the files alone. */
+  public ScanRequest withoutStatement() {
+    return new ScanRequest(
+        partition,
+        topic,
+        topicId,
+        replicas,
+        coordinator,
+        transactionUse,
+        siblings,
+        cluster,
+        OperatorStatement.NONE,
+        threads,
+        memory,
+        mostKeys,
+        progress);
+  }
+}

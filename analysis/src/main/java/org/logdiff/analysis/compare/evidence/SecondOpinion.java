@@ -1,0 +1,73 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * The coordinator's word, and that of a transaction's other partitions where the first proves
+ * nothing.
+ */
+public final class SecondOpinion {
+  /** Of one partition: each reads segments of the others. */
+  private static final int MOST_QUESTIONS = 100;
+
+  private final CoordinatorWord coordinator;
+  private final CoordinatorWord siblings;
+  private final Map<List<Long>, CoordinatorWord.Decision> answers = new HashMap<>();
+  private int questions;
+
+  SecondOpinion(CoordinatorWord coordinator, CoordinatorWord siblings) {
+    this.coordinator = coordinator;
+    this.siblings = siblings;
+  }
+
+  /**
+   * Asks about parts whose outcome is not proven; by one thread. Tells whether that brought
+   * anything new.
+   */
+  boolean askAbout(List<TransactionPart> parts) {
+    int known = answers.size();
+    for (TransactionPart part : parts) {
+      if (part.outcome() == Outcomes.Outcome.UNPROVEN || part.outcome() == Outcomes.Outcome.OPEN) {
+        ask(
+            part.producerId(),
+            part.producerEpoch(),
+            part.data().get(0).lastTimestamp(),
+            part.data().get(part.data().size() - 1).lastTimestamp());
+      }
+    }
+    return answers.size() > known;
+  }
+
+  /** As {@link #known}, after asking the siblings if that is needed. */
+  Optional<CoordinatorWord.Decision> ask(long producerId, short epoch, long firstMs, long lastMs) {
+    Optional<CoordinatorWord.Decision> first = known(producerId, epoch, firstMs, lastMs);
+    if (first.filter(SecondOpinion::isProof).isEmpty() && questions++ < MOST_QUESTIONS) {
+      siblings
+          .decision(producerId, epoch, firstMs, lastMs)
+          .filter(second -> first.isEmpty() || isProof(second))
+          .ifPresent(second -> answers.put(List.of(producerId, (long) epoch, lastMs), second));
+    }
+    return known(producerId, epoch, firstMs, lastMs);
+  }
+
+  /** A {@link CoordinatorWord} that reads nothing. */
+  Optional<CoordinatorWord.Decision> known(
+      long producerId, short epoch, long firstMs, long lastMs) {
+    CoordinatorWord.Decision second =
+        answers.isEmpty() ? null : answers.get(List.of(producerId, (long) epoch, lastMs));
+    return second == null
+        ? coordinator.decision(producerId, epoch, firstMs, lastMs)
+        : Optional.of(second);
+  }
+
+  private static boolean isProof(CoordinatorWord.Decision decision) {
+    return decision.confidence() != Confidence.INFERRED;
+  }
+}

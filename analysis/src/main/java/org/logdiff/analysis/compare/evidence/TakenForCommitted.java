@@ -1,0 +1,126 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.scan.ProducerSequences;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerTransaction;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * Transactions that a replica takes for committed, and that may have been aborted: their records
+ * can have superseded true ones there (row c').
+ */
+final class TakenForCommitted {
+  private static final int CANDIDATES = 1000;
+
+  private final PartitionTransactions transactions;
+
+  private final List<ReplicaRange> ranges;
+  private final RecordGaps gaps;
+  private final ProducerSequences sequences;
+  private final Map<Integer, List<TransactionPart>> provenAborted = new HashMap<>();
+
+  TakenForCommitted(
+      PartitionTransactions transactions,
+      List<ReplicaRange> ranges,
+      RecordGaps gaps,
+      PartitionEvidence.Sequences pass)
+      throws IOException {
+    this.transactions = transactions;
+    this.ranges = ranges;
+    this.gaps = gaps;
+
+    Map<Long, List<OffsetRange>> asked = new HashMap<>();
+    for (ProducerTransaction transaction : transactions.ledger().transactions()) {
+      for (TransactionPart part : transaction.parts()) {
+        IntStream.range(0, ranges.size())
+            .filter(r -> isOpenQuestion(r, part))
+            .forEach(r -> note(r, part, asked));
+      }
+    }
+    Map<Long, OffsetRanges> gapsOf = new HashMap<>();
+    asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
+    sequences = pass.of(gapsOf);
+  }
+
+  /**
+   * Parts that are aborted, under a reading, and that a replica takes for committed, or took, since
+   * a marker that it lacks is not there to say otherwise.
+   */
+  Stream<TransactionPart> on(int replica, OutcomeReading reading) {
+    return Stream.concat(
+        provenAborted.getOrDefault(replica, List.of()).stream(),
+        reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)));
+  }
+
+  /** Whether a replica has data of a part and takes it for committed, which is not proven. */
+  boolean isOpenQuestion(int replica, TransactionPart part) {
+    return (part.outcome() == Outcomes.Outcome.ABORTED
+            || part.outcome() == Outcomes.Outcome.UNPROVEN)
+        && (part.holders() & 1 << replica) != 0
+        && transactions
+            .ownOutcome(replica, part)
+            .filter(k -> k == ProducerEvent.Kind.COMMIT)
+            .isPresent();
+  }
+
+  /**
+   * Whether a record of a part for some key can have been, above an offset, where now no replica
+   * has one: between the higher of the offset and the part's first offset, and its end, unless the
+   * producer's sequences run on across all that is missing there.
+   */
+  boolean hidesRecord(TransactionPart part, int replica, long offset) {
+
+    Candidates missing = missingWithin(part, replica, offset);
+    return missing.isCut() || !sequences.thatMayHold(part.producerId(), missing.ranges()).isEmpty();
+  }
+
+  private Candidates missingWithin(TransactionPart part, int replica, long offset) {
+    long from = Math.max(offset + 1, part.firstOffset());
+    long to =
+        transactions
+            .loss(part, replica)
+            .map(MarkerLoss::lastCandidate)
+            .filter(last -> last >= 0)
+            .or(() -> lastEndCandidate(part))
+            .orElse(
+                part.nextOffset() == Long.MAX_VALUE
+                    ? ranges.get(replica).end()
+                    : part.nextOffset());
+    return gaps.within(from, to - 1, CANDIDATES);
+  }
+
+  /**
+   * @param asked takes, by producer, the gaps in which the part can have had further records
+   */
+  private void note(int replica, TransactionPart part, Map<Long, List<OffsetRange>> asked) {
+    if (part.outcome() == Outcomes.Outcome.ABORTED) {
+      provenAborted.computeIfAbsent(replica, r -> new ArrayList<>()).add(part);
+    }
+    Candidates missing = missingWithin(part, replica, -1);
+    if (!missing.isEmpty() && !missing.isCut()) {
+      asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
+    }
+  }
+
+  private Optional<Long> lastEndCandidate(TransactionPart part) {
+    List<OffsetRange> candidates = transactions.endCandidates(part, CANDIDATES).ranges();
+    return candidates.isEmpty()
+        ? Optional.empty()
+        : Optional.of(candidates.get(candidates.size() - 1).last());
+  }
+}

@@ -1,0 +1,227 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.DeleteRetention;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Adds to a finding the absences in which its replica can have missed what it lacks. Offsets and
+ * leader epochs rule absences out; producers' clocks only choose among the rest.
+ *
+ * <p>"Since" is the absence from the ISR in which the thing was lost. For an offset beyond the
+ * replica's log end that is the absence that still lasts; it is never one that ended before the
+ * offset's leader epoch began. Timestamps choose among the others. The time of a marker or
+ * tombstone is its own timestamp, which a gravestone keeps, or else that of the coordinator's
+ * decision. A metadata snapshot shows that a node was out of the ISR, but not since when.
+ * Timestamps that lie before their leader epoch began are not times of writing, and are left out of
+ * the finding.
+ */
+public final class AbsencesOfLoss {
+  private static final int TOLD = 3;
+
+  /** A record can be this much older than its leader: producers retry for delivery.timeout.ms. */
+  private static final long CLOCK_SKEW_MS = 120_000;
+
+  /** What is missing lies beyond the replica's log end, so the replica is still out of the ISR. */
+  private static final Set<FindingKind> NOT_YET_FETCHED =
+      EnumSet.of(
+          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
+          FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
+          FindingKind.TOMBSTONE_AT_RISK,
+          FindingKind.MARKER_AT_RISK);
+
+  private final PartitionContext context;
+
+  AbsencesOfLoss(PartitionContext context) {
+    this.context = context;
+  }
+
+  Finding addedTo(Finding found) throws IOException {
+    List<TimelineEntry> timeline = new ArrayList<>();
+    List<Exhibit> exhibits = new ArrayList<>(found.exhibits());
+    int r = context.replicas().stream().map(Replica::name).toList().indexOf(found.replica());
+    Finding finding = r >= 0 && isDatedTooEarly(found, r) ? found.with(List.of(), exhibits) : found;
+    List<ClusterWord.Absence> absences = r < 0 ? List.of() : likeliest(finding, r);
+    for (ClusterWord.Absence absence : absences) {
+      timeline.add(
+          new TimelineEntry(
+              Confidence.OBSERVED,
+              absence.text(),
+              null,
+              absence.fromMs(),
+              absence.untilMs(),
+              true));
+      exhibits.addAll(absence.exhibits());
+    }
+    timeline.addAll(finding.timeline());
+    boolean isInherited =
+        finding.fault() != null
+            && finding.fault().event() == LifeEvent.AWAY
+            && !absences.isEmpty()
+            && absences.get(0).isMadeAnew();
+    return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding).with(timeline, exhibits);
+  }
+
+  /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */
+  private boolean isDatedTooEarly(Finding finding, int r) {
+    if (finding.timeline().isEmpty()) {
+      return false;
+    }
+    TimelineEntry written = finding.timeline().get(0);
+    long createdMs =
+        context.cluster().leadership().events().stream()
+            .limit(1)
+            .filter(event -> event.kind() == PartitionEvent.Kind.CREATED)
+            .mapToLong(PartitionEvent::timestampMs)
+            .findFirst()
+            .orElse(Long.MIN_VALUE);
+    return isWellBefore(written.fromMs(), createdMs)
+        || isWellBefore(
+            Objects.requireNonNullElse(written.untilMs(), written.fromMs()), electedMs(finding, r));
+  }
+
+  private static boolean isWellBefore(long timestampMs, long controllerMs) {
+    return timestampMs < controllerMs && controllerMs - timestampMs > CLOCK_SKEW_MS;
+  }
+
+  /**
+   * Those during which it was written, the longest first. Else the next ones: a killed broker
+   * leaves the ISR late, and a replica that is made anew inherits a loss. Else, as with clocks that
+   * are ahead, the longest of all.
+   */
+  private List<ClusterWord.Absence> likeliest(Finding finding, int r) throws IOException {
+    List<ClusterWord.Absence> all = possible(finding, r);
+    if (all.isEmpty()) {
+      return all;
+    }
+    long earliestMs = timestampBefore(finding, context.replicas().get(r));
+    long latestMs = Long.MAX_VALUE;
+    if (!finding.timeline().isEmpty()) {
+      TimelineEntry written = finding.timeline().get(0);
+      latestMs = Objects.requireNonNullElse(written.untilMs(), written.fromMs());
+      earliestMs = Math.min(latestMs, Math.max(earliestMs, written.fromMs()));
+    }
+    return writtenBetween(earliestMs, latestMs, all);
+  }
+
+  private List<ClusterWord.Absence> writtenBetween(
+      long earliestMs, long latestMs, List<ClusterWord.Absence> all) {
+    List<ClusterWord.Absence> since =
+        all.stream()
+            .filter(absence -> !absence.isOver() || absence.untilMs() >= earliestMs)
+            .toList();
+    List<ClusterWord.Absence> during =
+        since.stream().filter(absence -> absence.fromMs() <= latestMs).toList();
+    if (!during.isEmpty() || since.isEmpty()) {
+      return longest(withoutRestarts(during.isEmpty() ? all : during));
+    }
+    // The absence that counts may be trimmed from the metadata log: a later restart is not it.
+    boolean isTrimmed =
+        context.cluster().leadership().events().stream()
+            .limit(1)
+            .anyMatch(
+                first ->
+                    first.kind() == PartitionEvent.Kind.SNAPSHOT && first.timestampMs() > latestMs);
+    return since.stream()
+        .filter(
+            absence ->
+                !isTrimmed || absence.isLeftBefore() || absence.isMadeAnew() || !absence.isOver())
+        .limit(TOLD)
+        .toList();
+  }
+
+  /** Without those that were too short to lose anything, unless all were. */
+  private List<ClusterWord.Absence> withoutRestarts(List<ClusterWord.Absence> absences) {
+    DeleteRetention retention = context.cluster().deleteRetention();
+    List<ClusterWord.Absence> others =
+        absences.stream().filter(each -> each.isMadeAnew() || !retention.rulesOut(each)).toList();
+    return others.isEmpty() ? absences : others;
+  }
+
+  /** Not those that were over before the leader epoch of the first candidate offset began. */
+  private List<ClusterWord.Absence> possible(Finding finding, int r) {
+    long electedMs = electedMs(finding, r);
+    return context
+        .replicas()
+        .get(r)
+        .nodeId()
+        .map(context.cluster()::absences)
+        .orElse(List.of())
+        .stream()
+        .filter(
+            absence ->
+                absence.isOver()
+                    ? !NOT_YET_FETCHED.contains(finding.kind()) && absence.untilMs() > electedMs
+                    : context.isBehind(r))
+        .toList();
+  }
+
+  /** When the leader epoch of the first candidate offset began; MIN_VALUE if that is not known. */
+  private long electedMs(Finding finding, int r) {
+    int epoch =
+        finding.candidateOffsets().isEmpty()
+            ? -1
+            : context
+                .replicas()
+                .get(r)
+                .leaderEpochs()
+                .epochAt(finding.candidateOffsets().get(0).first())
+                .orElse(-1);
+    return context.cluster().leadership().events().stream()
+        .filter(event -> event.leaderEpoch() == epoch)
+        .findFirst()
+        .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
+        .map(PartitionEvent::timestampMs)
+        .orElse(Long.MIN_VALUE);
+  }
+
+  /** Of the replica's nearest known batch below what it lacks; -1 if there is none. */
+  private static long timestampBefore(Finding finding, Replica replica) throws IOException {
+    List<Long> offsets =
+        Stream.concat(
+                finding.candidateOffsets().stream().limit(1).map(range -> range.first() - 1),
+                Stream.ofNullable(finding.fault())
+                    .flatMap(fault -> fault.records().stream().limit(1))
+                    .map(OffsetRange::last))
+            .filter(replica::covers)
+            .toList();
+    for (long offset : offsets) {
+      long timestampMs =
+          new BatchLocator()
+              .holding(replica, offset)
+              .map(batch -> batch.header().maxTimestamp())
+              .orElse(-1L);
+      if (timestampMs >= 0) {
+        return timestampMs;
+      }
+    }
+    return -1;
+  }
+
+  private static List<ClusterWord.Absence> longest(List<ClusterWord.Absence> absences) {
+    return absences.stream()
+        .sorted(
+            Comparator.comparingLong(
+                absence -> absence.isOver() ? absence.fromMs() - absence.untilMs() : 0))
+        .limit(TOLD)
+        .toList();
+  }
+}

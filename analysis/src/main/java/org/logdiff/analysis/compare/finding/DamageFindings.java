@@ -1,0 +1,185 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.scan.DamagedStretches;
+import org.logdiff.analysis.compare.scan.DamagedTails;
+import org.logdiff.analysis.compare.scan.DifferenceScan;
+import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.CutShort;
+import org.logdiff.analysis.replica.LastStop;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.TailCase;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.walk.MissingSegment;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.format.Damage;
+
+/** Turns damaged stretches of logs into findings (docs/semantics.md, 5.3 q). */
+final class DamageFindings {
+  private final PartitionContext context;
+  private final DamagedTails tails;
+
+  DamageFindings(PartitionContext context, DamagedTails tails) {
+    this.context = context;
+    this.tails = tails;
+  }
+
+  Finding finding(DamagedStretches.Stretch stretch) throws IOException {
+    DifferenceScan.DamagedSpan span = stretch.first();
+    Replica replica = context.replicas().get(span.replica());
+    Damage damage = span.damage();
+    Optional<MissingSegment> missing = MissingSegment.behind(replica, span.file(), damage);
+    if (missing.isPresent()) {
+      return MissingSegmentFinding.of(
+          context.partition(), context.topicId(), replica, missing.get());
+    }
+    long position =
+        SlimCopies.originalPosition(span.file(), damage.position()).orElse(damage.position());
+    Optional<TailCase> tail = tails.caseOf(stretch.source());
+    boolean isTorn = tail.map(TailCase::isTorn).orElse(false);
+    FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            span.file().getFileName()
+                + ", position "
+                + position
+                + ": "
+                + damage.field()
+                + " stored "
+                + damage.stored()
+                + ", expected "
+                + damage.expected()
+                + (stretch.spans() > 1 ? "; likewise for " + stretch.spans() + " batches" : ""),
+            "5.3 q"));
+    tail.flatMap(t -> step(t, replica.lastStop(), span.expectedOffset())).ifPresent(steps::add);
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(
+                kind,
+                context.partition() + "/" + span.file().getFileName(),
+                context.topicId(),
+                Fingerprint.node(replica.nodeId(), replica.name()),
+                null,
+                position),
+            replica.name(),
+            summary(
+                replica,
+                SlimCopies.originalLength(span.file(), damage.position(), damage.length()),
+                isTorn))
+        .reasoning(steps)
+        .effects(List.of(new Effect(replica.name(), null, effect(tail))))
+        .exhibits(
+            List.of(
+                new Exhibit(
+                    replica.name(),
+                    span.file(),
+                    damage.position(),
+                    damage.length(),
+                    null,
+                    damage.field() + " stored " + damage.stored())))
+        .readings(
+            tail.filter(t -> t == TailCase.UNKNOWN)
+                .map(t -> bothReadings())
+                .orElseGet(() -> isTorn ? List.of() : ifCutShort(span)))
+        .build();
+  }
+
+  private static List<Reading> ifCutShort(DifferenceScan.DamagedSpan span) {
+    Damage damage = span.damage();
+    return CutShort.of(span.file(), damage, damage.position(), damage.length())
+        .map(
+            cut ->
+                List.of(
+                    new Reading(
+                        FindingKind.MISSING_SEGMENT,
+                        List.of("the copy is incomplete, and the broker's own file is intact")),
+                    new Reading(
+                        FindingKind.DAMAGED_BATCH,
+                        List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))
+        .orElse(List.of());
+  }
+
+  private static String summary(Replica replica, long damagedBytes, boolean isTorn) {
+    if (isTorn) {
+      return "the last batch of " + replica.name() + " is incomplete";
+    }
+    return damagedBytes > 0
+        ? damagedBytes + " bytes of " + replica.name() + " are damaged"
+        : "a segment of " + replica.name() + " is truncated between two batches";
+  }
+
+  /** How the last stop tells what damage at the end of the log is. */
+  private static Optional<Step> step(TailCase tail, LastStop stop, long firstOffset) {
+    String point =
+        "the recovery point is "
+            + (stop.recoveryPoint().isPresent()
+                ? Long.toString(stop.recoveryPoint().getAsLong())
+                : "not recorded")
+            + ", and the damage begins at offset "
+            + firstOffset;
+    return switch (tail) {
+      case UNFLUSHED ->
+          observed(
+              "it is the end of the log; the log dir has no clean shutdown marker, "
+                  + point
+                  + ": it was not flushed yet when the broker stopped");
+      case FLUSHED ->
+          observed(
+              "it is the end of the log; the log dir has no clean shutdown marker, but "
+                  + point
+                  + ": it had been flushed whole");
+      case STOPPED_CLEANLY ->
+          observed(
+              "it is the end of the log, and the log dir has the clean shutdown marker: it had been"
+                  + " written whole");
+      case CUT_SHORT, UNKNOWN -> Optional.empty();
+    };
+  }
+
+  private static Optional<Step> observed(String statement) {
+    return Optional.of(new Step(Confidence.OBSERVED, statement, "5.3 q"));
+  }
+
+  private static String effect(Optional<TailCase> tail) {
+    if (tail.isEmpty()) {
+      return "reads that reach the damage fail, and followers cannot copy it";
+    }
+    return switch (tail.get()) {
+      case UNFLUSHED, CUT_SHORT -> "none: " + AtStart.CUTS_TORN_BATCH.words();
+      case FLUSHED -> AtStart.CUTS_DAMAGE.words() + "; records that were safe are lost with it";
+      case STOPPED_CLEANLY ->
+          AtStart.OVERLOOKS_DAMAGE.words()
+              + "; reads that reach"
+              + " it fail, and followers cannot copy it";
+      case UNKNOWN ->
+          "if the broker was stopped cleanly, reads that reach the damage fail, and followers"
+              + " cannot copy it; else "
+              + AtStart.CUTS_DAMAGE.words();
+    };
+  }
+
+  private static List<Reading> bothReadings() {
+    return List.of(
+        new Reading(
+            FindingKind.DAMAGED_BATCH,
+            List.of("it had been written and flushed whole before the broker stopped")),
+        new Reading(
+            FindingKind.TORN_TAIL,
+            List.of("the broker or its host crashed, and it had not been flushed")));
+  }
+}

@@ -1,0 +1,312 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.Exhibits;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Picture;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.InheritedLoss;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.OpenAtLogEnd;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.UnexplainedOpen;
+
+/**
+ * Tells why a replica's last stable offset is held by a transaction of which the logs have little
+ * or nothing.
+ */
+public final class InheritedOpenFindings {
+  /** What a proof rests on if no other replica has a trace of the end. */
+  private static final Map<InheritedLoss.Proof, String> ASSUMED =
+      Map.of(
+          InheritedLoss.Proof.OWN_CLEANER,
+          "the cleaner's checkpoint is that of this log",
+          InheritedLoss.Proof.COORDINATOR,
+          "the clocks of the coordinator and of the producers agree, and the data did not arrive after its own marker (KAFKA-12671); the replica is stuck either way");
+
+  private final PartitionContext context;
+  private final List<NotExamined> notes;
+
+  InheritedOpenFindings(PartitionContext context, List<NotExamined> notes) {
+    this.context = context;
+    this.notes = notes;
+  }
+
+  List<Finding> of(InheritedLosses open) throws IOException {
+
+    List<Finding> findings = new ArrayList<>();
+    for (InheritedLoss loss : open.losses()) {
+      findings.add(finding(loss));
+    }
+    return findings;
+  }
+
+  /**
+   * @param needsSource whether a replica is to be rebuilt: then none that may be stuck is a source
+   */
+  void noteUnexplained(InheritedLosses open, boolean needsSource) {
+    open.unexplained().forEach(each -> notes.add(note(each, needsSource)));
+  }
+
+  private NotExamined note(UnexplainedOpen stuck, boolean needsSource) {
+    String name = context.name(stuck.replica());
+    OpenAtLogEnd open = stuck.open();
+    String notOpen = "it is not open on " + context.names(stuck.notOpenMask());
+    String list = "logdiff txns DIR --partition " + context.partition() + " --open";
+    String why =
+        switch (stuck.reason()) {
+          case MAY_BE_RUNNING ->
+              notOpen
+                  + ", but nothing shows that it has ended: a replica forgets a transaction if it is copied or restarted after the log start has passed the data."
+                  + " If it is still open in 15 minutes, compare again";
+          case BEGINS_LATER_ELSEWHERE ->
+              "on another replica the producer's open transaction begins later. Its next marker ends it on all of them; if it is still open in 15 minutes, compare again";
+          case JOINED_TO_NEXT ->
+              "it has ended on another replica, and "
+                  + name
+                  + " lacks that marker. The producer has begun another transaction, whose marker will release both; compare again after that";
+          case HANGS ->
+              notOpen
+                  + ", and it should have ended by now, but nothing shows a lost marker. If kafka-transactions.sh find-hanging lists it, rebuild the replica of "
+                  + name
+                  + " or abort the transaction: see "
+                  + list;
+          case PASSED_BY_CLEANER ->
+              "the cleaner of "
+                  + name
+                  + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. See what would release it: "
+                  + list;
+          case UNTIL_RESTART ->
+              "it has ended on another replica, and "
+                  + name
+                  + " lacks that marker. If its broker is running, read_committed consumers stop there when it is the leader. See whether kafka-transactions.sh describe-producers --broker-id shows the transaction on it. If so, compare again after its next segment has rolled, or with --bootstrap-server; do not abort the transaction";
+          case OUTDATED_SNAPSHOT ->
+              "only an older producer snapshot shows it open, and that of the active segment is missing or damaged. If this is a copy, copy the .snapshot files again. Otherwise logdiff start tells what the broker does with them";
+        };
+    boolean isHarmless =
+        !needsSource
+            && (stuck.reason() == UnexplainedOpen.Reason.MAY_BE_RUNNING
+                || stuck.reason() == UnexplainedOpen.Reason.BEGINS_LATER_ELSEWHERE);
+    return new NotExamined(
+        name,
+        "the transaction of producer %d from offset %d, which holds the last stable offset at %d"
+            .formatted(
+                open.producerId(),
+                open.firstOffset(),
+                stuck.reason() == UnexplainedOpen.Reason.UNTIL_RESTART
+                    ? context.replicas().get(stuck.replica()).logStartOffset()
+                    : context.lastStableOffsets()[stuck.replica()]),
+        why,
+        !isHarmless,
+        isHarmless);
+  }
+
+  private Finding finding(InheritedLoss loss) throws IOException {
+    Replica replica = context.replicas().get(loss.replica());
+    FindingKind kind = kind(loss);
+    Long offset =
+        loss.candidates().only().isPresent() ? loss.candidates().only().getAsLong() : null;
+    CutCandidates.note(notes, loss.candidates(), replica.name(), "the marker");
+    return new FindingBuilder(
+            kind,
+            context.fingerprint(kind, replica, null, loss.open().firstOffset()),
+            replica.name(),
+            summary(loss, kind, replica, offset))
+        .confidence(ASSUMED.containsKey(loss.proof()) ? Confidence.INFERRED : Confidence.DERIVED)
+        .among(offset, loss.candidates().ranges())
+        .producerId(loss.open().producerId())
+        .reasoning(steps(loss, replica))
+        .assumptions(assumptions(loss, replica))
+        .effects(List.of(MarkerEffects.pinned(context, loss.replica())))
+        .exhibits(exhibits(loss, replica))
+        .picture(picture(loss))
+        .timeline(
+            loss.end() == null || loss.end().lastTimestamp() < 0
+                ? List.of()
+                : new Timeline(context)
+                    .ofRecord(
+                        offset == null ? "the producer's next marker" : "the transaction marker",
+                        loss.end().firstOffset(),
+                        loss.end().lastTimestamp(),
+                        loss.end().mask()))
+        .build();
+  }
+
+  private static List<String> assumptions(InheritedLoss loss, Replica replica) {
+    return Stream.concat(
+            Stream.of("the producer snapshot of " + replica.name() + " is that of its broker"),
+            Stream.ofNullable(ASSUMED.get(loss.proof())))
+        .toList();
+  }
+
+  private static FindingKind kind(InheritedLoss loss) {
+    return switch (loss.fate()) {
+      case GONE_BEFORE_CATCH_UP -> FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
+      case AT_RISK -> FindingKind.MARKER_AT_RISK;
+      case LOST ->
+          loss.isProven() && loss.hasMarker()
+              ? MarkerKinds.lost(loss.end().kind() == ProducerEvent.Kind.COMMIT)
+              : FindingKind.LOST_END_MARKER;
+    };
+  }
+
+  private static String summary(
+      InheritedLoss loss, FindingKind kind, Replica replica, Long offset) {
+    String of =
+        MarkerKinds.marker(kind)
+            + " for producer "
+            + loss.open().producerId()
+            + "'s transaction from offset "
+            + loss.open().firstOffset()
+            + (offset == null ? "" : ", at offset " + offset);
+    return switch (loss.fate()) {
+      case LOST -> replica.name() + " lacks " + of;
+      case AT_RISK -> replica.name() + " still needs " + of + ", and it is gone";
+      case GONE_BEFORE_CATCH_UP ->
+          of + " was removed everywhere before " + replica.name() + " fetched it";
+    };
+  }
+
+  private List<Exhibit> exhibits(InheritedLoss loss, Replica replica) throws IOException {
+    Exhibits exhibits = new Exhibits();
+    Optional<Replica.SnapshotAt> loaded = replica.snapshotAtStart();
+    if (loaded.isPresent()
+        && loaded.get().state().producerEntries().stream().anyMatch(loss.open()::isShownBy)) {
+      exhibits.snapshot(replica, loaded.get(), "shows the transaction open");
+    }
+    if (loss.coordinator() != null) {
+      loss.coordinator().exhibits().forEach(exhibits::add);
+    }
+    Replica witness = context.replicas().get(loss.witness());
+    if (loss.proof() == InheritedLoss.Proof.SNAPSHOT) {
+      exhibits.snapshot(witness, loss.snapshot(), "was taken after the transaction had ended");
+    } else if (loss.end() == null) {
+      exhibits.absence(witness, loss.open().firstOffset(), "its next batch");
+    } else {
+      exhibits.batch(
+          witness,
+          loss.end().firstOffset(),
+          loss.hasMarker() ? "the marker" : "the empty control batch that is left of a marker");
+    }
+    return exhibits.toList();
+  }
+
+  private Picture picture(InheritedLoss loss) throws IOException {
+    Pictures pictures = new Pictures(context);
+    if (loss.end() != null) {
+      pictures.record(
+          loss.end().firstOffset(),
+          loss.end().mask(),
+          loss.hasMarker()
+              ? "the producer's next " + loss.end().kind()
+              : "an empty control batch left of its marker",
+          true);
+    }
+    loss.candidates().ranges().stream()
+        .limit(3)
+        .forEach(place -> pictures.range(place, 0, "possible offset of lost marker", true));
+    return pictures.next(loss.candidates().ranges().get(0).last()).toPicture();
+  }
+
+  private List<Step> steps(InheritedLoss loss, Replica replica) {
+    List<Step> steps = new ArrayList<>();
+    steps.add(new Step(Confidence.OBSERVED, opening(loss.open(), replica), "section 4"));
+    steps.add(seen(loss));
+    if (loss.candidates().only().isEmpty()) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "its marker was at one of the offsets " + Offsets.text(loss.candidates()),
+              "section 6"));
+    }
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            replica.name()
+                + " has no later transaction marker of the producer, so the transaction stays open there. Either it missed the marker"
+                + (loss.open().hasData()
+                    ? " or an old cleaner removed that"
+                    : ", or after a crash it replayed a segment from which the marker was compacted away"),
+            "section 4"));
+    return steps;
+  }
+
+  private static String opening(OpenAtLogEnd open, Replica replica) {
+    String transaction =
+        "a transaction of producer "
+            + open.producerId()
+            + " open since offset "
+            + open.firstOffset();
+    if (open.hasData()) {
+      return replica.name() + " has " + transaction + ", with data up to " + open.lastOffset();
+    }
+    return "a producer snapshot of "
+        + replica.name()
+        + " shows "
+        + transaction
+        + (open.firstOffset() < replica.logStartOffset()
+            ? ", below its log start (" + replica.logStartOffset() + ")"
+            : ", whose data is compacted away");
+  }
+
+  private Step seen(InheritedLoss loss) {
+    String witness = context.name(loss.witness());
+    return switch (loss.proof()) {
+      case MARKER -> seenMarker(loss);
+      case DATA_GONE ->
+          new Step(
+              Confidence.DERIVED,
+              witness
+                  + " has neither the transaction's data nor the transaction open, so it had received"
+                  + " the marker",
+              "law D, 5.2 r");
+      case SNAPSHOT ->
+          new Step(
+              Confidence.DERIVED,
+              "the producer snapshots of " + witness + " show that the transaction has ended there",
+              "5.2 r");
+      case OWN_CLEANER ->
+          new Step(
+              Confidence.INFERRED,
+              "its own cleaner has passed the transaction, so that had ended; it is not open on "
+                  + witness,
+              "law D, 5.2 r");
+      case COORDINATOR ->
+          new Step(
+              Confidence.INFERRED,
+              loss.coordinator().text()
+                  + ", so the transaction had ended by "
+                  + Instant.ofEpochMilli(loss.coordinator().byMs())
+                  + "; the log goes on after that, and it is not open on "
+                  + witness,
+              "5.2 r");
+    };
+  }
+
+  private Step seenMarker(InheritedLoss loss) {
+    return new Step(
+        Confidence.OBSERVED,
+        context.names(loss.end().mask())
+            + (Integer.bitCount(loss.end().mask()) == 1 ? " has " : " have ")
+            + (loss.hasMarker()
+                ? "the next " + loss.end().kind() + " of that producer"
+                : "an empty control batch of that producer, which ends no transaction,")
+            + " at "
+            + loss.end().firstOffset(),
+        loss.hasMarker() ? "5.2 r" : "law E, 5.2 r");
+  }
+}

@@ -1,0 +1,216 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeysOfParts;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/** What consumers see of a replica that ends a transaction in the wrong way, or not at all. */
+final class MarkerEffects {
+  private static final int KEYS_LISTED = 10;
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final OutcomeDecisions decisions;
+  private final KeysOfParts keys;
+
+  MarkerEffects(
+      PartitionContext context,
+      PartitionTransactions transactions,
+      OutcomeDecisions decisions,
+      KeysOfParts keys) {
+    this.context = context;
+    this.transactions = transactions;
+    this.decisions = decisions;
+    this.keys = keys;
+  }
+
+  /** What consumers of the replica see, key by key where it differs from the others. */
+  List<Effect> of(TransactionPart part, int r) {
+    List<Effect> effects = new ArrayList<>();
+    Optional<ProducerEvent.Kind> own = transactions.ownOutcome(r, part);
+    if (own.isEmpty()) {
+      effects.add(pinned(context, r));
+    } else if (decisions.settled(part).isPresent() && transactions.ledger().hasRecords(r, part)) {
+      long stable = context.lastStableOffsets()[r];
+      String notYet =
+          part.firstOffsetOn(r) < stable
+              ? ""
+              : "once the last stable offset passes " + stable + ": ";
+      effects.add(
+          new Effect(
+              context.name(r),
+              "read_committed",
+              notYet + ofOutcomes(part, r, decisions.settled(part).get()),
+              part.firstOffsetOn(r) < stable
+                  ? dataSeen(part, own.get())
+                  : new Effect.Seen(Effect.Kind.STUCK, stable)));
+    }
+    int listed = 0;
+    for (KeyEvaluation key : keys.touchedBy(part)) {
+      boolean isTouched =
+          key.history.records().stream().anyMatch(record -> part.equals(key.partOf(record)))
+              || isConsequence(key, part, r);
+      if (!isTouched || listed == KEYS_LISTED) {
+        continue;
+      }
+      List<Effect> ofKey = keyEffects(key, part, r);
+      listed += ofKey.isEmpty() ? 0 : 1;
+      effects.addAll(ofKey);
+    }
+    return effects;
+  }
+
+  /** Consumers of a replica on which a transaction stays open wait at its last stable offset. */
+  static Effect pinned(PartitionContext context, int r) {
+    long stable = context.lastStableOffsets()[r];
+    long behind = context.replicas().get(r).logEndOffset() - stable;
+    return new Effect(
+        context.name(r),
+        "read_committed",
+        "the last stable offset is stuck at offset "
+            + stable
+            + ": consumers stop there, "
+            + behind
+            + (behind == 1 ? " offset" : " offsets")
+            + " before the log end; "
+            + stuck(context.beyondStable().get(r)),
+        new Effect.Seen(Effect.Kind.STUCK, stable));
+  }
+
+  /**
+   * What comes of the marker that ended a part in place of its own, which may be of its kind. As
+   * long as the part's own outcome is in doubt, only what consumers get is said.
+   */
+  private String ofOutcomes(TransactionPart part, int r, boolean isCommit) {
+    ProducerEvent deciding = transactions.ledger().decidingOn(r, part).orElseThrow();
+    boolean isServed = deciding.kind() == ProducerEvent.Kind.COMMIT;
+    if (decisions.of(part).filter(OutcomeDecisions.Decision::isInDoubt).isPresent()) {
+      return isServed
+          ? "data of the transaction is served as committed"
+          : "data of the transaction is hidden as aborted";
+    }
+    if (isServed == isCommit) {
+      return "the "
+          + deciding.kind()
+          + " at "
+          + deciding.firstOffset()
+          + " ended the transaction there in the same way: its data is served as elsewhere";
+    }
+    return isCommit
+        ? "committed data of the transaction is hidden"
+        : "aborted data of the transaction is served as committed";
+  }
+
+  private static String stuck(BeyondStable beyond) {
+    return beyond.records()
+        + (beyond.records() == 1 ? " record in " : " records in ")
+        + beyond.batches()
+        + (beyond.batches() == 1 ? " batch of " : " batches of ")
+        + beyond.bytes()
+        + " bytes "
+        + (beyond.records() == 1 ? "is" : "are")
+        + " stuck behind it";
+  }
+
+  private boolean isConsequence(KeyEvaluation key, TransactionPart part, int r) {
+    for (KeyRecord record : key.history.records()) {
+      if (!record.isOn(r)
+          && context.ranges().get(r).covers(record.offset())
+          && key.excuses(r, record.offset(), decisions.reading()).contains(part)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Effect> keyEffects(KeyEvaluation key, TransactionPart part, int r) {
+    KeyView view = new KeyView(key, context, transactions);
+    int other = -1;
+    for (int q = 0; q < context.replicas().size() && other < 0; q++) {
+      other = q != r && transactions.loss(part, q).isEmpty() ? q : -1;
+    }
+    if (other < 0) {
+      return List.of();
+    }
+    List<Effect> effects = new ArrayList<>();
+    compare(effects, "read_committed", r, other, view.committed(r), view.committed(other));
+    compare(effects, "read_uncommitted", r, other, view.uncommitted(r), view.uncommitted(other));
+    boolean isHidden =
+        decisions.settled(part).orElse(false)
+            && transactions
+                .ownOutcome(r, part)
+                .filter(kind -> kind == ProducerEvent.Kind.ABORT)
+                .isPresent();
+    if (isHidden) {
+      Optional.ofNullable(view.hidden(r, part, decisions.reading())).ifPresent(effects::add);
+    }
+    if (isConsequence(key, part, r)) {
+      effects.add(
+          new Effect(
+              context.name(r),
+              null,
+              "its own cleaner treated aborted data as committed and removed the committed record"
+                  + " at offset "
+                  + lastMissing(key, r)));
+    }
+    return effects;
+  }
+
+  private long lastMissing(KeyEvaluation key, int r) {
+    long missing = -1;
+    for (KeyRecord record : key.history.records()) {
+      if (!record.isOn(r) && context.ranges().get(r).covers(record.offset())) {
+        missing = record.offset();
+      }
+    }
+    return missing;
+  }
+
+  private void compare(
+      List<Effect> effects,
+      String isolationLevel,
+      int r,
+      int other,
+      KeyRecord here,
+      KeyRecord there) {
+    if (java.util.Objects.equals(KeyView.text(here), KeyView.text(there))) {
+      return;
+    }
+    effects.add(
+        new Effect(
+            context.name(r),
+            isolationLevel,
+            "serves "
+                + KeyView.text(here)
+                + " where "
+                + context.name(other)
+                + " serves "
+                + KeyView.text(there),
+            KeyView.seen(
+                here,
+                new Effect(
+                    context.name(other),
+                    isolationLevel,
+                    KeyView.text(there),
+                    KeyView.seen(there, null)))));
+  }
+
+  private Effect.Seen dataSeen(TransactionPart part, ProducerEvent.Kind own) {
+    boolean isInDoubt = decisions.of(part).filter(OutcomeDecisions.Decision::isInDoubt).isPresent();
+    return new Effect.Seen(
+        own == ProducerEvent.Kind.COMMIT ? Effect.Kind.DATA_SERVED : Effect.Kind.DATA_HIDDEN,
+        -1,
+        isInDoubt ? null : decisions.settled(part).orElseThrow(),
+        null);
+  }
+}

@@ -1,0 +1,321 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeysOfParts;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.MarkerCase;
+import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionEnd;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/** Which kind of end was lost, how that is known, and what else it may have been. */
+final class MarkerKinds {
+  private static final int KEYS_LISTED = 10;
+
+  private final PartitionContext context;
+  private final OutcomeDecisions decisions;
+  private final MissedEndReadings missedEnds;
+  private final KeysOfParts keys;
+  private final Outages outages;
+
+  MarkerKinds(
+      PartitionContext context, OutcomeDecisions decisions, KeysOfParts keys, Outages outages) {
+    this.outages = outages;
+
+    this.context = context;
+    this.decisions = decisions;
+    this.missedEnds = new MissedEndReadings(context, decisions);
+    this.keys = keys;
+  }
+
+  /** The kind of a lost end, and how it is known. */
+  record Kind(FindingKind kind, Confidence confidence, List<Step> steps) {}
+
+  Kind kind(MarkerLoss loss) {
+    if (loss.row() == MarkerCase.L_AT_RISK) {
+      return new Kind(FindingKind.MARKER_AT_RISK, Confidence.OBSERVED, List.of());
+    }
+    if (loss.row() == MarkerCase.L_GONE) {
+      return new Kind(FindingKind.MARKER_GONE_BEFORE_CATCH_UP, Confidence.DERIVED, List.of());
+    }
+    Optional<TransactionEnd> end = loss.transaction().end();
+    if (loss.row() == MarkerCase.I && loss.isExact()) {
+      boolean isCommit = end.orElseThrow().kind().orElseThrow() == ProducerEvent.Kind.COMMIT;
+      return new Kind(lost(isCommit), Confidence.OBSERVED, List.of());
+    }
+    TransactionPart part = loss.part();
+    if (part.outcome() == Outcomes.Outcome.COMMITTED
+        || part.outcome() == Outcomes.Outcome.ABORTED) {
+      return new Kind(
+          lost(part.outcome() == Outcomes.Outcome.COMMITTED),
+          part.decision().map(CoordinatorWord.Decision::confidence).orElse(Confidence.DERIVED),
+          List.of(new Step(Confidence.OBSERVED, part.proof(), proofRule(part))));
+    }
+    Kind kind =
+        byKeys(part, loss.replica())
+            .orElse(new Kind(FindingKind.LOST_END_MARKER, Confidence.DERIVED, List.of()));
+    return loss.candidates().ranges().get(0).first() < context.ranges().get(loss.replica()).end()
+        ? kind
+        : new Kind(FindingKind.MARKER_GONE_BEFORE_CATCH_UP, kind.confidence(), kind.steps());
+  }
+
+  /** The kind that the keys speak for; empty if they do not, or not clearly enough. */
+  Optional<Kind> byKeys(TransactionPart part, int replica) {
+    Optional<OutcomeDecisions.Decision> decision = decisions.of(part);
+    if (decision.isEmpty() || !decision.get().isSettled()) {
+      return Optional.empty();
+    }
+    if (decision.get().isByCoordinator()) {
+      return Optional.of(
+          new Kind(
+              lost(decision.get().isCommit()),
+              Confidence.INFERRED,
+              List.of(
+                  new Step(
+                      Confidence.INFERRED, part.decision().orElseThrow().text(), "section 6"))));
+    }
+    boolean isCommit = decision.get().isCommit();
+    if (decision.get().isProvenByOlderRecord()) {
+      return Optional.of(
+          new Kind(
+              lost(false),
+              Confidence.DERIVED,
+              List.of(
+                  new Step(
+                      Confidence.DERIVED,
+                      "a replica without the transaction's data still has an older record of one of"
+                          + " its keys, which a COMMIT would have superseded: it was aborted",
+                      "5.1 f, section 6"))));
+    }
+    if (decisions.hasLostTombstone(replica)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Kind(
+            lost(isCommit),
+            Confidence.INFERRED,
+            List.of(
+                new Step(
+                    Confidence.INFERRED,
+                    "to explain the keys, a COMMIT takes "
+                        + faults(decision.get().faultsIfCommitted())
+                        + " and an ABORT takes "
+                        + faults(decision.get().faultsIfAborted()),
+                    "5.1 f"))));
+  }
+
+  /** What a finding of a kind calls the end that is missing. */
+  static String marker(FindingKind kind) {
+    return switch (kind) {
+      case LOST_ABORT_MARKER -> "the ABORT marker";
+      case LOST_COMMIT_MARKER -> "the COMMIT marker";
+      default -> "the transaction marker (COMMIT or ABORT)";
+    };
+  }
+
+  static FindingKind lost(boolean isCommit) {
+    return isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER;
+  }
+
+  private static String faults(int count) {
+    return count == 0 ? "no further fault" : count == 1 ? "1 fault" : count + " faults";
+  }
+
+  /** The coordinator's decision, if it is what settles the outcome. */
+  Optional<CoordinatorWord.Decision> speaking(TransactionPart part) {
+    boolean isHint = part.outcome() == Outcomes.Outcome.UNPROVEN;
+    boolean isTaken =
+        decisions.of(part).map(OutcomeDecisions.Decision::isByCoordinator).orElse(false);
+    return isHint && !isTaken ? Optional.empty() : part.decision();
+  }
+
+  static String proofRule(TransactionPart part) {
+    return part.decision().isPresent() ? "section 6" : "5.2";
+  }
+
+  /** Both kinds, as long as it is not proven which; the likelier first. */
+  List<Reading> readings(Kind kind, MarkerLoss loss) {
+    Reading abort =
+        new Reading(FindingKind.LOST_ABORT_MARKER, List.of("the transaction was aborted"));
+    List<String> alsoLost = tombstonesAlsoLost(loss.part(), true);
+    Reading commit =
+        new Reading(
+            FindingKind.LOST_COMMIT_MARKER,
+            List.of(
+                "the transaction was committed"
+                    + (alsoLost.isEmpty() ? "" : ", and " + mustBeMissingToo(alsoLost))));
+    if (kind.kind() == FindingKind.LOST_END_MARKER) {
+      boolean abortFirst =
+          decisions
+              .of(loss.part())
+              .map(d -> d.faultsIfAborted() <= d.faultsIfCommitted())
+              .orElse(true);
+      Set<Reading> readings = new LinkedHashSet<>();
+      readings.add(new Reading(FindingKind.LOST_END_MARKER, List.of()));
+      readings.add(abortFirst ? abort : commit);
+      readings.add(abortFirst ? commit : abort);
+      readings.addAll(missedEnds.ofOtherOutcome(keys, loss.part(), !abortFirst));
+      readings.addAll(missedEnds.ofOtherOutcome(keys, loss.part(), abortFirst));
+      return List.copyOf(readings);
+    }
+    if (kind.confidence() != Confidence.INFERRED
+        || kind.kind() == FindingKind.MARKER_GONE_BEFORE_CATCH_UP) {
+      return List.of();
+    }
+    return kind.kind() == FindingKind.LOST_ABORT_MARKER
+        ? List.of(abort, commit)
+        : List.of(commit, abort);
+  }
+
+  /** What else was lost under each outcome, as long as the kind is open. */
+  List<Step> openKindSteps(Kind kind, TransactionPart part) {
+    if (kind.kind() != FindingKind.LOST_END_MARKER) {
+      return List.of();
+    }
+    List<Step> steps = new ArrayList<>();
+    for (boolean isCommit : new boolean[] {true, false}) {
+      List<String> also = tombstonesAlsoLost(part, isCommit);
+      steps.add(
+          new Step(
+              Confidence.INFERRED,
+              "if it was "
+                  + (isCommit ? "a COMMIT" : "an ABORT")
+                  + ", "
+                  + (also.isEmpty() ? "nothing else is missing" : mustBeMissingToo(also)),
+              "section 6"));
+    }
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "to learn which it was, add __transaction_state-* and the other partitions that producer "
+                + part.producerId()
+                + " writes to, including __consumer_offsets-*",
+            "section 6"));
+    return steps;
+  }
+
+  private static String mustBeMissingToo(List<String> tombstones) {
+    int hidden = tombstones.size() - KEYS_LISTED;
+    return tombstones.stream().limit(KEYS_LISTED).collect(Collectors.joining(" and "))
+        + (hidden > 0 ? " and " + hidden + " more" : "")
+        + " must be missing too";
+  }
+
+  /** Tombstones of keys of a transaction that must be missing too if it ended so. */
+  private List<String> tombstonesAlsoLost(TransactionPart part, boolean isCommit) {
+    OutcomeReading reading = decisions.reading().with(part, isCommit);
+    List<String> also = new ArrayList<>();
+    for (KeyEvaluation key : keys.writtenIn(part)) {
+      if (!key.unprovenParts().contains(part)) {
+        continue;
+      }
+      for (KeyJudgement judgement : key.judge(reading)) {
+        if (judgement.row() == KeyCase.C || judgement.row() == KeyCase.D) {
+          also.add(
+              "the tombstone of the value at "
+                  + judgement.offset()
+                  + " on "
+                  + context.name(judgement.replica()));
+        }
+      }
+    }
+    return also;
+  }
+
+  /**
+   * Who else lacks tombstones if a transaction ended in the other way; the replica itself first.
+   */
+  List<Reading> tombstoneReadings(TransactionPart part, int replica, boolean isCommit) {
+    SortedMap<Integer, SortedSet<Long>> alive = new TreeMap<>();
+    for (KeyEvaluation key : keys.touchedBy(part)) {
+      List<KeyJudgement> asTaken = key.judge(decisions.reading());
+      List<KeyJudgement> otherwise = key.judge(decisions.reading().with(part, isCommit));
+      for (KeyJudgement judgement : otherwise) {
+        boolean isTombstone = judgement.row() == KeyCase.C || judgement.row() == KeyCase.D;
+        // A record of the part that nobody has any more may have excused it.
+        boolean isOfPart = key.unprovenParts().contains(part) || !asTaken.contains(judgement);
+        if (isTombstone && isOfPart && !isRuledOut(judgement, otherwise, replica)) {
+          alive.computeIfAbsent(judgement.replica(), r -> new TreeSet<>()).add(judgement.offset());
+        }
+      }
+    }
+    List<Reading> readings = new ArrayList<>();
+    SortedSet<Long> here = alive.remove(replica);
+    if (here != null || alive.isEmpty()) {
+      readings.add(tombstoneReading(null, isCommit, here == null ? new TreeSet<>() : here));
+    }
+    alive.forEach(
+        (loser, values) -> readings.add(tombstoneReading(context.name(loser), isCommit, values)));
+    keys.writtenIn(part).stream()
+        .filter(key -> key.unprovenParts().contains(part))
+        .map(key -> key.missedCommits(replica, part.firstOffset()))
+        .filter(commits -> !commits.isEmpty())
+        .findFirst()
+        .ifPresent(commits -> readings.add(MissedEndReadings.deletedByMissed(commits)));
+    readings.addAll(missedEnds.ofOtherOutcome(keys, part, isCommit));
+    return readings;
+  }
+
+  /**
+   * Whether the outages rule out that those with a value, which the accused lacks, kept it wrongly.
+   */
+  private boolean isRuledOut(KeyJudgement judgement, List<KeyJudgement> ofKey, int accused) {
+    List<Integer> holders =
+        ofKey.stream()
+            .filter(other -> other.offset() == judgement.offset())
+            .map(KeyJudgement::replica)
+            .toList();
+    return !holders.contains(accused)
+        && outages.above(judgement.offset()).rulesOut(holders, List.of(accused));
+  }
+
+  /**
+   * @param values offsets of those that their tombstones would have deleted; empty if none is left
+   */
+  private static Reading tombstoneReading(
+      String replica, boolean isCommit, SortedSet<Long> values) {
+    return new Reading(
+            FindingKind.LOST_TOMBSTONE,
+            replica,
+            List.of(
+                "the transaction was "
+                    + (isCommit ? "committed" : "aborted")
+                    + " and "
+                    + (values.isEmpty()
+                        ? "tombstones of its keys were lost"
+                        : lostTombstones(values))))
+        .by(LifeEvent.AWAY, values);
+  }
+
+  private static String lostTombstones(SortedSet<Long> values) {
+    List<OffsetRange> offsets = values.stream().map(o -> new OffsetRange(o, o)).toList();
+    return values.size() == 1
+        ? "the tombstone of the value at " + Offsets.text(offsets) + " was lost"
+        : "the tombstones of the values at " + Offsets.text(offsets) + " were lost";
+  }
+}

@@ -1,0 +1,122 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.Exhibits;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.MissedEnd;
+
+/**
+ * Findings that a replica missed an ABORT of which nothing is left on it, and that its own cleaner
+ * then removed true values for aborted records (docs/semantics.md, 5.1 c').
+ */
+public final class MisledCleanerFindings {
+  private static final int CANDIDATES = 1000;
+  private static final int KEYS_LISTED = 10;
+  private static final int PLACES_DRAWN = 4;
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+
+  MisledCleanerFindings(PartitionContext context, PartitionTransactions transactions) {
+    this.context = context;
+    this.transactions = transactions;
+  }
+
+  /** What one ABORT has cost a replica. */
+  Finding finding(List<ValueFindings.Case> cases, MissedEnd abort) throws IOException {
+    Map<Long, Difference> lost = new LinkedHashMap<>();
+    cases.forEach(each -> lost.putIfAbsent(each.difference().offset(), each.difference()));
+    Difference first = cases.get(0).difference();
+    Replica replica = context.replicas().get(abort.replica());
+    Candidates places = places(abort, first.offset());
+    Exhibits exhibits = new Exhibits();
+    Pictures picture = new Pictures(context);
+    List<Effect> effects = new ArrayList<>();
+    for (Difference value : lost.values().stream().limit(KEYS_LISTED).toList()) {
+      exhibits.batch(
+          context.replicas().get(value.holder()), value.offset(), "the record that is lost");
+      exhibits.absence(replica, value.offset(), "has no such record; its next batch is here");
+      effects.addAll(new KeyView(value.key(), context, transactions).effects());
+      picture.record(
+          value.offset(), value.key().history.at(value.offset()).mask(), "value of a key", false);
+    }
+    places.ranges().stream()
+        .limit(PLACES_DRAWN)
+        .forEach(place -> picture.range(place, 0, "possible offset of lost ABORT", true));
+    return new FindingBuilder(
+            FindingKind.LOST_ABORT_MARKER,
+            context.fingerprint(FindingKind.LOST_ABORT_MARKER, replica, null, first.offset()),
+            replica.name(),
+            replica.name()
+                + " missed an ABORT marker of producer "
+                + abort.producerId()
+                + ", and its cleaner has since removed committed records in favour of aborted ones")
+        .confidence(Confidence.INFERRED)
+        .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
+        .producerId(abort.producerId())
+        .reasoning(steps(cases.get(0), abort, lost.size()))
+        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .effects(effects)
+        .exhibits(exhibits.toList())
+        .event(LifeEvent.MISLED_CLEANER)
+        .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())
+        .picture(picture.toPicture())
+        .build();
+  }
+
+  private List<Step> steps(ValueFindings.Case first, MissedEnd abort, int keys) {
+    Difference value = first.difference();
+    String loser = context.name(abort.replica());
+    return List.of(
+        new Step(
+            Confidence.OBSERVED,
+            context.name(value.holder())
+                + " has a value at "
+                + value.offset()
+                + "; "
+                + loser
+                + " covers that offset and has no later record of the key",
+            null),
+        LostValueFindings.reasons(context, first).get(0),
+        new Step(
+            Confidence.INFERRED,
+            loser
+                + " was out of the ISR and missed an ABORT of producer "
+                + abort.producerId()
+                + "; a later COMMIT ended the transaction there instead, and its own cleaner let"
+                + " aborted records supersede "
+                + (keys == 1 ? "the value" : "the values of " + keys + " keys"),
+            "5.1 c'"));
+  }
+
+  /** Where the ABORT was: where others have it, or where nobody has a batch above its data. */
+  private Candidates places(MissedEnd abort, long value) {
+    if (!abort.isEndGone()) {
+      return new Candidates(List.of(new OffsetRange(abort.before(), abort.before())), false);
+    }
+    Candidates gaps =
+        transactions
+            .ledger()
+            .gapsBetween(Math.max(value, abort.after()), abort.before(), CANDIDATES);
+    // The aborted record lay below, at the lowest gap or above it.
+    return abort.isRecordGone() && !gaps.isEmpty()
+        ? gaps.from(gaps.ranges().get(0).first() + 1)
+        : gaps;
+  }
+}

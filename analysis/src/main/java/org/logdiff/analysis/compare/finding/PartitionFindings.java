@@ -1,0 +1,321 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.compare.diagnosis.Diagnosis;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.KeptData;
+import org.logdiff.analysis.compare.evidence.MissingSegments;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.scan.Survey;
+import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/** Makes the report of a partition from its evidence and its diagnosis. */
+public final class PartitionFindings {
+  private final PartitionEvidence evidence;
+  private final PartitionContext context;
+  private final Survey survey;
+  private final List<Replica> replicas;
+  private final List<ReplicaRange> ranges;
+  private final CoordinatorWord coordinator;
+  private final List<NotExamined> notes;
+
+  /**
+   * @param notes what could not be examined so far; takes more
+   */
+  public PartitionFindings(
+      PartitionEvidence evidence, CoordinatorWord coordinator, List<NotExamined> notes) {
+    this.coordinator = coordinator;
+    this.evidence = evidence;
+    this.notes = notes;
+    context = evidence.context();
+    survey = evidence.survey();
+    replicas = context.replicas();
+    ranges = context.ranges();
+  }
+
+  /**
+   * @param diagnosis empty if nothing is suspicious
+   */
+  public PartitionReport report(Optional<Diagnosis> diagnosis) throws IOException {
+    InheritedLosses open =
+        new InheritedLosses(
+            replicas,
+            ranges,
+            context.lastStableOffsets(),
+            survey.byProducer,
+            evidence.transactions().ledger(),
+            evidence.transactions().losses(),
+            coordinator);
+    List<Finding> findings = ofLogs(open);
+    if (diagnosis.isPresent()) {
+      AbsencesOfLoss absences = new AbsencesOfLoss(context);
+      List<Finding> losses =
+          new ArrayList<>(new MarkerFindings(evidence, diagnosis.get(), notes).findings());
+      losses.addAll(
+          new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
+      for (Finding loss : losses) {
+        findings.add(withChoice(withAssumption(absences.addedTo(loss))));
+      }
+    }
+    for (MissingSegments.Found missing : evidence.missing().found()) {
+      findings.add(
+          MissingSegmentFinding.of(
+              context.partition(), context.topicId(), missing.replica(), missing.segment()));
+    }
+    new GapLaw(replicas, ranges).enforce(findings, notes);
+    new InheritedOpenFindings(context, notes)
+        .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
+    noteKeysLeftOut(evidence.suspects());
+    noteLostWitnesses(findings);
+    noteKeptData();
+    Set<String> fingerprints = new HashSet<>();
+    findings.removeIf(finding -> !fingerprints.add(finding.fingerprint()));
+    findings.sort(PartitionReport.ORDER);
+    return new PartitionReport(
+            context.partition(),
+            context.topicId(),
+            VerdictRule.of(findings, notes),
+            IntStream.range(0, replicas.size()).mapToObj(this::summary).toList(),
+            findings,
+            evidence.suspects().notKept(),
+            compared(),
+            notes.stream().distinct().toList())
+        .with(new TransactionSummaries(context, evidence.transactions()).summaries());
+  }
+
+  /**
+   * Where the files fit a tombstone as well as a marker, the finding's sentence begins with both.
+   */
+  private static Finding withChoice(Finding finding) {
+    Optional<String> choice = MissedKinds.choice(finding);
+    if (choice.isEmpty()) {
+      return finding;
+    }
+    String replica = finding.replica();
+    String likeliest =
+        finding.summary().startsWith(replica + " ")
+            ? "it" + finding.summary().substring(replica.length())
+            : finding.summary();
+    return finding.withSummary(
+        replica + " missed a " + choice.get() + "; most likely " + likeliest);
+  }
+
+  /** Where it is only traces or a default that clear the other replicas, the finding says so. */
+  private Finding withAssumption(Finding finding) {
+    Outages.Miss miss =
+        evidence.details().orElseThrow().outages().above(FindingOffsets.of(finding));
+    Map<Boolean, List<Integer>> isBlamed =
+        IntStream.range(0, replicas.size())
+            .boxed()
+            .collect(Collectors.partitioningBy(r -> context.name(r).equals(finding.replica())));
+    List<Integer> others = isBlamed.get(false);
+    if (finding.confidence() != Confidence.INFERRED
+        || !miss.isUnlikelyFor(others, isBlamed.get(true))) {
+      return finding;
+    }
+    String assumption =
+        Words.and(others.stream().map(context::name).toList())
+            + " did not all have an outage as well: nothing shows that they had, and "
+            + finding.replica()
+            + " had one";
+    return finding.inferredFrom(
+        Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
+  }
+
+  /** What the logs show without any key. */
+  private List<Finding> ofLogs(InheritedLosses open) throws IOException {
+    PartitionTransactions transactions = evidence.transactions();
+    LogFindings logFindings = new LogFindings(context, survey, notes);
+    List<Finding> findings = new ArrayList<>(logFindings.findings());
+    findings.addAll(new LogEndFindings(context, survey).findings());
+    findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
+    findings.addAll(new OnlyCopyFindings(context).findings());
+    new OpenOnAll(context, transactions, open, survey.events).finding().ifPresent(findings::add);
+    findings.addAll(new InheritedOpenFindings(context, notes).of(open));
+    findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
+    return findings;
+  }
+
+  /**
+   * A replica with damage cannot show what the others have missed there. That matters if one was
+   * away for long, and none is known to have received everything.
+   */
+  private void noteLostWitnesses(List<Finding> findings) {
+    for (int damaged = 0; damaged < replicas.size(); damaged++) {
+      String name = context.name(damaged);
+      if (ranges.get(damaged).unknown().isEmpty()
+          || context.cluster().policy() != ClusterWord.Policy.COMPACTED
+          || findings.stream()
+              .noneMatch(
+                  finding ->
+                      finding.kind() == FindingKind.DAMAGED_BATCH
+                          && name.equals(finding.replica()))) {
+        continue;
+      }
+      long from = ranges.get(damaged).unknown().get(0).first();
+      List<Integer> others =
+          IntStream.range(0, replicas.size())
+              .filter(r -> !context.name(r).equals(name))
+              .boxed()
+              .toList();
+      if (others.stream().noneMatch(r -> context.receivedAllSince(r, from))
+          && context.wasAnyAwayForLong(damaged)) {
+        others.forEach(
+            r ->
+                notes.add(
+                    new NotExamined(
+                        context.name(r),
+                        "whether it has missed a deletion from offset " + from + " on",
+                        "a replica was out of the ISR for longer than delete.retention.ms, and "
+                            + name
+                            + ", which could show it, is damaged there",
+                        true)));
+      }
+    }
+  }
+
+  /** Once for each replica that may have kept aborted records, or removed committed ones. */
+  private void noteKeptData() {
+    PartitionTransactions transactions = evidence.transactions();
+    for (int r = 0; r < replicas.size(); r++) {
+      for (KeptData.Kept kept : transactions.kept()) {
+        TransactionPart part = kept.part();
+        boolean isInDoubt =
+            r == kept.replica()
+                || (part.outcome() != Outcomes.Outcome.ABORTED
+                    && !transactions.endsOtherwise(r, part, false));
+        if (isInDoubt
+            && transactions.loss(part, r).isEmpty()
+            && ranges.get(r).covers(part.firstOffset())) {
+          notes.add(
+              new NotExamined(
+                  context.name(r),
+                  "whether it is right about the transaction of producer "
+                      + part.producerId()
+                      + " at "
+                      + part.firstOffset(),
+                  "the cleaner of "
+                      + context.name(kept.replica())
+                      + " has kept its records, though no COMMIT ends them there: a .txnindex was lost, or an old cleaner removed the marker too early",
+                  true));
+          break;
+        }
+      }
+    }
+  }
+
+  private void noteKeysLeftOut(Suspects suspects) {
+    if (suspects.notKept() > 0) {
+      notes.add(
+          new NotExamined(
+              null,
+              suspects.notKept() + " more keys with suspicious differences",
+              "only the "
+                  + suspects.sorted().size()
+                  + " with the lowest offsets were diagnosed; for more, use a higher --max-keys, a"
+                  + " larger heap or fewer partitions",
+              true));
+      for (int r = 0; r < replicas.size(); r++) {
+        if (suspects.isBlamedByOneNotKept(r)) {
+          notes.add(
+              new NotExamined(context.name(r), "some of these keys", "it may be at fault", true));
+        }
+      }
+    }
+  }
+
+  /**
+   * What replicas lack for no cleaner's reason: everything, if the metadata says that the topic
+   * never was compacted. Without metadata, records without a key, which no broker takes into a
+   * compacted topic, leave the question open.
+   */
+  private OffsetRanges[] lackingWithoutCleaner() {
+    boolean isCleaned = survey.cleanedMask != 0 || !hasNoCleanerCheckpoint();
+    if (!isCleaned && context.cluster().policy() == ClusterWord.Policy.NEVER_COMPACTED) {
+      return survey.lacking;
+    }
+    if (!isCleaned && context.cluster().policy() == ClusterWord.Policy.UNKNOWN) {
+      for (int r = 0; r < replicas.size(); r++) {
+        if (!survey.lackingKeyless[r].isEmpty()) {
+          notes.add(
+              new NotExamined(
+                  context.name(r),
+                  "lacks records without a key at "
+                      + Offsets.text(survey.lackingKeyless[r].toList()),
+                  "whether the topic was ever compacted is unknown: no __cluster_metadata says, and no"
+                      + " cleaner has left a trace; if it was not, they are lost",
+                  true));
+        }
+      }
+    }
+    OffsetRanges[] none = new OffsetRanges[replicas.size()];
+    Arrays.setAll(none, r -> OffsetRanges.firstOf(1));
+    return none;
+  }
+
+  private boolean hasNoCleanerCheckpoint() {
+    return replicas.stream().allMatch(r -> r.inventory().lacks(EvidenceKind.CLEANER_CHECKPOINT));
+  }
+
+  private OffsetRange compared() {
+    long[] starts = ranges.stream().mapToLong(ReplicaRange::start).sorted().toArray();
+    long[] ends = ranges.stream().mapToLong(ReplicaRange::end).sorted().toArray();
+    long first = starts[1];
+    long last = ends[ends.length - 2] - 1;
+    return first <= last ? new OffsetRange(first, last) : null;
+  }
+
+  private ReplicaSummary summary(int r) {
+    Replica replica = replicas.get(r);
+    return new ReplicaSummary(
+        replica.name(),
+        replica.directory(),
+        replica.nodeId().orElse(null),
+        replica.logStartOffset(),
+        replica.logEndOffset(),
+        replica.highWatermark().isPresent() ? replica.highWatermark().getAsLong() : null,
+        context.lastStableOffsets()[r],
+        replica.cleanedTo().isPresent() ? replica.cleanedTo().getAsLong() : null,
+        replica.segments().size(),
+        replica.originalBytes(),
+        survey.damagedBytes[r],
+        context.lastStableOffsets()[r] < replica.logEndOffset()
+            ? context.beyondStable().get(r)
+            : null,
+        replica.remoteStartOffset().isPresent() ? replica.remoteStartOffset().getAsLong() : null);
+  }
+}

@@ -1,0 +1,179 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Reading;
+
+/** Makes a finding of each story that is told. Keys that one lost marker explains share one. */
+final class ValueFindings {
+  private static final Map<Story.Harmless, String> LEFT_OPEN =
+      Map.of(
+          Story.Harmless.COPIED_EARLIER,
+          "its tombstone may have come after this copy was made; copy all replicas again, at one time",
+          Story.Harmless.BEYOND_PARTING,
+          "its tombstone may be after the point where the logs diverged",
+          Story.Harmless.IN_TAIL,
+          "the others lack it, and the logs may have diverged before it: keep it with the"
+              + " diverged records",
+          Story.Harmless.OUTCOME_OPEN,
+          "its correct value depends on a transaction whose outcome is unknown",
+          Story.Harmless.MAY_BE_AHEAD,
+          "its tombstone may lie past this log's end, and the leader's log start takes the value away when it returns",
+          Story.Harmless.MAY_BE_CUT_OFF,
+          "it lacks the value, and its cleaner may have gone by a record that was truncated"
+              + " after an unclean election",
+          Story.Harmless.MAY_BE_DELETED_EARLIER,
+          "it may have missed a tombstone: another replica lacks the value, although its cleaner has"
+              + " not reached the aborted record that would explain that",
+          Story.Harmless.HIDDEN_BY_DAMAGE,
+          "a later value or tombstone may be in a part of the log that is damaged or was not copied");
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+  private final List<NotExamined> notes;
+  private final Readings readings;
+
+  /** One story of one difference. */
+  record Case(Explanation explanation, Story story) {
+    Difference difference() {
+      return explanation.difference();
+    }
+  }
+
+  ValueFindings(
+      PartitionContext context, PartitionTransactions transactions, List<NotExamined> notes) {
+    this.context = context;
+    this.transactions = transactions;
+    this.notes = notes;
+    readings = new Readings(context);
+  }
+
+  List<Finding> of(List<Explanation> explanations) throws IOException {
+    Map<Long, List<Explanation>> disputes = new LinkedHashMap<>();
+    Map<Object, List<Case>> byCause = new LinkedHashMap<>();
+    for (Explanation explanation : explanations) {
+      if (explanation.isDisputed()) {
+        disputes
+            .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
+            .add(explanation);
+      } else if (explanation.best().cause() instanceof Story.Harmless) {
+        explanation.stories().forEach(story -> note(explanation, story));
+      } else {
+        explanation
+            .told()
+            .forEach(
+                story ->
+                    byCause
+                        .computeIfAbsent(shared(story), cause -> new ArrayList<>())
+                        .add(new Case(explanation, story)));
+      }
+    }
+    List<Finding> findings = new ArrayList<>();
+    KeyFindings tombstones = new KeyFindings(context, transactions, notes, explanations.size());
+    for (List<Case> cases : byCause.values()) {
+      findings.add(finding(cases, tombstones));
+    }
+    for (List<Explanation> dispute : disputes.values()) {
+      findings.add(
+          new DisputedValues(context, transactions)
+              .finding(dispute.get(0).difference(), readings.ofAll(dispute)));
+    }
+    return findings;
+  }
+
+  /** Equal for the stories that make one finding. */
+  private static Object shared(Story story) {
+    Story.Cause cause = story.cause();
+    if (cause instanceof Story.AbortMissed missed) {
+      return List.of(story.replica(), missed.aborts().get(0).producerId());
+    }
+    if (cause instanceof Story.CommitInSnapshot open) {
+      return List.of(
+          story.replica(), open.transaction().producerId(), open.transaction().firstOffset());
+    }
+    return cause instanceof Story.CommitInIndex || cause instanceof Story.CommitBetweenIndexes
+        ? cause
+        : new Object();
+  }
+
+  private Finding finding(List<Case> cases, KeyFindings tombstones) throws IOException {
+    Case first = cases.get(0);
+    Story.Cause cause = first.story.cause();
+    KeyEvaluation key = first.difference().key();
+    KeyJudgement judgement = first.difference().judgement();
+    if (cause instanceof Story.TombstoneAtRisk) {
+      return tombstones.atRisk(key, judgement);
+    }
+    if (cause instanceof Story.CommitOfData data) {
+      long tombstone =
+          first.explanation.stories().stream()
+              .map(Story::cause)
+              .filter(Story.TombstoneSeen.class::isInstance)
+              .mapToLong(seen -> ((Story.TombstoneSeen) seen).offset())
+              .findFirst()
+              .orElseThrow();
+      return new TakenForAbortedFindings(context, transactions, notes)
+          .finding(
+              key,
+              new KeyJudgement(
+                  KeyCase.C,
+                  judgement.replica(),
+                  Integer.numberOfTrailingZeros(key.history.at(tombstone).mask()),
+                  judgement.offset(),
+                  tombstone),
+              data.taken());
+    }
+    List<Reading> all =
+        cases.stream()
+            .flatMap(each -> readings.of(each.explanation, each.story).stream())
+            .distinct()
+            .toList();
+    if (cause instanceof Story.TombstoneSeen seen) {
+      return tombstones
+          .observed(key, judgement, seen.offset(), seen.witness(), seen.inDeleted())
+          .with(all);
+    }
+    if (cause instanceof Story.TombstoneGone gone) {
+      return tombstones.inferred(key, judgement, gone).with(all);
+    }
+    if (cause instanceof Story.AbortMissed missed) {
+      return new MisledCleanerFindings(context, transactions)
+          .finding(cases, missed.aborts().get(0))
+          .with(all);
+    }
+    if (cause instanceof Story.Loss) {
+      return new LostValueFindings(context, transactions).finding(first).with(all);
+    }
+    return new VanishedFindings(context, transactions)
+        .finding(cause, cases.stream().map(Case::difference).toList(), all);
+  }
+
+  /** Whether a note says that a replica is in doubt for a reason. */
+  static boolean isFor(NotExamined note, Story.Harmless why) {
+    return note.why().equals(LEFT_OPEN.get(why));
+  }
+
+  private void note(Explanation explanation, Story story) {
+    if (story.cause() instanceof Story.Harmless why && LEFT_OPEN.containsKey(why)) {
+      notes.add(
+          new NotExamined(
+              context.name(story.replica()),
+              "the key at offset " + explanation.difference().offset(),
+              LEFT_OPEN.get(why),
+              true));
+    }
+  }
+}

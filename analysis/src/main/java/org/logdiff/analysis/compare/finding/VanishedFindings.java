@@ -1,0 +1,295 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.Exhibits;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.EndMissedByIndex;
+import org.logdiff.analysis.transaction.VanishedTransaction;
+import org.logdiff.format.index.AbortedTxn;
+
+/**
+ * Findings about COMMITs that were lost although nothing of their transaction is left: the
+ * replica's own cleaner has removed it as aborted, and the keys that it deleted are alive there.
+ */
+public final class VanishedFindings {
+  private static final int CANDIDATES = 1000;
+  private static final int KEYS_LISTED = 10;
+
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+
+  VanishedFindings(PartitionContext context, PartitionTransactions transactions) {
+    this.context = context;
+    this.transactions = transactions;
+  }
+
+  Finding finding(Story.Cause cause, List<Difference> keys, List<Reading> readings)
+      throws IOException {
+    FindingBuilder finding;
+    if (cause instanceof Story.CommitInIndex index) {
+      finding = finding(index.missed(), keys);
+    } else if (cause instanceof Story.CommitInSnapshot open) {
+      finding = finding(open.transaction(), keys);
+    } else {
+      finding = finding((Story.CommitBetweenIndexes) cause, keys);
+    }
+    if (readings.stream()
+        .anyMatch(
+            reading ->
+                reading.replica() != null
+                    || (reading.kind() != FindingKind.LOST_COMMIT_MARKER
+                        && reading.kind() != FindingKind.LOST_TOMBSTONE))) {
+      finding.confidence(Confidence.INFERRED);
+    }
+    return finding.event(LifeEvent.MISLED_CLEANER).readings(readings).build();
+  }
+
+  private FindingBuilder finding(Story.CommitBetweenIndexes indexes, List<Difference> keys)
+      throws IOException {
+    Replica replica = context.replicas().get(keys.get(0).holder());
+    AbortedTxn own = indexes.own().entry();
+    long othersFirst = indexes.others().entry().firstOffset();
+    String witness = context.name(indexes.witness());
+    Candidates places =
+        transactions.ledger().gapsBetween(own.firstOffset(), othersFirst, CANDIDATES);
+    Exhibits exhibits =
+        new Exhibits().batch(replica, own.lastOffset(), "the ABORT that ends it there instead");
+    return lostCommit(
+            replica,
+            own.producerId(),
+            own.firstOffset(),
+            own.firstOffset() + ", and its cleaner has removed the transaction since")
+        .confidence(Confidence.INFERRED)
+        .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
+        .records(own.firstOffset())
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    "the ABORT at offset "
+                        + own.lastOffset()
+                        + " ends data from offset "
+                        + own.firstOffset()
+                        + " on according to "
+                        + indexes.own().file().getFileName()
+                        + " of "
+                        + replica.name()
+                        + ", but only from "
+                        + othersFirst
+                        + " on according to that of "
+                        + witness,
+                    "section 6"),
+                new Step(
+                    Confidence.INFERRED,
+                    "so there was a marker in between that "
+                        + replica.name()
+                        + " missed. Older values survive there and are gone elsewhere: it was a COMMIT, and"
+                        + " their tombstones were removed as aborted",
+                    "law V, section 6")))
+        .assumptions(
+            List.of(witness + " did not copy the log while the aborted data was half cleaned away"))
+        .effects(aliveAgain(replica, keys, exhibits))
+        .exhibits(exhibits.toList())
+        .timeline(
+            new Timeline(context)
+                .ofGone("the COMMIT", keys.get(0).holder(), own.firstOffset(), othersFirst - 1));
+  }
+
+  /**
+   * @param where the end of the summary, from the transaction's offsets on
+   */
+  private FindingBuilder lostCommit(
+      Replica replica, long producerId, long firstOffset, String where) {
+    FindingKind kind = FindingKind.LOST_COMMIT_MARKER;
+    return new FindingBuilder(
+            kind,
+            context.fingerprint(kind, replica, null, firstOffset),
+            replica.name(),
+            replica.name()
+                + " missed the COMMIT marker of producer "
+                + producerId
+                + "'s transaction at offset "
+                + where)
+        .producerId(producerId);
+  }
+
+  /** What consumers see of the first keys; their values become exhibits. */
+  private List<Effect> aliveAgain(Replica replica, List<Difference> keys, Exhibits exhibits)
+      throws IOException {
+    List<Effect> seen = new ArrayList<>();
+    for (Difference value : keys) {
+      if (seen.size() < KEYS_LISTED) {
+        exhibits.batch(replica, value.offset(), "a deleted value that has reappeared");
+        seen.addAll(new KeyView(value.key(), context, transactions).effects());
+      }
+    }
+    return seen;
+  }
+
+  private FindingBuilder finding(EndMissedByIndex missed, List<Difference> keys)
+      throws IOException {
+    Replica replica = context.replicas().get(missed.replica());
+    OffsetRange data = new OffsetRange(missed.firstOffset(), missed.endOffset() - 1);
+    List<Step> steps =
+        List.of(
+            new Step(
+                Confidence.OBSERVED,
+                "the transaction index of "
+                    + replica.name()
+                    + " lets the ABORT at "
+                    + missed.abortOffset()
+                    + " end a transaction of producer "
+                    + missed.producerId()
+                    + " that begins at "
+                    + missed.firstOffset(),
+                "section 6"),
+            new Step(
+                Confidence.OBSERVED,
+                "another replica has the COMMIT of that producer at "
+                    + missed.endOffset()
+                    + ", between the two; "
+                    + replica.name()
+                    + " covers that offset and lacks it",
+                null),
+            new Step(
+                Confidence.DERIVED,
+                "that COMMIT would have ended the transaction before, so "
+                    + replica.name()
+                    + " never received it; its own cleaner then removed the data as aborted",
+                "law A, section 6"),
+            new Step(
+                Confidence.INFERRED,
+                "values below it are alive on "
+                    + replica.name()
+                    + " and gone elsewhere ("
+                    + keys.size()
+                    + (keys.size() == 1 ? " key" : " keys")
+                    + "): their tombstones went with it, or were missed beside the COMMIT",
+                "law V, section 6"));
+    Exhibits exhibits = new Exhibits();
+    for (Replica other : context.replicas()) {
+      exhibits.batch(other, missed.endOffset(), "the COMMIT");
+    }
+    exhibits.absence(replica, missed.endOffset(), "lacks the COMMIT; its next batch is here");
+    List<Effect> effects = aliveAgain(replica, keys, exhibits);
+    return lostCommit(
+            replica,
+            missed.producerId(),
+            missed.firstOffset(),
+            missed.firstOffset() + " (marker at offset " + missed.endOffset() + ")")
+        .confidence(Confidence.DERIVED)
+        .at(missed.endOffset())
+        .reasoning(steps)
+        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .effects(effects)
+        .exhibits(exhibits.toList())
+        .records(List.of(data))
+        .picture(
+            new Pictures(context)
+                .range(data, 0, "data of the transaction, gone from all", false)
+                .next(missed.endOffset())
+                .toPicture());
+  }
+
+  private FindingBuilder finding(VanishedTransaction transaction, List<Difference> keys)
+      throws IOException {
+    Replica replica = context.replicas().get(transaction.replica());
+    CoordinatorWord.Decision decision = transaction.decision().orElseThrow();
+    OffsetRange data = new OffsetRange(transaction.firstOffset(), transaction.lastOffset());
+    Candidates candidates =
+        transactions
+            .ledger()
+            .gapsBetween(
+                transaction.snapshot().offset() - 1,
+                transaction.nextEnd().firstOffset(),
+                CANDIDATES);
+    boolean isFirstGapSingle = candidates.beginsWithSingle(transaction.snapshot().offset());
+    List<String> assumptions = new ArrayList<>(decision.assumptions());
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            replica.name()
+                + "'s snapshot at "
+                + transaction.snapshot().offset()
+                + " shows a transaction of producer "
+                + transaction.producerId()
+                + ", epoch "
+                + transaction.producerEpoch()
+                + ", open from "
+                + transaction.firstOffset()
+                + " on; no replica has data of it any more",
+            "section 6"));
+    steps.add(new Step(Confidence.OBSERVED, decision.text(), "section 6"));
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            "on "
+                + replica.name()
+                + " the producer's next marker is the ABORT at "
+                + transaction.nextEnd().firstOffset()
+                + ", which ends it there instead",
+            "section 4"));
+    steps.add(
+        new Step(
+            Confidence.INFERRED,
+            "values below it are alive on "
+                + replica.name()
+                + " and gone elsewhere ("
+                + keys.size()
+                + (keys.size() == 1 ? " key" : " keys")
+                + "): its own cleaner removed the transaction, and the tombstones in it, as aborted",
+            "law V, section 6"));
+    if (candidates.isCut()) {
+      steps.add(
+          new Step(
+              Confidence.DERIVED,
+              "no replica has a batch at "
+                  + Offsets.text(candidates)
+                  + "; the marker was at one of these offsets",
+              "section 6"));
+    }
+    if (isFirstGapSingle) {
+      assumptions.add(
+          "the marker was the one missing offset at the replica's log end when it went offline");
+    }
+    Exhibits exhibits = new Exhibits();
+    exhibits.snapshot(replica, transaction.snapshot(), "shows the transaction open");
+    decision.exhibits().forEach(exhibits::add);
+    exhibits.batch(
+        replica, transaction.nextEnd().firstOffset(), "the ABORT that ends it there instead");
+    List<Effect> effects = aliveAgain(replica, keys, exhibits);
+    return lostCommit(
+            replica,
+            transaction.producerId(),
+            transaction.firstOffset(),
+            Offsets.text(data) + ", and its cleaner has removed the transaction since")
+        .confidence(Confidence.INFERRED)
+        .among(isFirstGapSingle ? transaction.snapshot().offset() : null, candidates.ranges())
+        .reasoning(steps)
+        .assumptions(assumptions)
+        .effects(effects)
+        .exhibits(exhibits.toList())
+        .records(List.of(data))
+        .assumedPlace(isFirstGapSingle)
+        .timeline(Timeline.ofDecision(decision));
+  }
+}

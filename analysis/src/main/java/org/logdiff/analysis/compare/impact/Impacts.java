@@ -1,0 +1,112 @@
+package org.logdiff.analysis.compare.impact;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.message.InternalTopic;
+
+/** Adds to a partition's report what its losses mean (docs/internal-topics.md). */
+public final class Impacts {
+  private Impacts() {}
+
+  /**
+   * @param events of the partition, by the cluster's metadata
+   * @throws IOException if the medium fails
+   */
+  public static PartitionReport addedTo(
+      PartitionReport report, ExaminedPartition partition, List<PartitionEvent> events)
+      throws IOException {
+    if (report.findings().isEmpty()) {
+      return report;
+    }
+    Path directory = partition.replicas().get(0).directory();
+    boolean isSlim = SlimCopies.holding(directory).isPresent();
+    List<Loss> losses = losses(report, partition.replicas(), events);
+    Optional<KeyDecoder> keys =
+        InternalTopic.of(partition.topic())
+            .filter(InternalTopic::isOfCoordinator)
+            .map(topic -> new KeyDecoder(topic, isSlim, SlimCopies.isRedacted(directory)));
+    List<Impact> impacts = new ArrayList<>();
+    if (keys.isEmpty()) {
+      impacts.addAll(ofRestores(partition, losses, isSlim));
+    } else if (!losses.isEmpty()) {
+      impacts.addAll(
+          new CoordinatorImpacts(partition, keys.get(), losses, Trust.of(report).right())
+              .impacts());
+    }
+    impacts.sort(
+        Comparator.comparing((Impact impact) -> !impact.isLeader())
+            .thenComparing(Impact::replica)
+            .thenComparing(Impact::kind));
+    List<Finding> findings =
+        keys.map(decoder -> report.findings().stream().map(f -> decoded(f, decoder)).toList())
+            .orElse(report.findings());
+    return report
+        .with(report.evidence(), findings, report.outline())
+        .withBackground(report.background().withImpacts(impacts));
+  }
+
+  private static List<Loss> losses(
+      PartitionReport report, List<Replica> replicas, List<PartitionEvent> events) {
+    int leader = events.isEmpty() ? -1 : events.get(events.size() - 1).leader();
+    List<Loss> losses = new ArrayList<>();
+    for (int r = 0; r < replicas.size(); r++) {
+      Replica replica = replicas.get(r);
+      List<Finding> findings =
+          report.findings().stream()
+              .filter(finding -> replica.name().equals(finding.replica()))
+              .filter(finding -> Trust.needsHealing(finding) && !finding.mayBeOfIncompleteCopy())
+              .filter(finding -> finding.kind() != FindingKind.DAMAGED_BATCH)
+              .toList();
+      if (!findings.isEmpty()) {
+        losses.add(new Loss(r, replica.nodeId().equals(Optional.of(leader)), findings));
+      }
+    }
+    return losses;
+  }
+
+  private static List<Impact> ofRestores(
+      ExaminedPartition partition, List<Loss> losses, boolean isSlim) throws IOException {
+    List<Impact> impacts = new ArrayList<>();
+    for (Loss loss : losses.stream().filter(RestoreImpacts::changesAnything).toList()) {
+      if (RestoreImpacts.isChangelog(partition.topic())) {
+        impacts.add(RestoreImpacts.ofChangelog(loss));
+      } else {
+        Replica replica = partition.replicas().get(loss.replica());
+        ConnectTopic.of(replica, !isSlim)
+            .ifPresent(topic -> impacts.add(RestoreImpacts.ofConnect(loss, topic)));
+        SchemaRegistryTopic.impactOf(loss, partition.topic(), replica).ifPresent(impacts::add);
+      }
+    }
+    return impacts;
+  }
+
+  /** A key with what it stands for, if its topic is a coordinator's. */
+  public static KeyEvidence decoded(String topic, KeyEvidence key) {
+    return InternalTopic.of(topic)
+        .filter(InternalTopic::isOfCoordinator)
+        .flatMap(internal -> CoordinatorKey.of(internal, key.bytes()))
+        .map(decoded -> new KeyEvidence(key.bytes(), decoded.inWords()))
+        .orElse(key);
+  }
+
+  private static Finding decoded(Finding finding, KeyDecoder keys) {
+    return Optional.ofNullable(finding.key())
+        .flatMap(key -> keys.decode(key.bytes()))
+        .map(key -> finding.withKey(new KeyEvidence(finding.key().bytes(), key.inWords())))
+        .orElse(finding);
+  }
+}

@@ -1,0 +1,15 @@
+package org.logdiff.analysis.compare.job;
+
+import java.util.List;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.OperatorStatement;
+
+/** What of a {@code ComparisonRequest} bears on each partition; the components are told there. */
+public record JobRequest(
+    List<String> partitions,
+    int listedFindings,
+    boolean exhibitBytes,
+    boolean manifest,
+    GivenConfig config,
+    boolean ignoresIds,
+    OperatorStatement statement) {}

@@ -1,0 +1,385 @@
+package org.logdiff.analysis.compare.job;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.check.account.CompactedLogStart;
+import org.logdiff.analysis.check.start.ReplicaStarts;
+import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.compare.PartitionComparison;
+import org.logdiff.analysis.compare.cluster.Witnesses;
+import org.logdiff.analysis.compare.coverage.PartitionCoverage;
+import org.logdiff.analysis.compare.coverage.PlacedReplicas;
+import org.logdiff.analysis.compare.coverage.SeparateLogs;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.ExaminedFiles;
+import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.impact.Impacts;
+import org.logdiff.analysis.compare.outline.OutlineReader;
+import org.logdiff.analysis.compare.risk.UncleanedDifferences;
+import org.logdiff.analysis.config.ConfigOrigin;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.GivenBrokers;
+import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionOutline;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.transaction.sibling.SplitTransactions;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/** Compares the replicas of one partition: from opening its files to what is reported of it. */
+public final class PartitionJob {
+  /** Masks of replicas are kept in ints, two bits for each. No topic has so many replicas. */
+  private static final int MOST_REPLICAS = 15;
+
+  private final Work work;
+  private final TopicPartition partition;
+  private final List<ReplicaSource> sources;
+  private final boolean isOutlined;
+  private final List<String> failures = new ArrayList<>();
+  private final List<NotExamined> notes = new ArrayList<>();
+  private PartitionReport report;
+
+  /** How another partition contradicts the operator's statement; empty if none is known to. */
+  private List<String> refutation = List.of();
+
+  /** Told how far each step has come, from several threads. */
+  public interface Steps {
+    void advanced(String step, long bytesDone, long bytesTotal);
+  }
+
+  /**
+   * What all jobs of a run have in common.
+   *
+   * @param logDirs the brokers' names by log dir
+   */
+  public record Work(
+      JobRequest request,
+      Steps progress,
+      long chunkBytes,
+      Capacity capacity,
+      Witnesses witnesses,
+      Map<Path, String> logDirs,
+      GivenBrokers given,
+      Sequel sequel) {}
+
+  /**
+   * @param isOutlined whether to read what can be drawn of the logs
+   */
+  public PartitionJob(
+      Work work, TopicPartition partition, List<ReplicaSource> sources, boolean isOutlined) {
+    this.work = work;
+    this.partition = partition;
+    this.sources = sources;
+    this.isOutlined = isOutlined;
+  }
+
+  /** A new job for the same partition, which ignores the operator's statement and says why. */
+  PartitionJob withoutStatement(List<String> contradictions) {
+    PartitionJob job = new PartitionJob(work, partition, sources, isOutlined);
+    job.refutation = contradictions;
+    return job;
+  }
+
+  /** After {@link #run}: what could not be done. */
+  public List<String> failures() {
+    return failures;
+  }
+
+  /** After {@link #run}: what was not examined; a report has it too. */
+  public List<NotExamined> notes() {
+    return notes;
+  }
+
+  /** After {@link #run}; empty if there is nothing to compare. */
+  public Optional<PartitionReport> report() {
+    return Optional.ofNullable(report);
+  }
+
+  /** Compares them. Bad input is in the failures, never an exception. */
+  public void run() {
+    List<Replica> replicas = new ArrayList<>();
+    String topicId = null;
+    try {
+      Map<ReplicaSource, String> ids = topicIds();
+      List<ReplicaSource> placed =
+          work.request().ignoresIds()
+              ? sources
+              : new PlacedReplicas(
+                      partition,
+                      work.witnesses().latestTopic(partition),
+                      work.request().config(),
+                      notes)
+                  .of(sources, ids);
+      if (placed.size() < 2) {
+        tellOfOne(placed);
+        return;
+      }
+      ids.keySet().retainAll(placed);
+      if (ids.values().stream().distinct().count() > 1) {
+        if (!work.request().ignoresIds()) {
+          failures.add(differentTopics(ids));
+          return;
+        }
+        notes.add(
+            new NotExamined(
+                null, partition.toString(), "compared although its topic ids differ", false, true));
+      }
+      topicId = ids.values().stream().findFirst().orElse(null);
+      open(placed, topicId, replicas);
+      if (replicas.size() < 2 || replicas.size() > MOST_REPLICAS) {
+        failures.add(
+            partition
+                + (replicas.size() < 2
+                    ? ": fewer than two replicas could be opened"
+                    : ": more than " + MOST_REPLICAS + " replicas cannot be compared at once"));
+        report = empty(topicId);
+        return;
+      }
+      boolean isLarge =
+          replicas.stream().anyMatch(replica -> replica.sizeBytes() > work.chunkBytes());
+      try (Capacity.Share share = work.capacity().take(isLarge)) {
+        report = compare(replicas, topicId, new SeparateLogs(placed, ids), share);
+      }
+    } catch (IOException e) {
+      failures.add(partition + ": " + Unreadable.why(e));
+      notes.add(new NotExamined(null, partition.toString(), Unreadable.why(e), true));
+      report = empty(topicId);
+    } finally {
+      close(replicas);
+    }
+  }
+
+  private PartitionReport compare(
+      List<Replica> replicas, String topicId, SeparateLogs separate, Capacity.Share share)
+      throws IOException {
+    JobRequest request = work.request();
+    Witnesses witnesses = work.witnesses();
+    List<ExaminedFiles> files = files(replicas);
+    ClusterWord cluster = witnesses.clusterOf(partition, topicId, sources);
+    Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
+    try (PartitionComparison comparison =
+        new PartitionComparison(
+            new ScanRequest(
+                partition.toString(),
+                partition.topic(),
+                topicId,
+                replicas,
+                protocols -> witnesses.coordinatorOf(partition, protocols),
+                () -> witnesses.transactionUseIn(partition),
+                witnesses.siblings().wordFor(partition),
+                cluster,
+                request.statement(),
+                share.threads(),
+                share.memory(),
+                work.capacity().findingsThatFit(request.listedFindings()),
+                step -> progressOf(step, replicas)),
+            work.chunkBytes(),
+            notes)) {
+      PartitionReport compared =
+          new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
+              .addedTo(comparison.run(refutation));
+      Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
+      if (ofTwoLogs.isPresent()) {
+        notes.add(0, ofTwoLogs.get());
+        return empty(topicId);
+      }
+      compared =
+          compared.withBackground(
+              compared
+                  .background()
+                  .withCoverage(coverage)
+                  .withPlacement(
+                      cluster.placement(partition).until(witnesses.metadata().lastRecordMs())));
+      work.capacity()
+          .keep(compared.findings().size(), compared.background().differingKeys().listed().size());
+      ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
+      compared =
+          compared.with(
+              compared.evidence(), exhibits.named(compared.findings()), compared.outline());
+      work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
+      compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
+      compared =
+          compared.withNotes(
+              new SplitTransactions(partition, comparison.examined().ledger(), witnesses.siblings())
+                  .of(compared));
+      compared = Impacts.addedTo(compared, comparison.examined(), cluster.leadership().events());
+
+      compared =
+          compared.withBackground(
+              compared
+                  .background()
+                  .withCluster(
+                      sources.stream()
+                          .flatMap(
+                              source ->
+                                  source
+                                      .logDir()
+                                      .meta()
+                                      .flatMap(MetaProperties::clusterId)
+                                      .stream())
+                          .findFirst()
+                          .orElse(null),
+                      compared.findings().isEmpty()
+                          ? List.of()
+                          : cluster.leadership().latestReigns()));
+      return compared.with(
+          evidence(compared.topicId(), replicas, files),
+          exhibits.read(compared.findings()),
+          isOutlined ? outline(comparison.examined()) : null);
+    }
+  }
+
+  private PartitionOutline outline(ExaminedPartition examined) throws IOException {
+    return new OutlineReader(examined.replicas(), examined.walk())
+        .read(progressOf("outline", examined.replicas()))
+        .orElse(null);
+  }
+
+  private LongConsumer progressOf(String step, List<Replica> replicas) {
+    long total = replicas.stream().mapToLong(Replica::sizeBytes).sum();
+    AtomicLong done = new AtomicLong();
+    return bytes -> work.progress().advanced(partition + ": " + step, done.addAndGet(bytes), total);
+  }
+
+  /** By the configuration that the evidence shows last. */
+  private List<Finding> cleanersThatStandStill(ExaminedPartition examined) throws IOException {
+    TopicConfiguration configuration =
+        work.witnesses().configurationOf(partition, examined.topicId(), work.request().config());
+    return new UncleanedDifferences(examined, configuration).findings();
+  }
+
+  private List<ExaminedFiles> files(List<Replica> replicas) throws IOException {
+    List<ExaminedFiles> files = new ArrayList<>();
+    for (Replica replica : replicas) {
+      for (ReplicaSource source : sources) {
+        if (source.directory().equals(replica.directory())) {
+          files.add(new ExaminedFiles(replica, source.logDir().path()));
+        }
+      }
+    }
+    return files;
+  }
+
+  private List<ReplicaEvidence> evidence(
+      String topicId, List<Replica> replicas, List<ExaminedFiles> files) {
+    TopicConfiguration configuration =
+        work.witnesses().configurationOf(partition, topicId, work.request().config());
+    List<ReplicaEvidence> evidence = new ArrayList<>();
+    for (int r = 0; r < replicas.size(); r++) {
+      evidence.add(
+          new ReplicaEvidence(
+              replicas.get(r).name(),
+              replicas.get(r).leaderEpochs().entries().stream()
+                  .map(e -> new ReplicaEvidence.LeaderEpoch(e.epoch(), e.startOffset()))
+                  .toList(),
+              configuration.last(replicas.get(r).nodeId()).values().stream()
+                  .map(
+                      v ->
+                          new ReplicaEvidence.Setting(
+                              v.key().kafkaName(),
+                              v.text(),
+                              v.from(),
+                              v.origin() == ConfigOrigin.TOPIC,
+                              configuration.valueToRestore(v.key()).orElse(null)))
+                  .toList(),
+              files.get(r).after(work.request().manifest(), failures)));
+    }
+    return evidence;
+  }
+
+  private PartitionReport empty(String topicId) {
+    return new PartitionReport(
+        partition.toString(), topicId, Verdict.UNDETERMINED, List.of(), List.of(), 0, null, notes);
+  }
+
+  private void open(List<ReplicaSource> placed, String topicId, List<Replica> replicas) {
+    TopicConfiguration configuration =
+        work.witnesses().configurationOf(partition, topicId, work.request().config());
+    for (ReplicaSource source : placed) {
+      try {
+        ReplicaOpener.open(source, configuration.isTiered(), notes, failures)
+            .map(
+                replica ->
+                    PartitionCoverage.withCluster(
+                        replica, source.logDir(), work.witnesses().metadata(), configuration))
+            .ifPresent(replicas::add);
+      } catch (IOException e) {
+        failures.add(partition + " on " + source.name() + ": " + Unreadable.why(e));
+        notes.add(
+            new NotExamined(source.name(), source.directory().toString(), Unreadable.why(e), true));
+      }
+    }
+    notes.addAll(CompactedLogStart.notes(replicas, configuration));
+  }
+
+  /** As with a partition that only one broker holds at all. */
+  private void tellOfOne(List<ReplicaSource> placed) {
+    String why = "none of the other directories has the current replica of it";
+    if (work.request().partitions().contains(partition.toString())) {
+      failures.add(partition + ": " + why);
+    } else {
+      placed.forEach(
+          source -> notes.add(new NotExamined(source.name(), partition.toString(), why, false)));
+    }
+  }
+
+  private String differentTopics(Map<ReplicaSource, String> ids) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    ids.forEach(
+        (source, id) -> names.computeIfAbsent(id, i -> new ArrayList<>()).add(source.name()));
+    return partition
+        + ": the topic ids differ: "
+        + names.entrySet().stream()
+            .map(e -> String.join(", ", e.getValue()) + " topic id " + e.getKey())
+            .collect(Collectors.joining("; "))
+        + "; the topic was deleted and recreated, or it got a new id, which could happen when"
+        + " a ZooKeeper cluster was upgraded to 2.8 (KAFKA-12835); to compare anyway, use"
+        + " --ignore-ids";
+  }
+
+  /** By source; one whose files do not say is missing. */
+  private Map<ReplicaSource, String> topicIds() throws IOException {
+    Map<ReplicaSource, String> ids = new LinkedHashMap<>();
+    for (ReplicaSource source : sources) {
+      SmallFiles files = new SmallFiles(source.name(), notes, failures);
+      PartitionDirectory.list(source.directory())
+          .flatMap(
+              directory ->
+                  files.decoded(
+                      directory.path().resolve(PartitionMetadata.FILE_NAME),
+                      directory::partitionMetadata))
+          .ifPresent(metadata -> ids.put(source, metadata.topicId().toString()));
+    }
+    return ids;
+  }
+
+  private void close(List<Replica> replicas) {
+    for (Replica replica : replicas) {
+      try {
+        replica.close();
+      } catch (IOException e) {
+        failures.add(replica.directory() + ": " + Unreadable.why(e));
+      }
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package org.logdiff.analysis.compare.job;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+
+/**
+ * The operator's statement is about brokers, so a partition that contradicts it refutes it for the
+ * whole run (docs/semantics.md, 5.7).
+ */
+public final class RefutedStatement {
+  private RefutedStatement() {}
+
+  /**
+   * Replaces each job whose answer rests on a refuted statement by one that does without it.
+   *
+   * @param jobs that have run
+   * @return the new jobs, which have yet to run; empty if no partition contradicts the statement
+   */
+  public static List<PartitionJob> replaceDependents(List<PartitionJob> jobs) {
+    List<String> contradictions =
+        jobs.stream()
+            .flatMap(job -> job.report().stream())
+            .filter(report -> !premises(report).contradictions().isEmpty())
+            .limit(1)
+            .flatMap(
+                report ->
+                    premises(report).contradictions().stream()
+                        .map(clause -> "in " + report.partition() + ", " + clause))
+            .toList();
+    List<PartitionJob> again = new ArrayList<>();
+    for (int i = 0; i < jobs.size() && !contradictions.isEmpty(); i++) {
+      if (jobs.get(i).report().filter(own -> !premises(own).stated().isEmpty()).isPresent()) {
+        jobs.set(i, jobs.get(i).withoutStatement(contradictions));
+        again.add(jobs.get(i));
+      }
+    }
+    return again;
+  }
+
+  private static Premises premises(PartitionReport report) {
+    return report.background().premises();
+  }
+}

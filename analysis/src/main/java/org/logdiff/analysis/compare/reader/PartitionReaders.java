@@ -1,0 +1,259 @@
+package org.logdiff.analysis.compare.reader;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.GroupStanding.Standing;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Follows the groups of one partition. Keeps each group's last position and its gravest passage of
+ * each finding's records.
+ */
+final class PartitionReaders implements Consumer<GroupPosition> {
+  private final PartitionReport report;
+  private final AheadOfLog ahead;
+  private final NavigableMap<Long, Integer> leaders = new TreeMap<>();
+  private final NavigableMap<Long, List<WrongRecords>> wrong = new TreeMap<>();
+  private final Map<String, Group> groups = new TreeMap<>();
+
+  private static final class Group {
+    final Map<String, Passage> byFingerprint = new HashMap<>();
+    GroupPosition last;
+    GroupPosition aheadOfLog;
+    boolean isDeleted;
+
+    /** An acknowledgement tells the time; a share group's start offset only follows it later. */
+    void note(WrongRecords records, Passage passage) {
+      byFingerprint.merge(
+          records.finding().fingerprint(),
+          passage,
+          (known, other) ->
+              known.standing().compareTo(other.standing()) <= 0
+                      || (known.isAcknowledgement() && !other.isAcknowledgement())
+                  ? known
+                  : other);
+    }
+  }
+
+  PartitionReaders(PartitionReport report, List<PartitionEvent> events) {
+    this.report = report;
+    for (PartitionEvent event : events) {
+      if (event.kind() == PartitionEvent.Kind.CREATED) {
+        leaders.putIfAbsent(Long.MIN_VALUE, -1); // nobody led before the partition existed
+      }
+      leaders.put(event.timestampMs(), event.leader());
+    }
+    ahead = new AheadOfLog(report, events);
+    for (ReplicaSummary replica : report.replicas()) {
+      report.findings().stream()
+          .filter(finding -> replica.name().equals(finding.replica()))
+          .flatMap(finding -> WrongRecords.of(finding, replica, events).stream())
+          .forEach(
+              records ->
+                  wrong
+                      .computeIfAbsent(records.firstOffset(), offset -> new ArrayList<>())
+                      .add(records));
+    }
+  }
+
+  @Override
+  public void accept(GroupPosition position) {
+    Group group = groups.computeIfAbsent(position.group(), name -> new Group());
+    GroupPosition before = group.isDeleted ? null : group.last;
+    group.isDeleted = position.offset() < 0;
+    // As when the topic was deleted: what came before may be of another topic of that name.
+    if (group.isDeleted) {
+      group.aheadOfLog = null;
+      return;
+    }
+    for (OffsetRange range : position.acknowledged()) {
+      within(range.first(), range.last() + 1)
+          .forEach(
+              records -> group.note(records, Passage.of(records, position, position, leaders)));
+    }
+    within(before == null ? 0 : before.offset(), position.offset())
+        .forEach(records -> group.note(records, Passage.of(records, before, position, leaders)));
+    group.last = position;
+    if (ahead.why(position).isPresent()) {
+      group.aheadOfLog = position;
+    }
+  }
+
+  private Stream<WrongRecords> within(long from, long until) {
+    return from >= until
+        ? Stream.empty()
+        : wrong.subMap(from, until).values().stream().flatMap(List::stream);
+  }
+
+  /** The report with what was found, once all positions were shown. */
+  PartitionReport result(ExhibitReader exhibits) {
+    List<Finding> lost =
+        exhibits.read(
+            groups.values().stream()
+                .map(group -> group.aheadOfLog)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(GroupPosition::offset))
+                .map(ahead::finding)
+                .stream()
+                .toList());
+    if (wrong.isEmpty()
+        && lost.isEmpty()
+        && report.replicas().stream().allMatch(replica -> holdingUp(replica).isEmpty())) {
+      return report;
+    }
+    List<GroupStanding> all = new ArrayList<>();
+    for (Group group : groups.values()) {
+      if (group.last == null) {
+        continue;
+      }
+      if (group.aheadOfLog != null) {
+        all.add(
+            standing(
+                group,
+                Standing.AHEAD_OF_LOG,
+                null,
+                lost,
+                "committed "
+                    + Passage.at(group.aheadOfLog)
+                    + ", "
+                    + ahead.why(group.aheadOfLog).orElseThrow(),
+                null,
+                List.of(group.aheadOfLog)));
+      }
+      for (ReplicaSummary replica : report.replicas()) {
+        addPassages(group, replica.name(), all);
+        heldUp(group, replica).ifPresent(all::add);
+      }
+    }
+    all.sort(Comparator.comparing(GroupStanding::standing));
+    all.replaceAll(standing -> standing.with(exhibits.readAll(standing.exhibits())));
+    return report.withNotes(lost).withBackground(report.background().withReaders(all));
+  }
+
+  private void addPassages(Group group, String replica, List<GroupStanding> all) {
+    within(0, Long.MAX_VALUE)
+        .filter(records -> records.finding().replica().equals(replica))
+        .collect(
+            Collectors.groupingBy(
+                records -> passage(group, records).standing(), TreeMap::new, Collectors.toList()))
+        .forEach(
+            (standing, alike) -> {
+              Passage first = passage(group, alike.get(0));
+              if (!group.isDeleted || standing.compareTo(Standing.MAY_HAVE_READ) <= 0) {
+                all.add(
+                    standing(
+                        group,
+                        standing,
+                        replica,
+                        alike.stream().map(WrongRecords::finding).toList(),
+                        alike.get(0).inWords()
+                            + (alike.size() == 1 ? "" : " (and " + (alike.size() - 1) + " more)")
+                            + ": "
+                            + first.inWords(),
+                        null,
+                        first.commits()));
+              }
+            });
+  }
+
+  private static Passage passage(Group group, WrongRecords records) {
+    Passage passage = group.byFingerprint.get(records.finding().fingerprint());
+    boolean comesAgain =
+        passage != null
+            && passage.standing() == Standing.SPARED
+            && !passage.isAcknowledgement()
+            && group.last.offset() <= records.firstOffset();
+    return passage == null || comesAgain
+        ? new Passage(
+            Standing.NOT_YET,
+            null,
+            group.last,
+            "to keep it unaffected, do not let "
+                + records.finding().replica()
+                + " become the leader")
+        : passage;
+  }
+
+  /** The findings about the transaction at which a replica's last stable offset is stuck. */
+  private List<Finding> holdingUp(ReplicaSummary replica) {
+    return replica.beyondStable() == null
+        ? List.of()
+        : report.findings().stream()
+            .filter(
+                finding ->
+                    switch (finding.kind()) {
+                      case OPEN_ON_ALL_REPLICAS -> true;
+                      case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
+                          replica.name().equals(finding.replica())
+                              && WrongRecords.batches(finding, replica).isEmpty();
+                      default -> false;
+                    })
+            .toList();
+  }
+
+  private Optional<GroupStanding> heldUp(Group group, ReplicaSummary replica) {
+    List<Finding> findings = holdingUp(replica);
+    if (findings.isEmpty() || group.isDeleted) {
+      return Optional.empty();
+    }
+    long highWatermark =
+        Objects.requireNonNullElse(replica.highWatermark(), replica.logEndOffset());
+    GroupStanding.Lag lag =
+        new GroupStanding.Lag(
+            Math.max(0, replica.lastStableOffset() - group.last.offset()),
+            Math.max(0, highWatermark - group.last.offset()));
+    return Optional.of(
+        standing(
+            group,
+            Standing.HELD_UP,
+            replica.name(),
+            findings,
+            "committed %s; on %s its lag is %d to the last stable offset (%d) and %d to the high watermark"
+                .formatted(
+                    Passage.at(group.last),
+                    replica.name(),
+                    lag.toLastStableOffset(),
+                    replica.lastStableOffset(),
+                    lag.toHighWatermark()),
+            lag,
+            List.of(group.last)));
+  }
+
+  private static GroupStanding standing(
+      Group group,
+      Standing standing,
+      String replica,
+      List<Finding> findings,
+      String statement,
+      GroupStanding.Lag lag,
+      List<GroupPosition> commits) {
+    return new GroupStanding(
+        group.last.group(),
+        group.last.isShareGroup(),
+        standing,
+        replica,
+        findings.stream().map(Finding::fingerprint).toList(),
+        group.last.offset(),
+        commits.get(commits.size() - 1).atMs(),
+        statement,
+        lag,
+        commits.stream().map(GroupPosition::exhibit).toList());
+  }
+}

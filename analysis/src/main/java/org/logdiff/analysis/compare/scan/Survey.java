@@ -1,0 +1,188 @@
+package org.logdiff.analysis.compare.scan;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyNotes;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.transaction.EventTable;
+import org.logdiff.analysis.transaction.EventsByProducer;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/** What the first pass finds on the whole partition: the chunks' scans, joined in order. */
+public final class Survey implements AutoCloseable {
+  private static final int LISTED = 4096;
+
+  /** Gaps could hide an end marker, so that telling many apart is worth 16 MiB. */
+  private static final int GAPS_KEPT = 1 << 20;
+
+  public final List<Replica> replicas;
+  public final EventTable events;
+
+  /** Known when the survey is finished. */
+  public EventsByProducer byProducer;
+
+  /** Transactional batches of which a replica lacks a record with a key. */
+  public final EventTable lackedTransactional;
+
+  /** Whether a replica lacks a record with a key in any other batch. */
+  public boolean lacksNonTransactional;
+
+  public final List<DifferenceScan.DamagedSpan> damages = new ArrayList<>();
+  public final List<DifferenceScan.UnreadSpan> unread = new ArrayList<>();
+  public final Conflicts conflicts = new Conflicts();
+  public final EpochOrder[] epochOrder;
+  public final LonelyBatches lonely = new LonelyBatches();
+  public final long[] damagedBytes;
+  public final long[] damagedSpans;
+  public final OffsetRanges[] unknown;
+  public final OffsetRanges[] lacking;
+  public final OffsetRanges[] lackingKeyless;
+  public final OffsetRanges nobody = OffsetRanges.coveringAll(GAPS_KEPT);
+  public final long[][] partedAt;
+  public int cleanedMask;
+
+  /** By number of chunk: which the keys' notes leave records of to a further pass. */
+  public final BitSet leavingRecords = new BitSet();
+
+  private final PagePool memory;
+
+  /** Closed with this, since a walk that fails leaves chunks that are never taken. */
+  private final Queue<EventTable> ofChunks = new ConcurrentLinkedQueue<>();
+
+  private int chunks;
+
+  /** What damage at the logs' ends is; known when the survey is finished. */
+  public DamagedTails tails;
+
+  private long next = Long.MIN_VALUE;
+
+  /**
+   * @param memory for what grows with the log: the batches of transactions
+   */
+  public Survey(List<Replica> replicas, PagePool memory) {
+    this.replicas = replicas;
+    this.memory = memory;
+    this.events = new EventTable(memory);
+    lackedTransactional = new EventTable(memory);
+    int n = replicas.size();
+    damagedBytes = new long[n];
+    damagedSpans = new long[n];
+    unknown = new OffsetRanges[n];
+    lacking = new OffsetRanges[n];
+    lackingKeyless = new OffsetRanges[n];
+    partedAt = new long[n][n];
+    epochOrder = new EpochOrder[n];
+    for (int r = 0; r < n; r++) {
+      unknown[r] = OffsetRanges.coveringAll(LISTED);
+      lacking[r] = OffsetRanges.firstOf(LISTED);
+      lackingKeyless[r] = OffsetRanges.firstOf(LISTED);
+      epochOrder[r] = new EpochOrder(r, replicas.get(r).leaderEpochs());
+      java.util.Arrays.fill(partedAt[r], Long.MAX_VALUE);
+    }
+  }
+
+  /** For one chunk; to be taken or dropped. May be called by several threads. */
+  public DifferenceScan newScan(KeyNotes notes) {
+    return new DifferenceScan(replicas, notes, this::newTable);
+  }
+
+  private EventTable newTable() {
+    EventTable table = new EventTable(memory);
+    ofChunks.add(table);
+    return table;
+  }
+
+  /** For a chunk of a further pass, of which only the keys' notes are wanted. */
+  public void drop(DifferenceScan scan) {
+    scan.events.all().close();
+    scan.lackedTransactional.all().close();
+  }
+
+  /** Takes the next chunk's findings. */
+  public void take(DifferenceScan scan) {
+    join(scan);
+    if (scan.firstOffset() != Long.MIN_VALUE) {
+      if (next != Long.MIN_VALUE && scan.firstOffset() > next) {
+        nobody.add(next, scan.firstOffset() - 1);
+      }
+      nobody.addAll(scan.nobody);
+      next = Math.max(next, scan.nextOffset());
+    }
+  }
+
+  /** To be called after the last chunk. */
+  public void finish() throws IOException {
+    for (int r = 0; r < replicas.size(); r++) {
+      MisplacedEnd.of(r, replicas.get(r)).ifPresent(lonely::add);
+    }
+    byProducer = new EventsByProducer(events, memory);
+    tails = new DamagedTails(replicas, damages);
+    long end = replicas.stream().mapToLong(Replica::logEndOffset).max().orElse(0);
+    if (next != Long.MIN_VALUE && next < end) {
+      nobody.add(next, end - 1);
+    }
+  }
+
+  /** Gives the memory back. */
+  @Override
+  public void close() {
+    ofChunks.forEach(EventTable::close);
+    events.close();
+    lackedTransactional.close();
+    if (byProducer != null) {
+      byProducer.close();
+    }
+  }
+
+  /** Whether to know which keys are touched spares a further pass more than it takes. */
+  public boolean leavesMuch() {
+    return leavingRecords.cardinality() > chunks / 4;
+  }
+
+  private void join(DifferenceScan scan) {
+    leavingRecords.set(chunks++, scan.leavesRecords);
+    events.takeOver(scan.events.all());
+    lackedTransactional.takeOver(scan.lackedTransactional.all());
+    lacksNonTransactional |= scan.lacksNonTransactional;
+    addUpTo(damages, scan.damages);
+    addUpTo(unread, scan.unread);
+    conflicts.append(scan.conflicts);
+    lonely.append(scan.lonely);
+    cleanedMask |= scan.cleanedMask;
+    for (int r = 0; r < replicas.size(); r++) {
+      epochOrder[r].append(scan.epochOrder[r]);
+      damagedBytes[r] += scan.damagedBytes[r];
+      damagedSpans[r] += scan.damagedSpans[r];
+      unknown[r].addAll(scan.unknown[r]);
+      lacking[r].addAll(scan.lacking[r]);
+      lackingKeyless[r].addAll(scan.lackingKeyless[r]);
+      for (int q = 0; q < replicas.size(); q++) {
+        partedAt[r][q] = Math.min(partedAt[r][q], scan.partedAt[r][q]);
+      }
+    }
+  }
+
+  private static <T> void addUpTo(List<T> into, List<T> from) {
+    for (T element : from) {
+      if (into.size() == LISTED) {
+        return;
+      }
+      into.add(element);
+    }
+  }
+
+  /** Whether transactions have left a trace: a batch of theirs, or an open one in a snapshot. */
+  public boolean hasTransactions() {
+    return !events.isEmpty()
+        || replicas.stream()
+            .flatMap(replica -> replica.snapshots().stream())
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .anyMatch(ProducerEntry::hasOpenTransaction);
+  }
+}

@@ -1,0 +1,122 @@
+package org.logdiff.analysis.compare.served;
+
+import java.util.List;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyState;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.transaction.EventsByProducer;
+import org.logdiff.analysis.transaction.ServedTransactions;
+import org.logdiff.format.batch.SegmentCursor;
+
+/**
+ * The views that consumers have of a partition: two for each replica. With n replicas, view r is
+ * that of a {@code read_committed} consumer of replica r. View n + r goes on beyond the last stable
+ * offset, as {@code read_uncommitted} does, but leaves out aborted records, since healthy replicas
+ * remove those at different times. Sets of views are bit masks.
+ */
+final class ConsumerViews {
+  /** Low bits of a state that name the lowest replica with the same record. */
+  private static final int REPLICA_BITS = 4;
+
+  private final int replicas;
+  private final ServedTransactions[] transactions;
+  private final long[] starts;
+  private final long[] ends;
+
+  /** By view: the offset from which the replica has yet to fetch what the others have. */
+  private final long[] lagsFrom;
+
+  ConsumerViews(List<Replica> opened, List<ReplicaRange> ranges, EventsByProducer events) {
+    replicas = opened.size();
+    transactions = new ServedTransactions[replicas];
+    starts = new long[replicas];
+    ends = new long[replicas];
+    lagsFrom = new long[2 * replicas];
+    for (int r = 0; r < replicas; r++) {
+      ReplicaRange range = ranges.get(r);
+      transactions[r] = new ServedTransactions(r, opened.get(r), range, events);
+      starts[r] = range.start();
+      // A tail that was never committed is outside the range, and no consumer has read it.
+      ends[r] = range.partsAtEnd() ? opened.get(r).logEndOffset() : range.end();
+      lagsFrom[replicas + r] = range.partsAtEnd() ? Long.MAX_VALUE : ends[r];
+      boolean isStuck = transactions[r].firstOpenOffset() != Long.MAX_VALUE;
+      lagsFrom[r] = isStuck ? Long.MAX_VALUE : lagsFrom[replicas + r];
+    }
+  }
+
+  int replicas() {
+    return replicas;
+  }
+
+  /** The views of one replica in which a data batch of that replica is served. */
+  int serving(int replica, SegmentCursor batch) {
+    if (batch.isTransactional()
+        && transactions[replica].isAborted(batch.producerId(), batch.lastOffset())) {
+      return 0;
+    }
+    boolean isStable = batch.lastOffset() < transactions[replica].firstOpenOffset();
+    return (isStable ? 1 << replica : 0) | 1 << replicas + replica;
+  }
+
+  /** The views of the replicas whose log covers an offset. */
+  int covering(long offset) {
+    int mask = 0;
+    for (int r = 0; r < replicas; r++) {
+      mask |= starts[r] <= offset && offset < ends[r] ? 1 << r : 0;
+    }
+    return mask | mask << replicas;
+  }
+
+  /** Whether a record is served in some views, and missed by another of the same kind. */
+  boolean isMissed(int serving, long offset) {
+    int kind = (1 << replicas) - 1;
+    for (int view = 0; view < 2 * replicas; view++) {
+      boolean isServedElsewhere = (serving & (view < replicas ? kind : kind << replicas)) != 0;
+      if (isServedElsewhere && (serving & 1 << view) == 0 && isDue(view, offset)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether neither the log start nor lag explains that a view lacks an offset. */
+  private boolean isDue(int view, long offset) {
+    return starts[view % replicas] <= offset && offset < lagsFrom[view];
+  }
+
+  /**
+   * A view's latest record of a key; a later record is a larger number, and 0 is none. Logs that
+   * have diverged can have different records at one offset, so the state names a holder.
+   */
+  static long state(long offset, boolean isTombstone, int lowestHolder) {
+    return KeyState.of(offset, isTombstone) << REPLICA_BITS | lowestHolder;
+  }
+
+  /** -1 for none. */
+  static long offset(long state) {
+    return KeyState.offset(state >> REPLICA_BITS);
+  }
+
+  static boolean isValue(long state) {
+    return KeyState.isValue(state >> REPLICA_BITS);
+  }
+
+  /**
+   * Whether two views of one kind end with different values of a key.
+   *
+   * @param states of the key, by view
+   * @param first the lowest view of the kind
+   */
+  boolean disagree(long[] states, int first) {
+    for (int later = first; later < first + replicas; later++) {
+      for (int earlier = first; earlier < first + replicas; earlier++) {
+        if (states[later] > states[earlier]
+            && (isValue(states[later]) || isValue(states[earlier]))
+            && isDue(earlier, offset(states[later]))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

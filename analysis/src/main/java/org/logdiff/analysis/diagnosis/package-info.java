@@ -1,2 +1,0 @@
-/** The stories that explain the evidence: see docs/semantics.md, section 5. */
-package org.logdiff.analysis.diagnosis;

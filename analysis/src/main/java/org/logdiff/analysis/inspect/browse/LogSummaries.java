@@ -1,0 +1,184 @@
+package org.logdiff.analysis.inspect.browse;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.logdiff.analysis.inspect.FileKind;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.analysis.inspect.WholeBatch;
+import org.logdiff.analysis.inspect.browse.LogTotals.Count;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.Record;
+import org.logdiff.format.batch.RecordCursor;
+
+/** Adds up the items of an inspection for each segment, partition and topic. */
+public final class LogSummaries {
+  /**
+   * A segment, a partition, or the partitions of a topic in one log dir.
+   *
+   * @param path of the segment, the partition's directory or the log dir
+   * @param parts the segments of a partition, or the partitions of a topic
+   */
+  public record Summary(
+      Level level, String name, Path path, LogTotals totals, List<Summary> parts) {}
+
+  /** What is summed up. */
+  public enum Level {
+    SEGMENT,
+    PARTITION,
+    TOPIC
+  }
+
+  private final TransactionOutcomes outcomes;
+  private final RecordCursor records = new RecordCursor();
+  private final List<Summary> found = new ArrayList<>();
+  private final Map<Long, Item.Batch> lastOfProducers = new HashMap<>();
+  private final SortedMap<Path, LogTotals> segments = new TreeMap<>();
+  private Item.DirectoryStart directory;
+  private LogTotals current;
+
+  public LogSummaries(TransactionOutcomes outcomes) {
+    this.outcomes = outcomes;
+  }
+
+  public void take(Item item) {
+    if (item instanceof Item.DirectoryStart start) {
+      endLog();
+      directory = start.partition().isPresent() ? start : null;
+    } else if (item instanceof Item.FileStart start) {
+      start(start);
+    } else if (current != null) {
+      content(item);
+    }
+  }
+
+  public void take(WholeBatch batch) {
+    content(batch.item());
+    records.open(batch.bytes(), 0);
+    while (records.next()) {
+      current.addRecord(records.timestamp(), records.keyLength(), records.valueLength());
+    }
+    if (records.trouble() != null) {
+      current.add(Count.UNREADABLE_BYTES, batch.bytes().length);
+    }
+  }
+
+  private void start(Item.FileStart file) {
+    if (directory == null || !directory.file().equals(file.file().getParent())) {
+      endLog();
+    }
+    current = null;
+    if (file.kind() == FileKind.LOG || file.kind() == FileKind.KRAFT_SNAPSHOT) {
+      current = new LogTotals();
+      current.add(Count.SEGMENTS, 1);
+      segments.put(file.file(), current);
+    }
+  }
+
+  private void content(Item item) {
+    if (item instanceof Item.Batch batch) {
+      current.add(batch.header());
+      if (batch.isOversized()) {
+        current.add(Count.UNREADABLE_BYTES, batch.header().sizeBytes());
+      }
+      if (batch.header().isTransactional() && !batch.header().isControl()) {
+        lastOfProducers.merge(
+            batch.header().producerId(),
+            batch,
+            (a, b) -> a.header().baseOffset() > b.header().baseOffset() ? a : b);
+      }
+    } else if (item instanceof Item.LogRecord found) {
+      record(found);
+    } else if (item instanceof Item.Damaged damaged) {
+      current.add(Count.UNREADABLE_BYTES, damaged.damage().length());
+    } else if (item instanceof Item.BatchTrouble trouble) {
+      current.add(Count.UNREADABLE_BYTES, trouble.header().sizeBytes());
+    } else if (item instanceof Item.UnrecognisedBatch unknown) {
+      current.add(Count.UNREADABLE_BYTES, unknown.length());
+    }
+  }
+
+  private void record(Item.LogRecord item) {
+    Record record = item.record();
+    if (item.kind() != RecordKind.MARKER) {
+      current.addRecord(
+          record.timestamp(),
+          record.key().map(Bytes::length).orElse(-1),
+          record.value().map(Bytes::length).orElse(-1));
+      return;
+    }
+    current.addTime(record.timestamp());
+    current.add(
+        switch (item.control().map(ControlRecord::type).orElse(ControlRecord.Type.UNKNOWN)) {
+          case COMMIT -> Count.COMMITS;
+          case ABORT -> Count.ABORTS;
+          default -> Count.OTHER_CONTROL_RECORDS;
+        },
+        1);
+  }
+
+  private void endLog() {
+    lastOfProducers.values().stream()
+        .sorted(Comparator.comparingLong(batch -> batch.header().baseOffset()))
+        .filter(
+            batch ->
+                outcomes.of(batch.file(), batch.position(), batch.header()).orElseThrow()
+                    == TransactionOutcomes.Outcome.OPEN)
+        .forEach(batch -> segments.get(batch.file()).add(Count.OPEN_TRANSACTIONS, 1));
+    List<Summary> parts = new ArrayList<>();
+    segments.forEach(
+        (file, totals) ->
+            parts.add(
+                new Summary(
+                    Level.SEGMENT, file.getFileName().toString(), file, totals, List.of())));
+    if (directory == null) {
+      found.addAll(parts);
+    } else if (!parts.isEmpty()) {
+      found.add(sum(Level.PARTITION, directory.partition().orElseThrow(), directory.file(), parts));
+    }
+    segments.clear();
+    lastOfProducers.clear();
+    directory = null;
+    current = null;
+  }
+
+  private static Summary sum(Level level, String name, Path path, List<Summary> parts) {
+    LogTotals totals = new LogTotals();
+    parts.forEach(part -> totals.add(part.totals()));
+    return new Summary(level, name, path, totals, parts);
+  }
+
+  /** In the order in which they came; partitions of one topic in one log dir as that topic. */
+  public List<Summary> all() {
+    endLog();
+    Map<List<Object>, List<Summary>> topics = new LinkedHashMap<>();
+    for (Summary summary : found) {
+      // A directory that is stray, future or to be deleted is no part of its topic.
+      boolean isOfTopic =
+          summary.level() == Level.PARTITION && summary.path().endsWith(summary.name());
+      List<Object> key =
+          isOfTopic
+              ? List.of(
+                  summary.name().substring(0, summary.name().lastIndexOf('-')),
+                  summary.path().resolveSibling(""))
+              : List.of(summary.path());
+      topics.computeIfAbsent(key, none -> new ArrayList<>()).add(summary);
+    }
+    List<Summary> all = new ArrayList<>();
+    topics.forEach(
+        (key, parts) ->
+            all.add(
+                parts.size() == 1 || key.size() == 1
+                    ? parts.get(0)
+                    : sum(Level.TOPIC, (String) key.get(0), (Path) key.get(1), parts)));
+    return all;
+  }
+}

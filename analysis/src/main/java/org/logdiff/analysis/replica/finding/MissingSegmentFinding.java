@@ -1,0 +1,80 @@
+package org.logdiff.analysis.replica.finding;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.MissingSegment;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.Step;
+
+/**
+ * Tells of a segment that seems to be missing, in the comparison and in the check of one replica.
+ */
+public final class MissingSegmentFinding {
+  private MissingSegmentFinding() {}
+
+  /**
+   * @param topicId null if unknown
+   * @throws IOException if the medium fails
+   */
+  public static Finding of(
+      String partition, String topicId, Replica replica, MissingSegment missing)
+      throws IOException {
+    OffsetRange offsets = missing.offsets();
+    String snapshot =
+        "the producer snapshot of offset " + offsets.first() + " lies there without its segment";
+    String trace =
+        switch (missing.trace()) {
+          case INDEXES ->
+              "indexes of the segment at " + offsets.first() + " are there, and no .log";
+          case SNAPSHOT_AT_CHECKPOINT ->
+              snapshot + ", and the cleaner has come only up to that offset";
+          case RECEIVED_AND_NOT_CLEANED ->
+              snapshot
+                  + ", the next one names a batch among these offsets, and the cleaner has not been there";
+          case SNAPSHOT_AND_ALONE ->
+              snapshot + ", and all other replicas have batches among these offsets";
+          case NOT_CLEANED_NOR_COPIED ->
+              "its own cleaner has not been there, and it cannot have copied that gap from another replica";
+        };
+    FindingKind kind = FindingKind.MISSING_SEGMENT;
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(
+                kind,
+                partition,
+                topicId,
+                Fingerprint.node(replica.nodeId(), replica.name()),
+                null,
+                offsets.first()),
+            replica.name(),
+            "offsets %d to %d are missing on %s, which is exactly one segment; check whether the copy is complete"
+                .formatted(offsets.first(), offsets.last(), replica.name()))
+        .confidence(Confidence.INFERRED)
+        .among(offsets.first(), List.of(offsets))
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    replica.name()
+                        + " has no batch there, and its next segment begins at "
+                        + (offsets.last() + 1),
+                    null),
+                new Step(Confidence.DERIVED, trace, "5.5")))
+        .readings(
+            List.of(
+                new Reading(
+                    kind,
+                    List.of("a file was left out of the copy, and the broker's replica is intact")),
+                new Reading(
+                    FindingKind.UNEXPLAINED_LOSS,
+                    List.of("the file is missing on the broker too"))))
+        .exhibits(new Exhibits().absence(replica, offsets.last(), "the next batch").toList())
+        .build();
+  }
+}

@@ -1,0 +1,47 @@
+package org.logdiff.analysis.replica.intake;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.StandIns;
+
+/**
+ * A path as somebody gives it, who may mean what a report has named: a file in an archive, or one
+ * that lies there compressed.
+ */
+final class GivenPath {
+  private GivenPath() {}
+
+  /** The path under which it is found now; as it is if there is nothing. */
+  static Path shown(Path path) throws IOException {
+    Path absolute = path.toAbsolutePath().normalize();
+    Path parent = absolute.getParent();
+    if (parent == null) {
+      return path;
+    }
+    DirectoryEntry itself = ReadOnlyFile.describe(path);
+    if (itself != null) {
+      if (!itself.isDirectory() && ReadOnlyFile.describe(parent) != null) {
+        ReadOnlyFile.list(parent); // a compressed segment is shown under its own name from now on
+        return StandIns.of(absolute)
+            .map(found -> path.resolveSibling(found.shown().getFileName()))
+            .orElse(path);
+      }
+      return path;
+    }
+    Path existing = parent;
+    while (existing != null && ReadOnlyFile.describe(existing) == null) {
+      existing = existing.getParent();
+    }
+    if (existing != null) {
+      DirectoryEntry around = ReadOnlyFile.describe(existing);
+      if (around.isDirectory()) {
+        ReadOnlyFile.list(existing);
+      } else {
+        StandIns.unpack(existing, existing);
+      }
+    }
+    return path;
+  }
+}

@@ -1,0 +1,98 @@
+package org.logdiff.analysis.replica.intake;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/**
+ * Decides which log dirs are those of one broker, for every command: the ones whose {@code
+ * meta.properties} have the same cluster id and node id, in whichever arguments they were given.
+ * Two copies of the same log dir, such as backups of two days, are kept apart.
+ */
+public final class SameNode {
+  private SameNode() {}
+
+  /**
+   * @param node its cluster id and node id
+   */
+  private record Identity(String node, Optional<KafkaUuid> directoryId, Set<String> partitions) {
+    /**
+     * Brokers on ZooKeeper have no directory ids. A partition may be in two log dirs by mistake.
+     */
+    boolean isCopyOf(Identity other) {
+      if (directoryId.isPresent() && other.directoryId.isPresent()) {
+        return directoryId.equals(other.directoryId);
+      }
+      long shared = partitions.stream().filter(other.partitions::contains).count();
+      return 2 * shared > Math.max(partitions.size(), other.partitions.size());
+    }
+  }
+
+  /**
+   * Joins each element to the first earlier one of the same node.
+   *
+   * @param brokers the directories of each argument
+   */
+  public static List<List<Path>> joined(List<List<Path>> brokers) {
+    List<List<Path>> joined = new ArrayList<>();
+    Map<String, List<Path>> byNode = new HashMap<>();
+    for (List<Path> paths : brokers) {
+      Optional<String> node = brokers.size() == 1 ? Optional.empty() : nodeOf(paths);
+      List<Path> earlier = node.map(byNode::get).orElse(null);
+      if (earlier != null && !areCopies(earlier, paths)) {
+        earlier.addAll(paths);
+      } else {
+        List<Path> own = new ArrayList<>(paths);
+        joined.add(own);
+        node.ifPresent(id -> byNode.putIfAbsent(id, own));
+      }
+    }
+    return joined.stream().map(List::copyOf).toList();
+  }
+
+  /** Whether a log dir of the first list is the same as one of the second, or a copy of it. */
+  public static boolean areCopies(List<Path> some, List<Path> others) {
+    List<Identity> known = some.stream().flatMap(path -> identityOf(path).stream()).toList();
+    return others.stream()
+        .flatMap(path -> identityOf(path).stream())
+        .anyMatch(
+            other ->
+                known.stream().anyMatch(own -> own.node.equals(other.node) && own.isCopyOf(other)));
+  }
+
+  /** The cluster id and node id; empty unless all are log dirs that name the same ones. */
+  static Optional<String> nodeOf(List<Path> logDirs) {
+    List<Optional<String>> nodes =
+        logDirs.stream().map(path -> identityOf(path).map(Identity::node)).distinct().toList();
+    return nodes.size() == 1 ? nodes.get(0) : Optional.empty();
+  }
+
+  private static Optional<Identity> identityOf(Path logDir) {
+    try {
+      Optional<LogDirectory> listing = LogDirectory.list(logDir);
+      Optional<MetaProperties> meta =
+          listing.isEmpty() ? Optional.empty() : listing.get().metaProperties().value();
+      return meta.filter(own -> own.nodeId().isPresent())
+          .map(
+              own ->
+                  new Identity(
+                      own.clusterId().orElse("") + "/" + own.nodeId().getAsInt(),
+                      own.directoryId(),
+                      listing.get().partitions().stream()
+                          .map(PartitionDirectoryName::name)
+                          .collect(Collectors.toSet())));
+    } catch (IOException e) {
+      return Optional.empty(); // the command that reads the log dir reports the error
+    }
+  }
+}

@@ -1,0 +1,518 @@
+package org.logdiff.analysis.replica.request;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.replica.select.Glob;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/** Finds out which replicas of which partitions a request means, and what is wrong with it. */
+public final class RequestResolver {
+  /** Whatever the order in which they were given, so that the answer is the same. */
+  private static final Comparator<Broker> BY_NODE_ID =
+      Comparator.comparing(Broker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
+          .thenComparing(Broker::name);
+
+  private final PartitionSelection selection;
+  private final boolean namesNodes;
+  private final boolean ignoresIds;
+  private final List<List<Path>> directories;
+  private final List<String> failures = new ArrayList<>();
+  private final List<NotExamined> notes = new ArrayList<>();
+  private final SortedMap<TopicPartition, List<ReplicaSource>> sources = new TreeMap<>();
+  private final SortedMap<TopicPartition, List<String>> impostors = new TreeMap<>();
+  private final Map<Path, String> logDirs = new LinkedHashMap<>();
+
+  private final boolean areNamedOneByOne;
+  private final SortedMap<TopicPartition, ReplicaSource> lone = new TreeMap<>();
+  private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
+  private final Map<Integer, String> namesByNodeId = new HashMap<>();
+  private final Set<TopicPartition> unread = new TreeSet<>();
+  private FetchedCluster fetched = new FetchedCluster(List.of());
+  private boolean areAllRead;
+
+  /** Of all partitions. */
+  public RequestResolver(List<List<Path>> given) {
+    this(given, PartitionSelection.ALL, false, false);
+  }
+
+  /** The parameters are those of a {@code ComparisonRequest}. */
+  public RequestResolver(
+      List<List<Path>> given,
+      PartitionSelection selection,
+      boolean namesNodes,
+      boolean ignoresIds) {
+    this.selection = selection;
+    this.namesNodes = namesNodes;
+    this.ignoresIds = ignoresIds;
+    Intake intake = Intake.of(given);
+    directories = intake.brokers();
+    areNamedOneByOne = directories.size() <= given.size();
+    notes.addAll(intake.notes());
+    failures.addAll(intake.failures());
+    areAllRead = failures.isEmpty();
+  }
+
+  /** What cannot be done, each with what, where and what to do. */
+  public List<String> failures() {
+    return List.copyOf(failures);
+  }
+
+  /** What is left aside without being asked for. */
+  public List<NotExamined> notes() {
+    return List.copyOf(notes);
+  }
+
+  /**
+   * The log dirs that were given or that partition directories given lie in, each with its broker's
+   * name.
+   */
+  public Map<Path, String> logDirs() {
+    return Collections.unmodifiableMap(logDirs);
+  }
+
+  public Map<Integer, String> namesByNodeId() {
+    return Map.copyOf(namesByNodeId);
+  }
+
+  public GivenBrokers given() {
+    return new GivenBrokers(
+        Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne, fetched, areAllRead);
+  }
+
+  /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
+  public SortedMap<TopicPartition, ReplicaSource> lone() {
+    return Collections.unmodifiableSortedMap(lone);
+  }
+
+  /**
+   * After {@link #resolve}: by wanted partition, the brokers that lack its directory although their
+   * checkpoints list it.
+   */
+  public SortedMap<TopicPartition, List<String>> leftOut() {
+    return Collections.unmodifiableSortedMap(leftOut);
+  }
+
+  /** After {@link #resolve}: the wanted partitions of which a fetch could read no replica. */
+  public Set<TopicPartition> unread() {
+    return Collections.unmodifiableSet(unread);
+  }
+
+  /** The partitions to compare, each with at least two replicas; empty if nothing can be done. */
+  public SortedMap<TopicPartition, List<ReplicaSource>> resolve() {
+    if (isSameTwice() || areOfSeveralForms()) {
+      return new TreeMap<>();
+    }
+    List<Broker> brokers = joinNodes(readBrokers());
+    if (brokers.size() < 2 && !fetched.isAnyUnread()) {
+      if (failures.isEmpty() && !brokers.isEmpty()) {
+        failures.add(
+            brokers
+                    .get(0)
+                    .nodeId()
+                    .map(id -> "all directories belong to one broker (node id " + id + ")")
+                    .orElse("all directories belong to one broker")
+                + "; a comparison needs at least two");
+      }
+      return new TreeMap<>();
+    }
+    if (isOfSeveralClusters(brokers)) {
+      return new TreeMap<>();
+    }
+    brokers.stream().sorted(BY_NODE_ID).forEach(this::collect);
+    fetched.partitions().keySet().forEach(partition -> sources.putIfAbsent(partition, List.of()));
+    return select();
+  }
+
+  /**
+   * All replicas that the directories hold, even of partitions that only one broker has; of one
+   * broker too. Empty if they do not belong together.
+   */
+  public SortedMap<TopicPartition, List<ReplicaSource>> held() {
+    if (isSameTwice() || areOfSeveralForms()) {
+      return new TreeMap<>();
+    }
+    List<Broker> brokers = joinNodes(readBrokers());
+    if (isOfSeveralClusters(brokers)) {
+      return new TreeMap<>();
+    }
+    brokers.stream().sorted(BY_NODE_ID).forEach(this::collect);
+    return sources;
+  }
+
+  /** Those of {@link #held} that the selection takes. */
+  public SortedMap<TopicPartition, List<ReplicaSource>> selected() {
+    SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>(held());
+    if (!selected.isEmpty() || failures.isEmpty()) {
+      selected.keySet().removeIf(wanted().negate());
+    }
+    return selected;
+  }
+
+  private boolean areOfSeveralForms() {
+    Optional<String> mismatch =
+        SlimCopies.mismatch(
+            directories.stream().flatMap(List::stream).filter(RequestResolver::exists).toList());
+    mismatch.ifPresent(failures::add);
+    return mismatch.isPresent();
+  }
+
+  private static boolean exists(Path path) {
+    try {
+      return ReadOnlyFile.describe(path) != null;
+    } catch (IOException e) {
+      return false; // reading it says why
+    }
+  }
+
+  private boolean isSameTwice() {
+    List<Path> all = directories.stream().flatMap(List::stream).toList();
+    boolean isSame = false;
+    for (int i = 0; i < all.size(); i++) {
+      for (int j = i + 1; j < all.size(); j++) {
+        try {
+          if (ReadOnlyFile.describe(all.get(i)) != null
+              && ReadOnlyFile.describe(all.get(j)) != null
+              && ReadOnlyFile.isSame(all.get(i), all.get(j))) {
+            failures.add(
+                all.get(j)
+                    + ": given twice"
+                    + (all.get(i).equals(all.get(j)) ? "" : "; it is the same as " + all.get(i)));
+            isSame = true;
+          }
+        } catch (IOException e) {
+          // What cannot be read is reported when it is opened.
+          continue;
+        }
+      }
+    }
+    return isSame;
+  }
+
+  private List<Broker> readBrokers() {
+    List<String> names = DirectoryNames.ofBrokers(directories, namesNodes);
+    BrokerReader reader = new BrokerReader(notes, failures);
+    List<Broker> brokers = new ArrayList<>();
+    for (int i = 0; i < directories.size(); i++) {
+      reader.read(names.get(i), directories.get(i)).ifPresent(brokers::add);
+    }
+    fetched =
+        new FetchedCluster(
+            brokers.stream()
+                .flatMap(Broker::files)
+                .flatMap(own -> own.fetched().stream())
+                .toList());
+    areAllRead &= brokers.size() == directories.size() || failures.isEmpty();
+    return brokers;
+  }
+
+  /** A node counts once, also if it is given as single partition directories or as two copies. */
+  private List<Broker> joinNodes(List<Broker> brokers) {
+    Map<String, Broker> joined = new LinkedHashMap<>();
+    for (Broker broker : brokers) {
+      String identity =
+          broker
+              .nodeId()
+              .map(id -> broker.clusterId().orElse("") + " node " + id)
+              .orElse("name " + broker.name());
+      Broker known = joined.get(identity);
+      if (known == null) {
+        joined.put(identity, broker);
+        continue;
+      }
+      notes.add(
+          new NotExamined(
+              broker.name(),
+              "treated as one broker with " + known.name(),
+              "both log dirs have node id " + broker.nodeId().orElseThrow(),
+              false));
+      List<Broker.OwnLogDir> dirs = new ArrayList<>(known.logDirs());
+      dirs.addAll(broker.logDirs());
+      List<Broker.OwnPartition> partitions = new ArrayList<>(known.partitionDirectories());
+      partitions.addAll(broker.partitionDirectories());
+      joined.put(identity, new Broker(known.name(), dirs, partitions));
+    }
+    return List.copyOf(joined.values());
+  }
+
+  private boolean isOfSeveralClusters(List<Broker> brokers) {
+    if (ignoresIds) {
+      return false;
+    }
+    Map<String, List<String>> byCluster = new LinkedHashMap<>();
+    for (Broker broker : brokers) {
+      broker
+          .clusterId()
+          .ifPresent(
+              id -> byCluster.computeIfAbsent(id, i -> new ArrayList<>()).add(broker.name()));
+    }
+    if (byCluster.size() < 2) {
+      return false;
+    }
+    failures.add(
+        "the directories belong to different clusters: "
+            + byCluster.entrySet().stream()
+                .map(e -> String.join(", ", e.getValue()) + " to cluster " + e.getKey())
+                .collect(Collectors.joining("; "))
+            + "; if the cluster got a new id, for example because its ZooKeeper or metadata was"
+            + " recreated on old volumes, compare them with --ignore-ids");
+    return true;
+  }
+
+  private void collect(Broker broker) {
+    Map<TopicPartition, List<ReplicaSource>> own = new TreeMap<>();
+    for (Broker.OwnLogDir dir : broker.logDirs()) {
+      logDirs.putIfAbsent(dir.files().path(), broker.name());
+      broker.nodeId().ifPresent(id -> namesByNodeId.putIfAbsent(id, broker.name()));
+      for (PartitionDirectoryName name : dir.listing().partitions()) {
+        add(own, broker, dir.files(), dir.files().path().resolve(name.name()), name);
+      }
+      dir.listing().unrecognised().forEach(entry -> noteImpostor(broker, entry));
+    }
+    for (Broker.OwnPartition partition : broker.partitionDirectories()) {
+      if (partition.parent().meta().isPresent()) {
+        logDirs.putIfAbsent(partition.parent().path(), broker.name());
+      }
+      PartitionDirectoryName name =
+          PartitionDirectoryName.parse(
+                  partition.directory().toAbsolutePath().normalize().getFileName().toString())
+              .orElseThrow();
+      add(own, broker, partition.parent(), partition.directory(), name);
+    }
+    noteLeftOut(broker);
+    own.forEach(
+        (partition, found) ->
+            inUse(found)
+                .ifPresent(
+                    source ->
+                        sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(source)));
+  }
+
+  /**
+   * A broker rewrites its recovery points when it gives a replica up ({@code
+   * LogManager.asyncDelete}).
+   */
+  private void noteLeftOut(Broker broker) {
+    Set<TopicPartition> listed = new HashSet<>();
+    for (Broker.OwnLogDir dir : broker.logDirs()) {
+      dir.files()
+          .recoveryPoints()
+          .filter(checkpoint -> !dir.files().isInUse())
+          .ifPresent(checkpoint -> listed.addAll(checkpoint.offsets().keySet()));
+    }
+    broker
+        .logDirs()
+        .forEach(
+            dir -> dir.listing().partitions().forEach(name -> listed.remove(name.partition())));
+    listed.forEach(
+        partition -> leftOut.computeIfAbsent(partition, p -> new ArrayList<>()).add(broker.name()));
+  }
+
+  /** Of a broker's directories of one partition. */
+  private Optional<ReplicaSource> inUse(List<ReplicaSource> found) {
+    ReplicaSource first = found.get(0);
+    if (found.size() == 1) {
+      return Optional.of(first);
+    }
+    List<PartitionCopy> copies =
+        found.stream()
+            .map(source -> PartitionCopy.of(source.directory(), source.partition()))
+            .toList();
+    failures.add(
+        first.name()
+            + ": has "
+            + first.partition()
+            + " more than once: "
+            + copies.stream().map(Object::toString).collect(Collectors.joining(", "))
+            + "; "
+            + PartitionCopy.whichCounts(copies)
+            + "; give only the one that the broker uses");
+    return PartitionCopy.usedLast(copies).map(copy -> found.get(copies.indexOf(copy)));
+  }
+
+  private void add(
+      Map<TopicPartition, List<ReplicaSource>> own,
+      Broker broker,
+      LogDir logDir,
+      Path directory,
+      PartitionDirectoryName name) {
+    if (SlimCopies.isOnlyWitness(directory, name.partition())
+        || logDir.isOnlyWitness(name.partition())) {
+      return;
+    }
+    if (name.state() != PartitionDirectoryName.State.CURRENT) {
+      notes.add(
+          new NotExamined(
+              broker.name(),
+              directory.getFileName().toString(),
+              switch (name.state()) {
+                    case FUTURE -> "a future replica, still being copied from another log dir";
+                    case DELETE -> "a replica that is about to be deleted";
+                    case STRAY -> "a stray replica: the cluster does not assign it to this broker";
+                    case CURRENT -> "";
+                  }
+                  + " ("
+                  + PartitionCopy.of(directory, name.partition()).extent()
+                  + "); the broker only uses a directory named "
+                  + name.partition(),
+              false));
+      return;
+    }
+    List<ReplicaSource> found = own.computeIfAbsent(name.partition(), p -> new ArrayList<>());
+    if (found.stream().noneMatch(source -> isSame(source.directory(), directory))) {
+      found.add(new ReplicaSource(broker.name(), logDir, directory, name.partition()));
+    }
+  }
+
+  /** A partition directory that was given by itself may lie in a log dir that was given too. */
+  private static boolean isSame(Path a, Path b) {
+    try {
+      return ReadOnlyFile.isSame(a, b);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** What has a partition's name, and is a file or a link that leads nowhere. */
+  private void noteImpostor(Broker broker, DirectoryEntry entry) {
+    PartitionDirectoryName.parse(entry.name())
+        .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
+        .ifPresent(
+            name ->
+                impostors
+                    .computeIfAbsent(name.partition(), p -> new ArrayList<>())
+                    .add(
+                        broker.name()
+                            + ": "
+                            + entry.path()
+                            + (entry.isBrokenLink()
+                                ? ": a broken symbolic link"
+                                : ": expected a partition directory, found a file")));
+  }
+
+  /** Names that match nothing, and wanted entries that are no directory, become failures. */
+  private Predicate<TopicPartition> wanted() {
+    Set<TopicPartition> named = new LinkedHashSet<>();
+    for (String wanted : selection.partitions()) {
+      Optional<TopicPartition> partition = TopicPartition.parse(wanted);
+      if (partition.isEmpty() || !sources.containsKey(partition.get())) {
+        List<String> nearest =
+            NearestNames.to(wanted, sources.keySet().stream().map(Object::toString).toList());
+        failures.add(
+            wanted
+                + ": no such partition in any of the directories"
+                + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
+      } else {
+        named.add(partition.get());
+      }
+    }
+    List<Pattern> globs = selection.topicGlobs().stream().map(Glob::pattern).toList();
+    for (int i = 0; i < globs.size(); i++) {
+      Pattern glob = globs.get(i);
+      if (sources.keySet().stream().noneMatch(p -> glob.matcher(p.topic()).matches())) {
+        Collection<String> topics =
+            sources.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        failures.add(
+            selection.topicGlobs().get(i)
+                + ": no such topic in any of the directories; similar names: "
+                + String.join(", ", NearestNames.to(selection.topicGlobs().get(i), topics)));
+      }
+    }
+    boolean isAll = selection.partitions().isEmpty() && selection.topicGlobs().isEmpty();
+    Predicate<TopicPartition> isWanted =
+        partition ->
+            isAll
+                || named.contains(partition)
+                || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches());
+    impostors.forEach(
+        (partition, messages) -> {
+          if (isWanted.test(partition)) {
+            failures.addAll(messages);
+          }
+        });
+    return isWanted;
+  }
+
+  private SortedMap<TopicPartition, List<ReplicaSource>> select() {
+    SortedMap<TopicPartition, List<ReplicaSource>> selected = new TreeMap<>();
+    Predicate<TopicPartition> isWanted = wanted();
+    List<Path> partial =
+        logDirs.keySet().stream()
+            .filter(
+                logDir ->
+                    SlimCopies.holding(logDir)
+                        .filter(copy -> !copy.manifest().selection().takesAll())
+                        .isPresent())
+            .toList();
+    leftOut
+        .keySet()
+        .removeIf(partition -> !isWanted.test(partition) || !sources.containsKey(partition));
+    sources.forEach(
+        (partition, found) -> {
+          boolean isNamed = selection.partitions().contains(partition.toString());
+          if (!isWanted.test(partition)) {
+            return;
+          }
+          Optional<Path> without =
+              partial.stream()
+                  .filter(logDir -> SlimCopies.isOnlyWitness(logDir, partition))
+                  .findFirst();
+          if (without.isPresent()) {
+            notes.add(
+                new NotExamined(
+                    null,
+                    partition.toString(),
+                    "the slim copy "
+                        + without.get()
+                        + " was made for other partitions; collect all brokers with the same --partition and --topic",
+                    true));
+          } else if (found.size() >= 2) {
+            selected.put(partition, found);
+          } else if (found.isEmpty()) {
+            unread.add(partition);
+          } else if (!fetched.unread(partition).isEmpty()) {
+            lone.put(partition, found.get(0));
+          } else if (isNamed) {
+            failures.add(
+                partition + ": only " + found.get(0).name() + " has it; nothing to compare");
+          } else {
+            lone.put(partition, found.get(0));
+            notes.add(
+                new NotExamined(
+                    found.get(0).name(),
+                    partition.toString(),
+                    "none of the other directories has it",
+                    false));
+          }
+        });
+    return selected;
+  }
+}

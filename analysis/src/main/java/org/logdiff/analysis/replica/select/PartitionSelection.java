@@ -1,0 +1,42 @@
+package org.logdiff.analysis.replica.select;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.format.TopicPartition;
+
+/** Partitions by name and topics by {@link Glob}; with neither, all partitions. */
+public record PartitionSelection(List<String> partitions, List<String> topicGlobs) {
+  public static final PartitionSelection ALL = new PartitionSelection(List.of(), List.of());
+
+  public PartitionSelection {
+    partitions = List.copyOf(partitions);
+    topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  public boolean takesAll() {
+    return partitions.isEmpty() && topicGlobs.isEmpty();
+  }
+
+  public boolean takes(TopicPartition partition) {
+    return takesWhole(partition.topic()) || partitions.contains(partition.toString());
+  }
+
+  public boolean takesAnyOf(String topic) {
+    return takesWhole(topic)
+        || partitions.stream()
+            .anyMatch(name -> name.lastIndexOf('-') == topic.length() && name.startsWith(topic));
+  }
+
+  private boolean takesWhole(String topic) {
+    return takesAll()
+        || topicGlobs.stream().anyMatch(glob -> Glob.pattern(glob).matcher(topic).matches());
+  }
+
+  @Override
+  public String toString() {
+    return takesAll()
+        ? "all partitions"
+        : Stream.concat(partitions.stream(), topicGlobs.stream()).collect(Collectors.joining(", "));
+  }
+}

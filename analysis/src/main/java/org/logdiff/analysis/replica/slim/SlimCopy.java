@@ -1,0 +1,182 @@
+package org.logdiff.analysis.replica.slim;
+
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogFileName;
+
+/** The slim copy of one log dir, verified against its manifest. Serves several threads. */
+public final class SlimCopy {
+  /**
+   * What the copy has beside the broker's files. No broker starts with a directory of this name in
+   * its log dir.
+   */
+  public static final String DIRECTORY = "logdiff.slim";
+
+  /**
+   * In each partition directory, should somebody move one: no broker loads a log whose name is no
+   * offset.
+   */
+  public static final String GUARD = "SLIM_COPY_NO_BACKUP.log";
+
+  public static final String MANIFEST = DIRECTORY + "/manifest.json";
+  public static final String MANIFEST_HASH = DIRECTORY + "/manifest.xxh3";
+  public static final String CHECK = DIRECTORY + "/check.json";
+  public static final String START = DIRECTORY + "/start.json";
+  public static final String SPANS_SUFFIX = ".spans";
+  public static final String WARNING =
+      "values are hashes. It is not a backup, and no broker starts on it";
+  private static final int LONGEST_FILE_BYTES = 1 << 30;
+
+  private final Path root;
+  private final SlimManifest manifest;
+  private final Map<String, SoftReference<Object>> loaded = new HashMap<>();
+
+  private SlimCopy(Path root, SlimManifest manifest) {
+    this.root = root;
+    this.manifest = manifest;
+  }
+
+  /**
+   * @param root absolute
+   * @throws IOException if it is not as it was collected; the message says why and what to do
+   */
+  static SlimCopy verified(Path root) throws IOException {
+    if (ReadOnlyFile.describe(root.resolve(MANIFEST_HASH)) == null) {
+      throw refusal("is cut short: its manifest is missing");
+    }
+    byte[] block = new byte[1 << 17];
+    if (!new String(
+            ReadOnlyFile.readAll(root.resolve(MANIFEST_HASH), 1024), StandardCharsets.US_ASCII)
+        .equals(hashOf(root.resolve(MANIFEST), block))) {
+      throw refusal("is truncated or was changed: its manifest is damaged");
+    }
+    SlimManifest manifest =
+        SlimJson.read(
+            ReadOnlyFile.readAll(root.resolve(MANIFEST), LONGEST_FILE_BYTES),
+            SlimManifest.class,
+            null);
+    if (manifest.version() != SlimManifest.VERSION) {
+      throw new IOException(
+          "this slim copy has version " + manifest.version() + "; read it with a later logdiff");
+    }
+    SlimCopy copy = new SlimCopy(root, manifest);
+    Set<String> missing = new TreeSet<>(manifest.files().keySet());
+    copy.verify(root, missing, block);
+    if (!missing.isEmpty()) {
+      throw refusal(
+          "lacks "
+              + missing.iterator().next()
+              + (missing.size() > 1 ? " and " + (missing.size() - 1) + " more" : ""));
+    }
+    return copy;
+  }
+
+  private void verify(Path directory, Set<String> missing, byte[] block) throws IOException {
+    for (DirectoryEntry entry : ReadOnlyFile.list(directory)) {
+      String name = nameOf(entry.path());
+      if (entry.isDirectory()) {
+        verify(entry.path(), missing, block);
+      } else if (missing.remove(name)
+          ? !manifest.files().get(name).xxh3().equals(hashOf(entry.path(), block))
+          : LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
+        throw refusal(
+            "is not as it was collected: "
+                + name
+                + " was changed or added, or is another broker's");
+      }
+    }
+  }
+
+  private static IOException refusal(String what) {
+    return new IOException(
+        "this slim copy " + what + "; copy the archive again, or run logdiff collect again");
+  }
+
+  private static String hashOf(Path path, byte[] block) throws IOException {
+    HashStream64 hash = Hashing.xxh3_64().hashStream();
+    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+      for (long at = 0; at < file.sizeBytes(); at += block.length) {
+        hash.putBytes(block, 0, file.read(block, 0, block.length, at));
+      }
+    }
+    return HexFormat.of().toHexDigits(hash.getAsLong());
+  }
+
+  public SlimManifest manifest() {
+    return manifest;
+  }
+
+  /** What every report says of it. */
+  public String remark() {
+    return "a slim copy of "
+        + manifest.logDir()
+        + " ("
+        + manifest.selection()
+        + "), collected at "
+        + Instant.ofEpochSecond(manifest.collectedAtMs() / 1000)
+        + ": "
+        + (manifest.secretCheck() == null ? "" : "keys and ")
+        + WARNING;
+  }
+
+  /** Where a file or directory of the copy lies on its broker. */
+  public Path originalOf(Path path) {
+    return Path.of(manifest.logDir()).resolve(nameOf(path));
+  }
+
+  Optional<SlimManifest.Entry> entryOf(Path file) {
+    return Optional.ofNullable(manifest.files().get(nameOf(file)));
+  }
+
+  /** Empty for a file whose positions are not known, as of a witness that was cut down. */
+  Optional<SpanMap> spansOf(Path log) throws IOException {
+    String name = DIRECTORY + "/" + nameOf(log) + SPANS_SUFFIX;
+    return manifest.files().containsKey(name)
+        ? Optional.of(load(name, name, SpanMap.class, SpanMap::new))
+        : Optional.empty();
+  }
+
+  /**
+   * A result that was worked out on the broker.
+   *
+   * @param logDir under which the paths in it are to appear
+   */
+  public <T> T quoted(String name, Class<T> type, Path logDir) throws IOException {
+    return load(
+        name + logDir,
+        name,
+        type,
+        json -> SlimJson.read(json, type, new SlimJson.Move(Path.of(manifest.logDir()), logDir)));
+  }
+
+  private interface Decoder<T> {
+    T decode(byte[] bytes) throws IOException;
+  }
+
+  private synchronized <T> T load(String key, String name, Class<T> type, Decoder<T> decoder)
+      throws IOException {
+    Object value = loaded.containsKey(key) ? loaded.get(key).get() : null;
+    if (value == null) {
+      value = decoder.decode(ReadOnlyFile.readAll(root.resolve(name), LONGEST_FILE_BYTES));
+      loaded.put(key, new SoftReference<>(value));
+    }
+    return type.cast(value);
+  }
+
+  private String nameOf(Path path) {
+    return root.relativize(path.toAbsolutePath().normalize()).toString();
+  }
+}

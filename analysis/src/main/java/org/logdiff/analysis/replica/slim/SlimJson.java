@@ -1,0 +1,88 @@
+package org.logdiff.analysis.replica.slim;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+
+/**
+ * Records as JSON, component by component. People keep slim copies, so the components of what is
+ * stored keep their names.
+ */
+public final class SlimJson {
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .registerModule(
+              new SimpleModule()
+                  .addSerializer(Path.class, ToStringSerializer.instance)
+                  .addDeserializer(Path.class, new PathReader()));
+
+  private SlimJson() {}
+
+  /**
+   * @param words changes every text before it is written
+   */
+  public static byte[] write(Object value, UnaryOperator<String> words) throws IOException {
+    return MAPPER
+        .copy()
+        .registerModule(
+            new SimpleModule()
+                .addSerializer(
+                    String.class,
+                    new JsonSerializer<String>() {
+                      @Override
+                      public void serialize(
+                          String text, JsonGenerator out, SerializerProvider provider)
+                          throws IOException {
+                        out.writeString(words.apply(text));
+                      }
+                    }))
+        .writeValueAsBytes(value);
+  }
+
+  /** Paths below one directory are read as paths below another. */
+  record Move(Path from, Path to) {
+    Path of(Path path) {
+      return path.startsWith(from) ? to.resolve(from.relativize(path)) : path;
+    }
+  }
+
+  /**
+   * @param move null to leave paths as they are
+   */
+  static <T> T read(byte[] json, Class<T> type, Move move) throws IOException {
+    String why = "null";
+    try {
+      T read = MAPPER.readerFor(type).withAttribute(Move.class, move).readValue(json);
+      if (read != null) {
+        return read;
+      }
+    } catch (JsonProcessingException e) {
+      why = e.getOriginalMessage();
+    }
+    // Its hash is right, so that it was written so.
+    throw new IOException(
+        "this slim copy holds JSON that cannot be read here ("
+            + why
+            + "); read it with the logdiff that has collected it");
+  }
+
+  private static final class PathReader extends JsonDeserializer<Path> {
+    @Override
+    public Path deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      Path path = Path.of(in.getText());
+      return context.getAttribute(Move.class) instanceof Move move ? move.of(path) : path;
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Reads slim copies, which {@code collect} writes: see docs/slim-copies.md. */
+package org.logdiff.analysis.replica.slim;

@@ -1,0 +1,216 @@
+package org.logdiff.analysis.replica.walk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.Damage;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/**
+ * A stretch without any batch up to the base of a segment, where a file seems to be missing. A
+ * cleaner leaves such stretches too, and so does a follower that copies a cleaned log; so there
+ * must be a trace that fits neither (docs/semantics.md, 5.5).
+ *
+ * <p>These are the traces:
+ *
+ * <ul>
+ *   <li>Indexes without their {@code .log}. Seen by: {@code check}, {@code start} and the
+ *       comparison.
+ *   <li>A producer snapshot without its segment, at the cleaner's checkpoint. Seen by: {@code
+ *       check} and the comparison.
+ *   <li>Such a snapshot above the checkpoint, and the next snapshot names a batch of the stretch.
+ *       Seen by: the same.
+ *   <li>Such a snapshot with no transaction open, and all other replicas have batches there. Seen
+ *       by: the comparison, if something is suspicious.
+ *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
+ *       have batches there. Seen by: the same.
+ * </ul>
+ *
+ * @param offsets from the base that the missing segment seems to have had, to below the next one's
+ */
+public record MissingSegment(OffsetRange offsets, Trace trace) {
+  /** What speaks for it. */
+  public enum Trace {
+    /** Its indexes are there. */
+    INDEXES,
+    /**
+     * A producer snapshot lies there without its segment, and the cleaner's checkpoint is that
+     * offset.
+     */
+    SNAPSHOT_AT_CHECKPOINT,
+    /**
+     * A snapshot lies there without its segment, the next names a batch of the stretch, and no
+     * cleaner was there.
+     */
+    RECEIVED_AND_NOT_CLEANED,
+    /**
+     * A snapshot lies there without its segment, and all other replicas have batches in the
+     * stretch.
+     */
+    SNAPSHOT_AND_ALONE,
+    /** Its own cleaner was not there, and it cannot have copied the gap from another. */
+    NOT_CLEANED_NOR_COPIED
+  }
+
+  /**
+   * Those that a replica's own files show.
+   *
+   * @throws IOException if the medium fails
+   */
+  public static List<MissingSegment> of(Replica replica) throws IOException {
+    List<MissingSegment> missing = new ArrayList<>();
+    for (int segment : loneSnapshots(replica).mapToInt(replica::segmentOf).distinct().toArray()) {
+      if (replica.segments().get(segment).extent().missingSegment().isEmpty()) {
+        gapAfter(replica, segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
+      }
+    }
+    return missing;
+  }
+
+  /**
+   * The one that the scan of a log has met: it tells of indexes without their log as of damage
+   * without a length, at the end of the log before them. Empty for all other damage.
+   */
+  public static Optional<MissingSegment> behind(Replica replica, Path log, Damage damage) {
+    if (damage.length() > 0) {
+      return Optional.empty();
+    }
+    return replica.segments().stream()
+        .filter(segment -> segment.log().path().equals(log))
+        .flatMap(segment -> segment.extent().missingSegment().stream().boxed())
+        .findFirst()
+        .map(
+            base ->
+                new OffsetRange(
+                    base, replica.segments().get(replica.segmentOf(base) + 1).baseOffset() - 1))
+        .map(offsets -> new MissingSegment(offsets, Trace.INDEXES));
+  }
+
+  /**
+   * Those too that only other replicas show. A checkpoint that was copied before the segments can
+   * mislead, so this is for partitions in which something is wrong anyway.
+   *
+   * @param sources all that it can have copied from; empty if they are not known
+   * @param receivedAllSince whether it has been in the ISR ever since an offset was written
+   * @throws IOException if the medium fails
+   */
+  public static List<MissingSegment> of(
+      Replica replica, List<Replica> sources, LongPredicate receivedAllSince) throws IOException {
+    List<MissingSegment> missing = new ArrayList<>();
+    for (int segment = 0; segment < replica.segments().size(); segment++) {
+      Optional<OffsetRange> gap = gapAfter(replica, segment);
+      if (gap.isEmpty()) {
+        continue;
+      }
+      Optional<MissingSegment> own = byOwnFiles(replica, gap.get());
+      Optional<OffsetRange> dirty = notCleaned(replica, gap.get());
+      Optional<OffsetRange> lone = fromLoneSnapshot(replica, gap.get());
+      if (own.isPresent()) {
+        missing.add(own.get());
+      } else if (dirty.isPresent()
+          && (receivedAllSince.test(dirty.get().first()) || allHaveBatches(sources, dirty.get()))) {
+        missing.add(new MissingSegment(dirty.get(), Trace.NOT_CLEANED_NOR_COPIED));
+      } else if (lone.isPresent()
+          && allHaveBatches(sources, lone.get())
+          && !wasInTransaction(replica, lone.get().first())) {
+        missing.add(new MissingSegment(lone.get(), Trace.SNAPSHOT_AND_ALONE));
+      }
+    }
+    return missing;
+  }
+
+  private static Optional<MissingSegment> byOwnFiles(Replica replica, OffsetRange gap) {
+    Optional<OffsetRange> lone =
+        notCleaned(replica, gap).flatMap(dirty -> fromLoneSnapshot(replica, dirty));
+    if (lone.isPresent() && wasReceived(replica, lone.get())) {
+      return lone.map(offsets -> new MissingSegment(offsets, Trace.RECEIVED_AND_NOT_CLEANED));
+    }
+    return lone.filter(offsets -> offsets.first() == replica.cleanedTo().orElse(-1))
+        .map(offsets -> new MissingSegment(offsets, Trace.SNAPSHOT_AT_CHECKPOINT));
+  }
+
+  /** The offsets between a closed segment's last batch and the next segment. */
+  private static Optional<OffsetRange> gapAfter(Replica replica, int segment) throws IOException {
+    if (segment + 1 == replica.segments().size()) {
+      return Optional.empty();
+    }
+    return range(
+        Math.max(replica.logStartOffset(), LogEnd.of(replica.segments().get(segment))),
+        replica.segments().get(segment + 1).baseOffset() - 1);
+  }
+
+  /**
+   * A checkpoint within an earlier segment is older than that segment, and says nothing, unless it
+   * was reset to the log start.
+   */
+  private static Optional<OffsetRange> notCleaned(Replica replica, OffsetRange gap) {
+    long cleanedTo =
+        Math.max(replica.cleanedTo().orElse(0), replica.segments().get(0).baseOffset());
+    return replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+            && (gap.contains(cleanedTo)
+                || replica.isSegmentBase(cleanedTo)
+                || cleanedTo == replica.logStartOffset())
+        ? range(Math.max(gap.first(), cleanedTo), gap.last())
+        : Optional.empty();
+  }
+
+  private static Optional<OffsetRange> fromLoneSnapshot(Replica replica, OffsetRange gap) {
+    return loneSnapshots(replica)
+        .filter(gap::contains)
+        .boxed()
+        .findFirst()
+        .flatMap(first -> range(first, gap.last()));
+  }
+
+  /**
+   * A broker takes one at each roll and deletes it with the segment; it also takes one when it
+   * stops or starts.
+   */
+  private static LongStream loneSnapshots(Replica replica) {
+    return replica.snapshots().stream()
+        .mapToLong(Replica.SnapshotAt::offset)
+        .filter(offset -> !replica.isSegmentBase(offset));
+  }
+
+  /** A cleaner that is misled by a missed end marker also removes what all others keep. */
+  private static boolean wasInTransaction(Replica replica, long snapshotOffset) {
+    return replica.snapshots().stream()
+        .filter(snapshot -> snapshot.offset() == snapshotOffset)
+        .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+        .anyMatch(ProducerEntry::hasOpenTransaction);
+  }
+
+  private static boolean wasReceived(Replica replica, OffsetRange offsets) {
+    return replica.snapshots().stream()
+        .filter(snapshot -> snapshot.offset() == offsets.last() + 1)
+        .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+        .anyMatch(producer -> offsets.contains(producer.lastOffset()));
+  }
+
+  private static boolean allHaveBatches(List<Replica> sources, OffsetRange offsets)
+      throws IOException {
+    List<Replica> reaching =
+        sources.stream().filter(source -> source.logEndOffset() > offsets.first()).toList();
+    for (Replica source : reaching) {
+      if (new BatchLocator()
+          .firstEndingAtOrAbove(source, offsets.first())
+          .filter(batch -> batch.header().baseOffset() <= offsets.last())
+          .isEmpty()) {
+        return false;
+      }
+    }
+    return !reaching.isEmpty();
+  }
+
+  private static Optional<OffsetRange> range(long first, long last) {
+    return first <= last ? Optional.of(new OffsetRange(first, last)) : Optional.empty();
+  }
+}

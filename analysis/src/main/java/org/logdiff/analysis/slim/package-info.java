@@ -1,2 +1,0 @@
-/** Reads slim copies, which {@code collect} writes: see docs/slim-copies.md. */
-package org.logdiff.analysis.slim;

@@ -1,2 +1,0 @@
-/** What a broker does with its log dirs when it starts, replayed without writing anything. */
-package org.logdiff.analysis.start;

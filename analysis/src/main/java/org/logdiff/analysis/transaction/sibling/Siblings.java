@@ -1,0 +1,146 @@
+package org.logdiff.analysis.transaction.sibling;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/**
+ * Asks the other partitions of a transaction. Each new question reads segments, so it is for those
+ * that stay open. Serves several threads.
+ *
+ * <p>A segment is read if a producer snapshot around it names the producer at a fitting epoch, or
+ * if it has 64 KiB at most. So a producer is missed that came and expired within one larger
+ * segment. One partition asks 100 questions at most.
+ */
+public final class Siblings {
+  /** The default of transaction.max.timeout.ms. */
+  static final long LONGEST_TRANSACTION_MS = 15 * 60_000;
+
+  /**
+   * Of one question. With more the siblings are silent, since the one that matters may be missing.
+   */
+  private static final int MOST_TRACES = 500_000;
+
+  private final Traces traces;
+  private final Map<String, Optional<SiblingVerdict>> answers = new HashMap<>();
+
+  /**
+   * @param logDirs the brokers' names by log dir
+   */
+  public Siblings(Map<Path, String> logDirs) {
+    traces = new Traces(logDirs);
+  }
+
+  /**
+   * What they say of a transaction's end.
+   *
+   * @param partitions those that have its marker
+   */
+  public record Answer(CoordinatorWord.Decision decision, long markerMs, List<String> partitions) {}
+
+  /**
+   * @param lastMs timestamp of the transaction's last data in the partition that asks
+   */
+  public synchronized Optional<Answer> ask(
+      TopicPartition asking, long producerId, short epoch, long lastMs) {
+    return answers
+        .computeIfAbsent(
+            asking + " " + producerId + " " + epoch + " " + lastMs,
+            question -> SiblingVerdict.of(around(producerId, epoch, lastMs), asking, epoch, lastMs))
+        .map(
+            verdict ->
+                new Answer(
+                    verdict.toDecision(),
+                    verdict.marker().timestampMs(),
+                    verdict.own().stream()
+                        .map(trace -> trace.partition().toString())
+                        .distinct()
+                        .toList()));
+  }
+
+  /** In the place of the coordinator's log. */
+  public CoordinatorWord wordFor(TopicPartition asking) {
+    return (producerId, epoch, firstMs, lastMs) ->
+        ask(asking, producerId, epoch, lastMs).map(Answer::decision);
+  }
+
+  /** What could not be read. */
+  public synchronized List<NotExamined> notes() {
+    return traces.notes();
+  }
+
+  private List<Trace> around(long producerId, short epoch, long lastMs) {
+    Traces.Window window =
+        new Traces.Window(
+            epoch, epoch + 1, lastMs - LONGEST_TRANSACTION_MS, lastMs + LONGEST_TRANSACTION_MS);
+    List<Trace> found = new ArrayList<>();
+    traces.find(
+        producerId,
+        window,
+        Set.of(),
+        trace -> {
+          int at = trace.data() == null ? trace.marker().epoch() : trace.data().epoch();
+          long atMs = trace.hasMarkerOf(epoch) ? trace.marker().timestampMs() : lastMs;
+          if (found.size() <= MOST_TRACES
+              && !window.beginsAfter(at, atMs)
+              && !window.endsBefore(at, atMs)) {
+            found.add(trace);
+          }
+        });
+    return found.size() > MOST_TRACES ? List.of() : found;
+  }
+
+  /**
+   * All transactions of a producer; empty if they are too many to hold.
+   *
+   * @param named partitions that are read whatever their snapshots say
+   * @param protocol2From the first epoch at which the coordinator saw it use transaction protocol 2
+   */
+  public synchronized Optional<List<WholeTransaction>> transactionsOf(
+      long producerId, Set<TopicPartition> named, int protocol2From) {
+    List<Trace> found = new ArrayList<>();
+    traces.find(
+        producerId,
+        Traces.Window.ALL,
+        named,
+        trace -> {
+          if (found.size() <= MOST_TRACES) {
+            found.add(trace);
+          }
+        });
+    return found.size() > MOST_TRACES
+        ? Optional.empty()
+        : Optional.of(TraceGroups.of(producerId, found, protocol2From));
+  }
+
+  /** Of log dirs that go by their own names. */
+  public static Siblings in(List<Path> logDirs) {
+    return new Siblings(
+        logDirs.stream()
+            .distinct()
+            .collect(
+                Collectors.toMap(
+                    path -> path,
+                    path ->
+                        BrokerNames.holding(path)
+                            .orElse(
+                                String.valueOf(path.toAbsolutePath().normalize().getFileName())))));
+  }
+
+  /** Whether a question could find a transaction in a partition. */
+  public static boolean mayAsk(PartitionDirectory directory) throws IOException {
+    return Traces.mayHoldAny(directory);
+  }
+}

@@ -1,0 +1,114 @@
+package org.logdiff.analysis.transaction.sibling;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.TransactionLedger;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.TopicPartition;
+
+/** Tells where a lost marker has made a transaction hold in some of its partitions only. */
+public record SplitTransactions(
+    TopicPartition partition, TransactionLedger ledger, Siblings siblings) {
+  private static final int MOST_ASKED = 100;
+  private static final int MOST_NAMED = 5;
+
+  /** One warning beside each such error. */
+  public List<Finding> of(PartitionReport report) {
+    return report.findings().stream()
+        .filter(
+            finding ->
+                finding.kind() == FindingKind.LOST_ABORT_MARKER
+                    || finding.kind() == FindingKind.LOST_COMMIT_MARKER)
+        .filter(finding -> finding.producerId() != null && finding.picture() != null)
+        .limit(MOST_ASKED)
+        .flatMap(
+            loss ->
+                loss.picture().offsetsBeforeSubject().stream()
+                    .limit(1)
+                    .flatMap(
+                        data ->
+                            ledger
+                                .partOf(loss.producerId(), data.first())
+                                .flatMap(part -> of(report, loss, part))
+                                .stream()))
+        .toList();
+  }
+
+  private Optional<Finding> of(PartitionReport report, Finding loss, TransactionPart part) {
+    boolean isCommit = loss.kind() == FindingKind.LOST_COMMIT_MARKER;
+    int replica =
+        report.replicas().stream().map(ReplicaSummary::name).toList().indexOf(loss.replica());
+    if (replica < 0) {
+      return Optional.empty();
+    }
+    String here =
+        ledger
+            .decidingOn(replica, part)
+            .map(end -> outcome(end.kind() == ProducerEvent.Kind.COMMIT))
+            .orElse("open");
+    if (here.equals(outcome(isCommit))) {
+      return Optional.empty();
+    }
+    return siblings
+        .ask(
+            partition,
+            part.producerId(),
+            part.producerEpoch(),
+            part.data().get(part.data().size() - 1).lastTimestamp())
+        .filter(answer -> answer.decision().isCommit() == isCommit)
+        .map(
+            answer ->
+                new FindingBuilder(
+                        FindingKind.SPLIT_TRANSACTION,
+                        Fingerprint.of(
+                            FindingKind.SPLIT_TRANSACTION,
+                            partition.toString(),
+                            report.topicId(),
+                            Fingerprint.node(
+                                Optional.ofNullable(report.replicas().get(replica).nodeId()),
+                                loss.replica()),
+                            null,
+                            part.firstOffset()),
+                        loss.replica(),
+                        "the transaction is not atomic: %s %s, %s %s on %s"
+                            .formatted(
+                                Words.some(answer.partitions(), MOST_NAMED),
+                                outcome(isCommit),
+                                partition,
+                                here,
+                                loss.replica()))
+                    .confidence(answer.decision().confidence())
+                    .at(part.firstOffset())
+                    .producerId(part.producerId())
+                    .reasoning(
+                        List.of(
+                            new Step(loss.confidence(), loss.summary(), "5.2"),
+                            new Step(
+                                answer.decision().confidence(),
+                                answer.decision().text(),
+                                "section 6")))
+                    .assumptions(answer.decision().assumptions())
+                    .exhibits(answer.decision().exhibits())
+                    .effects(
+                        List.of(
+                            new Effect(
+                                loss.replica(),
+                                "read_committed",
+                                "this partition disagrees with the transaction's other partitions")))
+                    .build());
+  }
+
+  private static String outcome(boolean isCommit) {
+    return isCommit ? "committed" : "aborted";
+  }
+}

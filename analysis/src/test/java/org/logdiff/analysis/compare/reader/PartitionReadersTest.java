@@ -1,0 +1,277 @@
+package org.logdiff.analysis.compare.reader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.ComparedHistory;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.NotedHistory;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** Positions that no capture has, in partitions that real brokers wrote. */
+class PartitionReadersTest {
+  private static final long DAY_MS = 86_400_000;
+  private static final long AFTER_ALL_CAPTURES_MS = 4_000_000_000_000L;
+
+  @Test
+  void aPositionOfAnEpochThatWasTruncatedIsAhead() throws IOException {
+    PartitionReport report = with("unclean-election", 1000, 0);
+    assertEquals(
+        GroupStanding.Standing.AHEAD_OF_LOG, report.background().readers().get(0).standing());
+    assertTrue(
+        report.findings().stream()
+            .anyMatch(finding -> finding.kind() == FindingKind.GROUP_AHEAD_OF_LOG));
+  }
+
+  /** Leader epoch 0 has offsets 0 and 1, and the log ends at 5. The commit names epoch 0. */
+  @ParameterizedTest
+  @CsvSource({
+    // the change of leader, metadata, committed offset, committed before the change, lost
+    "leader 2, true, 5, false, false",
+    "leader 2, false, 5, false, false",
+    "leader 2, true, 9, false, false",
+    "leader 2, true, 2, true, false",
+    "leader 2, true, 4, true, true",
+    "leader 2, false, 9, true, true",
+    "away 2 | y z | unclean 2 | back 1 | back 3, true, 4, true, true",
+    "away 2 | y z | unclean 2 | back 1 | back 3, true, 2, true, false"
+  })
+  void anOldLeaderEpochAloneShowsNoLoss(
+      String change, boolean hasMetadata, long offset, boolean isBefore, boolean isLost) {
+    History history = History.history("a b | wait 600000 | " + change + " | c d e");
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report = compared(history, events);
+    PartitionReaders readers = new PartitionReaders(report, hasMetadata ? events : List.of());
+    readers.accept(
+        position(
+            offset, 0, isBefore ? events.get(0).timestampMs() + 300_000 : AFTER_ALL_CAPTURES_MS));
+    assertEquals(
+        isLost,
+        result(readers).findings().stream()
+            .anyMatch(finding -> finding.kind() == FindingKind.GROUP_AHEAD_OF_LOG));
+  }
+
+  /** The partition may have been copied before the groups' logs. */
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 99})
+  void aPositionBeyondTheEndIsNoAlarmByItself(int leaderEpoch) throws IOException {
+    assertEquals(List.of(), with("healthy", 100_000, leaderEpoch).findings());
+  }
+
+  @Test
+  void lagIsCountedOnTheReplicaThatIsStuck() throws IOException {
+    PartitionReport report = with("stuck-lso-tv2-killed", 1, -1);
+    ReplicaSummary stuck = report.replicas().get(1);
+    assertEquals(
+        List.of(new GroupStanding.Lag(stuck.lastStableOffset() - 1, stuck.highWatermark() - 1)),
+        report.background().readers().stream()
+            .map(GroupStanding::lag)
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  private static PartitionReport with(String name, long offset, int leaderEpoch)
+      throws IOException {
+    Sample sample = Samples.named(name);
+    PartitionReaders readers =
+        new PartitionReaders(
+            Comparison.run(
+                    new ComparisonRequest(
+                        sample.brokers().stream().map(List::of).toList(),
+                        List.of("foo-0"),
+                        List.of(),
+                        1,
+                        1 << 24,
+                        100),
+                    Progress.NONE)
+                .partitions()
+                .get(0),
+            List.of());
+    readers.accept(position(offset, leaderEpoch, AFTER_ALL_CAPTURES_MS));
+    return result(readers);
+  }
+
+  /** Broker 2 missed the ABORT and led; the replica that is examined is a copy of its log. */
+  @ParameterizedTest
+  @CsvSource({
+    "reassign 2 4, 2, MAY_HAVE_READ",
+    "reassign 2 4, 1, SPARED",
+    "rebuild 3 from 2 | leader 1 | rebuild 2 from 1, 2, MAY_HAVE_READ",
+    "reassign 2 4 | leader 4 | reassign 4 5, 2, MAY_HAVE_READ"
+  })
+  void whoReadFromTheSourceOfACopyIsNotSpared(
+      String copy, int leader, GroupStanding.Standing expected) {
+    History history =
+        History.history(
+            "p1: begin k=1 | away 2 | p1: abort | p1: begin j=1 commit | x=1 | clean 1 3 | back 2"
+                + " | wait 9000000 | leader 2 | wait 9000000 | "
+                + copy);
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report = compared(history, events);
+    long secondLeadsMs =
+        events.stream().filter(e -> e.leader() == 2).findFirst().orElseThrow().timestampMs();
+    long readMs = secondLeadsMs + (leader == 2 ? 1_000_000 : -1_000_000);
+    PartitionReaders readers = new PartitionReaders(report, events);
+    readers.accept(position(0, -1, readMs - 1000));
+    readers.accept(position(5, -1, readMs));
+    assertEquals(
+        List.of(expected),
+        result(readers).background().readers().stream().map(GroupStanding::standing).toList());
+  }
+
+  /**
+   * @param events takes those of the partition
+   */
+  private static PartitionReport compared(History history, List<PartitionEvent> events) {
+    return ComparedHistory.report(
+        history.replay(),
+        logDirs -> {
+          NotedHistory.noted(history).apply(logDirs);
+          events.addAll(
+              ClusterMetadataLog.read(logDirs, Set.of("foo"))
+                  .topic("foo")
+                  .orElseThrow()
+                  .partitions()
+                  .get(0)
+                  .events());
+        });
+  }
+
+  private static GroupPosition position(long offset, int leaderEpoch, long atMs) {
+    Path file = Samples.named("healthy").broker("kafka1").resolve("meta.properties");
+    return new GroupPosition(
+        "app",
+        false,
+        offset,
+        leaderEpoch,
+        atMs,
+        List.of(),
+        new Exhibit("kafka1", file, 0, 1, null, "a place"));
+  }
+
+  private static PartitionReport result(PartitionReaders readers) {
+    return readers.result(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+  }
+
+  /** Broker 2 never leads after it missed the tombstone; broker 1 was restarted in between. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, -400 * DAY_MS, 400 * DAY_MS})
+  void recordTimestampsAreNotTheTimeOfTheFault(long clocksAheadMs) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + clocksAheadMs
+                    + " | k=1 a=1 | leader 3 | away 1 | back 1 | leader 1 | wait 900000 | away 2 | k=- a=2 b=1 | clean 1 3 | back 2"),
+            events);
+    PartitionReaders readers = new PartitionReaders(report, events);
+    readers.accept(position(5, -1, events.get(events.size() - 1).timestampMs() + 1000));
+    assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
+  }
+
+  @Test
+  void aShortRestartIsNotWhenTheFaultBegan() {
+    PartitionReport report =
+        compared(
+            History.history(
+                "k=1 a=1 | away 2 | back 2 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            new ArrayList<>());
+    assertEquals(
+        1, report.findings().get(0).timeline().stream().filter(TimelineEntry::isAbsence).count());
+  }
+
+  /** As after a migration: the value has an old timestamp, and the records after it do not. */
+  @Test
+  void aTimestampFromBeforeThePartitionDatesNothing() {
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + -400 * DAY_MS
+                    + " | k=1 a=1 | clocks 0 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            new ArrayList<>());
+    assertEquals(
+        List.of(true),
+        report.findings().get(0).timeline().stream().map(TimelineEntry::isAbsence).toList());
+  }
+
+  /** The group read the value before it was deleted, but nothing shows that without metadata. */
+  @ParameterizedTest
+  @CsvSource({"-400, 1", "400, 5"})
+  void withoutMetadataRecordTimestampsProveNothing(long daysAhead, long committed) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(
+            History.history(
+                "clocks "
+                    + daysAhead * DAY_MS
+                    + " | k=1 | a=1 | away 2 | k=- | a=2 | b=1 | clean 1 3 | back 2"),
+            events);
+    List<Finding> undated =
+        report.findings().stream()
+            .map(
+                finding ->
+                    finding.with(
+                        List.of(
+                            new TimelineEntry(
+                                Confidence.INFERRED,
+                                "by timestamps",
+                                null,
+                                events.get(0).timestampMs() + daysAhead * DAY_MS)),
+                        List.of()))
+            .toList();
+    PartitionReaders readers =
+        new PartitionReaders(report.with(report.evidence(), undated, null), List.of());
+    readers.accept(position(0, -1, events.get(0).timestampMs()));
+    readers.accept(position(committed, -1, events.get(0).timestampMs() + 1000));
+    assertEquals(List.of(GroupStanding.Standing.MAY_HAVE_READ), standings(readers));
+  }
+
+  @Test
+  void nobodyHasReadFromAReplicaThatIsStoppedSinceBeforeTheFault() throws IOException {
+    assertEquals(
+        List.of(GroupStanding.Standing.SPARED),
+        with("tombstone-gone-before-catch-up", 3, -1).background().readers().stream()
+            .map(GroupStanding::standing)
+            .toList());
+  }
+
+  private static List<GroupStanding.Standing> standings(PartitionReaders readers) {
+    return result(readers).background().readers().stream().map(GroupStanding::standing).toList();
+  }
+
+  @Test
+  void aLonePositionBehindADeletedValueProvesNoReading() throws IOException {
+    assertEquals(
+        GroupStanding.Standing.MAY_HAVE_READ,
+        with("lost-tombstone", 2, -1).background().readers().get(0).standing());
+  }
+}

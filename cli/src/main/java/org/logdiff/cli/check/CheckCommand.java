@@ -1,0 +1,158 @@
+package org.logdiff.cli.check;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.advice.PlannedStarts;
+import org.logdiff.analysis.check.CheckLevel;
+import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.redact.Redaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks replicas by themselves. */
+@Command(
+    name = "check",
+    sortOptions = false,
+    description = {
+      "Verifies one broker's files.",
+      "Checks checksums, offset order and leader epochs, and compares indexes, producer"
+          + " snapshots and checkpoints with the log."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = "logdiff check PATH... [OPTION...]",
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:No error was found; there may be warnings.",
+      "1:At least one finding of severity error.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but something could not be examined."
+    })
+public final class CheckCommand extends ConsoleCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "PATH",
+      description =
+          "A broker's log dir, several of one broker joined by commas, a partition directory,"
+              + " or a file in either.")
+  private List<String> paths = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
+
+  @Option(
+      names = "--quick",
+      description = "Read only batch headers and the small files; do not verify batch checksums.")
+  private boolean quick;
+
+  @Option(names = "--deep", description = "Also decode the records of internal topics.")
+  private boolean deep;
+
+  @Mixin private ConfigOption config;
+
+  @Mixin private DetailOptions details;
+
+  @Mixin private FormOptions form;
+
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
+  @Mixin private ReadingOptions reading;
+
+  @Mixin private ThreadsOption capacity;
+
+  public CheckCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    CheckRequest request = request();
+    String objection = form.objection(examined(request));
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    CheckReport found;
+    try (ProgressLine progress = console.progress()) {
+      found = Checkup.run(request, progress);
+    }
+    found.failures().forEach(console::complain);
+    Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
+    CheckReport redacted =
+        redaction.of(
+            PlannedStarts.addedTo(
+                new KnownInReport(fingerprints).without(found),
+                new PlannedStarts.Given(request.paths(), request.config(), request.namesNodes()),
+                fingerprints),
+            CheckReport.class);
+    // A redacted report has fingerprints of its own.
+    CheckReport report = new KnownInReport(fingerprints).without(redacted);
+    boolean written =
+        form.write(
+            console,
+            json -> CheckJson.of(report, tool(redaction)).write(json),
+            text ->
+                new CheckRenderer(form.paint(console), console.printable(), detail)
+                    .render(report, text));
+    written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
+    return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private CheckRequest request() {
+    if (quick && deep) {
+      throw problem("--quick cannot be combined with --deep");
+    }
+    int threads = capacity.threads(spec.commandLine());
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    return new CheckRequest(
+        brokers(paths),
+        selection.partitions(),
+        selection.topicGlobs(),
+        quick ? CheckLevel.QUICK : deep ? CheckLevel.DEEP : CheckLevel.NORMAL,
+        config.given(spec.commandLine()),
+        threads,
+        redact.redacts());
+  }
+
+  /** Nothing may be written beside a file that is examined either. */
+  private static List<List<Path>> examined(CheckRequest request) {
+    return request.paths().stream()
+        .map(
+            argument ->
+                argument.stream()
+                    .map(Path::toAbsolutePath)
+                    .map(path -> Files.isRegularFile(path) ? path.getParent() : path)
+                    .toList())
+        .toList();
+  }
+}

@@ -1,0 +1,212 @@
+package org.logdiff.cli.clean;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.logdiff.analysis.CleaningReplay;
+import org.logdiff.analysis.CleaningRequest;
+import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.cleaner.CleaningReport;
+import org.logdiff.analysis.cleaner.PassResult;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.OnePartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** Replays the log cleaner over one replica. */
+@Command(
+    name = "clean",
+    sortOptions = false,
+    description = {
+      "Shows what the log cleaner would do to one replica.",
+      "Simulates its next pass, and gives the reason for each decision."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff clean DIR [--partition T-P] [--at TIME] [--config K=V]...",
+      "                     [--profile VERSION] [--passes N] [--records] [--limit N]",
+      "                     [--explain N] [--write DIR] [--json FILE] [--color WHEN]",
+      "                     [--io-nice RATE]"
+    },
+    parameterListHeading = "%nDirectory:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The pass was simulated, or none is due.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  logdiff clean /mnt/kafka1 --partition foo-0 --explain 4711",
+      "  logdiff clean /mnt/kafka1 --partition foo-0 --config delete.retention.ms=1000",
+      "",
+      "The log is only read. The high watermark is assumed to be the log end offset."
+    })
+public final class CleanCommand extends ConsoleCommand {
+  /** Each listed record is kept on the heap, some fifty bytes. */
+  private static final int MOST_LISTED = 100_000;
+
+  private static final int MOST_PASSES = 100;
+
+  @Parameters(
+      paramLabel = "DIR",
+      description = {
+        "A broker's log dir, several of one broker joined by commas, or a partition directory."
+      })
+  private String directory;
+
+  @Mixin private OnePartitionOptions partition;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description = "When the cleaner runs, such as 2026-11-30T21:41:21Z. Default: now.")
+  private Instant at;
+
+  @Mixin private ConfigOption config;
+
+  @Option(
+      names = "--profile",
+      paramLabel = "VERSION",
+      description =
+          "The Kafka version whose cleaner to simulate, such as 3.9 or 4.2. Default: the"
+              + " broker's, if the cluster metadata has it, otherwise 4.4.")
+  private String profile;
+
+  @Option(
+      names = "--passes",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Simulate N passes, each on the result of the one before. Default: 1.")
+  private int passes;
+
+  @Option(
+      names = "--records",
+      description =
+          "List the decision on each batch and record of the first pass, with its reason.")
+  private boolean records;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description = "List at most N records. Default: 1000.")
+  private int limit;
+
+  @Option(
+      names = "--explain",
+      paramLabel = "N",
+      description = "Explain why offset N is still in the log, or was removed.")
+  private Long explained;
+
+  @Option(
+      names = "--write",
+      paramLabel = "DIR",
+      description =
+          "Write the cleaned segments and their indexes to this new directory, which must be"
+              + " outside the log dirs.")
+  private String write;
+
+  @Mixin private DetailOptions details;
+
+  @Mixin private FormOptions output;
+
+  @Mixin private ReadingOptions reading;
+
+  public CleanCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    CleaningRequest request = request();
+    try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
+      EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
+      String objection = directories.objection(guard);
+      objection = objection == null ? output.objection(List.of(request.directories())) : objection;
+      if (objection != null) {
+        return refuse(objection);
+      }
+      CleaningReport report;
+      try (ProgressLine progress = console.progress()) {
+        report = CleaningReplay.run(request, directories, progress);
+      }
+      directories.finish((int) report.passes().stream().filter(PassResult::isPass).count());
+      report.failures().forEach(console::complain);
+      if (report.failures().isEmpty() && report.isIncomplete()) {
+        console.complain("the simulation is incomplete; what is shown may be wrong");
+      }
+      return ExitStatus.of(report).and(write(report, detail)).code();
+    } catch (IOException e) {
+      console.complain("cannot write cleaned segments: " + OutputFile.reason(e));
+      return ExitStatus.NOT_DONE.code();
+    }
+  }
+
+  private ExitStatus write(CleaningReport report, Detail detail) {
+    boolean written =
+        output.write(
+            console,
+            json -> CleaningJson.of(report, tool()).write(json),
+            text ->
+                new CleaningRenderer(output.paint(console), console.printable(), detail)
+                    .render(report, text));
+    return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+  }
+
+  private CleaningRequest request() {
+
+    if (explained != null && explained < 0) {
+      throw problem("--explain: " + explained + " is not an offset; offsets begin at 0");
+    }
+    if (limit < 1 || limit > MOST_LISTED) {
+      throw problem("--limit: " + limit + " is not between 1 and " + MOST_LISTED);
+    }
+    if (passes < 1 || passes > MOST_PASSES) {
+      throw problem("--passes: " + passes + " is not between 1 and " + MOST_PASSES);
+    }
+    try {
+      return new CleaningRequest(
+          BrokerArgument.paths(directory),
+          partition.given(spec.commandLine()),
+          (at == null ? Instant.now() : at).toEpochMilli(),
+          passes,
+          profile(),
+          config.given(spec.commandLine()),
+          records ? limit : 0,
+          explained == null ? OptionalLong.empty() : OptionalLong.of(explained));
+    } catch (TypeConversionException e) {
+      throw problem(e.getMessage());
+    }
+  }
+
+  private Optional<CleanerProfile> profile() {
+    if (profile == null) {
+      return Optional.empty();
+    }
+    Optional<CleanerProfile> named = CleanerProfile.of(profile);
+    if (named.isEmpty()) {
+      throw problem("--profile: '" + profile + "' is not a version such as 3.9 or 4.2");
+    }
+    return named;
+  }
+}

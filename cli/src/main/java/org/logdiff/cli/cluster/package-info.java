@@ -1,2 +1,0 @@
-/** Gives commands the replicas of a running cluster as directories. */
-package org.logdiff.cli.cluster;

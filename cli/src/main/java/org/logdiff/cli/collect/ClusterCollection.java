@@ -1,0 +1,174 @@
+package org.logdiff.cli.collect;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.logdiff.analysis.collect.ArchiveSink;
+import org.logdiff.analysis.collect.CollectRequest;
+import org.logdiff.analysis.collect.SlimCollector;
+import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.TemporaryFiles;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.live.ClusterFetch;
+import picocli.CommandLine;
+
+/** Keeps what is fetched from a running cluster. The directory appears only when it is complete. */
+public final class ClusterCollection {
+  private final Console console;
+  private final CollectRequest request;
+  private final Path target;
+
+  /**
+   * @param request without directories
+   */
+  public ClusterCollection(Console console, CollectRequest request, Path target) {
+    this.console = console;
+    this.request = request;
+    this.target = target;
+  }
+
+  /**
+   * @param isWhole whether values are kept
+   * @return whether all that was asked for was read
+   */
+  public boolean run(CommandLine command, ClusterOptions options, boolean isWhole)
+      throws IOException {
+    Path place = place();
+    try (FetchedEvidence evidence =
+        FetchedEvidence.in(
+            place.getParent(),
+            console,
+            command,
+            options,
+            FetchedEvidence.plan(options, request.selection(), List.of()))) {
+      evidence.confirm(
+          FetchedEvidence.comparison(List.of(), request.threads()).with(request.config(), false));
+      if (isWhole) {
+        tellOfTieredOffsets(evidence.fetch());
+        Files.move(evidence.root(), place, StandardCopyOption.ATOMIC_MOVE);
+      } else {
+        slim(evidence.fetch().directories(), place);
+      }
+      return tell(evidence.fetch(), isWhole);
+    }
+  }
+
+  private Path place() throws IOException {
+    Path place = Files.exists(target) ? target.toRealPath() : target.toAbsolutePath().normalize();
+    String objection = EvidenceGuard.of(List.of()).objection(place);
+    if (objection != null) {
+      throw new IOException(objection);
+    }
+    if (Files.exists(place)) {
+      try (Stream<Path> entries = Files.isDirectory(place) ? Files.list(place) : Stream.of(place)) {
+        if (entries.findAny().isPresent()) {
+          throw new IOException("--to " + target + ": is not an empty directory; name a new one");
+        }
+      }
+    }
+    Files.createDirectories(place.getParent());
+    return place;
+  }
+
+  private void slim(List<Path> nodes, Path place) throws IOException {
+    Path slim = TemporaryFiles.directory(place.getParent());
+    ArchiveSink sink =
+        (path, sizeBytes, lastModifiedMs, content) -> {
+          Path file = slim.resolve(path);
+          Files.createDirectories(file.getParent());
+          try (OutputStream out =
+              new BufferedOutputStream(Files.newOutputStream(file), 128 << 10)) {
+            content.to(out);
+          }
+        };
+    try (ProgressLine progress = console.progress()) {
+      for (Path node : nodes) {
+        SlimCollector.run(request.of(node), sink, progress);
+        TemporaryFiles.remove(node);
+      }
+      Files.move(slim, place, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      TemporaryFiles.remove(slim);
+    }
+  }
+
+  /** A broker serves only its local segments as its own replica. */
+  private void tellOfTieredOffsets(ClusterFetch fetch) throws IOException {
+    Set<String> topics = new TreeSet<>();
+    for (TopicPartition partition : fetch.partitions().keySet()) {
+      for (Path replica : fetch.replicasOf(partition)) {
+        if (FetchedReplica.in(PartitionDirectory.list(replica).orElseThrow())
+            .filter(copy -> copy.logStartOffset() < copy.localStartOffset())
+            .isPresent()) {
+          topics.add(partition.topic());
+        }
+      }
+    }
+    for (String topic : topics) {
+      console.advise(
+          "not collected: the older records of "
+              + topic
+              + " that are only in tiered storage. The copy has the brokers' local segments.");
+    }
+  }
+
+  private boolean tell(ClusterFetch fetch, boolean isWhole) {
+    fetch
+        .notes()
+        .forEach(note -> console.advise("not collected: " + note.what() + ": " + note.why()));
+    Map<String, Integer> unread = new TreeMap<>();
+    fetch
+        .partitions()
+        .values()
+        .forEach(
+            partition ->
+                partition
+                    .unread()
+                    .forEach(
+                        (node, why) ->
+                            unread.merge("broker " + node + " " + why, 1, Integer::sum)));
+    unread.forEach(
+        (why, count) ->
+            console.complain(
+                Phrases.count(count, "replica", "replicas") + " not collected: " + why));
+    long replicas =
+        fetch.partitions().keySet().stream().mapToLong(each -> fetch.replicasOf(each).size()).sum();
+    console.advise(
+        (isWhole ? "Whole copies of " : "Slim copies of ")
+            + Phrases.count(replicas, "replica", "replicas")
+            + " of "
+            + Phrases.count(fetch.partitions().size(), "partition", "partitions")
+            + " are in "
+            + target
+            + (isWhole
+                ? ", each up to its high watermark."
+                : ". They have hashes in place of values, and are no backup: --whole makes one."));
+    boolean lacksTopics = isWhole && !fetch.goneTopics().isEmpty();
+    if (lacksTopics) {
+      console.complain(
+          "the backup is INCOMPLETE: it lacks records of "
+              + Words.and(List.copyOf(fetch.goneTopics().keySet()))
+              + ", deleted during the fetch. The brokers keep a deleted topic's files for file.delete.delay.ms (one minute by default): to save them, copy the -delete directories out of the log dirs now");
+    }
+    return !lacksTopics
+        && unread.isEmpty()
+        && fetch.notes().stream().noneMatch(note -> note.leavesVerdictOpen());
+  }
+}

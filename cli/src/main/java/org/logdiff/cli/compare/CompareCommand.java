@@ -1,0 +1,306 @@
+package org.logdiff.cli.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.PlannedStarts;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.command.VersionText;
+import org.logdiff.cli.compare.html.HtmlReport;
+import org.logdiff.cli.compare.json.JsonRenderer;
+import org.logdiff.cli.compare.script.PlanScript;
+import org.logdiff.cli.compare.script.RemedyScript;
+import org.logdiff.cli.compare.text.TextRenderer;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.EvidenceOptions;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.OutputOptions;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.redact.Redaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The main job: compares the replicas that several brokers hold. */
+@Command(
+    name = "logdiff",
+    sortOptions = false,
+    versionProvider = VersionText.class,
+    synopsisHeading = "Usage: ",
+    customSynopsis = "logdiff [compare] DIR DIR... [OPTION...]",
+    description = {
+      "Compares the replicas of Kafka partitions.",
+      "Reports which tombstone or transaction marker is missing on which broker, why, what consumers see, and what to do."
+    },
+    parameterListHeading = "%nDirectories:%n",
+    optionListHeading = "%nOptions:%n",
+    commandListHeading = "%nCommands:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The replicas agree; there may be warnings.",
+      "1:At least one finding of severity error.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but a verdict is undetermined."
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  logdiff /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
+      "",
+      "logdiff never writes to a log dir. Put JVM options in LOGDIFF_OPTS."
+    })
+public final class CompareCommand extends ConsoleCommand {
+
+  @Parameters(
+      paramLabel = "DIR",
+      arity = "0..*",
+      description = {
+        "A broker's log dir, several of one broker joined by commas, a partition directory,"
+            + " or a folder or archive that contains them. At least two brokers."
+      })
+  private List<String> directories = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Option(
+      names = "--ignore-ids",
+      description =
+          "Compare partitions of the same name even if their cluster ids or topic ids differ,"
+              + " as after an upgrade or a restore.")
+  private boolean ignoresIds;
+
+  @Option(
+      names = "--require-all-replicas",
+      description = "Exit with status 3 unless every replica is known to have been compared.")
+  private boolean requiresAllReplicas;
+
+  @Option(names = "--all", description = "Do not group findings, and list healthy partitions too.")
+  private boolean showsAll;
+
+  @Option(
+      names = "--max-keys",
+      paramLabel = "N",
+      description = "Diagnose and list at most N keys per partition. Default: 50000.")
+  private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
+
+  @Mixin private ConfigOption config;
+
+  @Mixin private StatementOptions statement;
+
+  @Mixin private DetailOptions details;
+
+  @Mixin private OutputOptions output;
+
+  @Mixin private PageOptions pages;
+
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
+  @Mixin private EvidenceOptions evidence;
+
+  @Mixin private ReadingOptions reading;
+
+  @Mixin private CapacityOptions capacity;
+
+  @Option(
+      names = {"-V", "--version"},
+      order = 2,
+      versionHelp = true,
+      description = "Show the version.")
+  private boolean version;
+
+  private final BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison;
+
+  /** The question that each command of the program answers, by the command's name. */
+  private final Map<String, String> questions;
+
+  public CompareCommand(
+      Console console,
+      BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison,
+      Map<String, String> questions) {
+    super(console);
+    this.comparison = comparison;
+    this.questions = questions;
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    ComparisonRequest request = request();
+    String objection = output.objection(request.directories());
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    Instant start = Instant.now();
+    if (!cluster.isGiven(spec.commandLine())) {
+      return tell(request, compare(request), fingerprints, privacy, keys, start, detail);
+    }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.plan(
+                cluster, partitions.given(spec.commandLine()), request.directories()))) {
+      ComparisonReport report = compare(fetched.fetch().addedTo(request));
+      if (fetched.confirm(request, report)) {
+        report = compare(fetched.fetch().addedTo(request));
+      }
+      return tell(
+          fetched.fetch().addedTo(request), report, fingerprints, privacy, keys, start, detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private ComparisonReport compare(ComparisonRequest request) {
+    try (ProgressLine progress = console.progress()) {
+      return comparison.apply(request, progress);
+    }
+  }
+
+  private int tell(
+      ComparisonRequest request,
+      ComparisonReport compared,
+      Set<String> fingerprints,
+      RedactOptions.Privacy privacy,
+      KeyDisclosure keys,
+      Instant start,
+      Detail detail) {
+    ComparisonReport report = compared;
+    report.failures().forEach(console::complain);
+    if (report.partitions().isEmpty()
+        && !report.failures().isEmpty()
+        && !cluster.isGiven(spec.commandLine())
+        && isOneBroker(request)) {
+      console.advise("Add the other brokers' log dirs. With only one you can run:");
+      for (String name : List.of("check", "start", "txns", "inspect")) {
+        console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));
+      }
+    }
+    report = requiresAllReplicas ? report.requiringAllReplicas() : report;
+    ComparisonReport unknown = fingerprints.isEmpty() ? report : report.without(fingerprints);
+    unknown =
+        PlannedStarts.addedTo(
+            unknown,
+            new PlannedStarts.Given(request.directories(), request.config(), request.namesNodes()),
+            fingerprints);
+    evidence.unrevealed(unknown, keys).ifPresent(console::complain);
+    Redaction redaction =
+        privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
+    ComparisonReport shown = redaction.of(unknown);
+    if (redact.redacts() && !fingerprints.isEmpty()) {
+      shown = shown.without(fingerprints); // a redacted report has fingerprints of its own
+    }
+    return ExitStatus.of(shown).and(write(redaction, shown, keys, start, detail)).code();
+  }
+
+  private static boolean isOneBroker(ComparisonRequest request) {
+    return HeldReplicas.of(request.directories()).replicas().stream()
+            .map(HeldReplicas.HeldReplica::broker)
+            .distinct()
+            .count()
+        == 1;
+  }
+
+  private ExitStatus write(
+      Redaction redaction,
+      ComparisonReport shown,
+      KeyDisclosure keys,
+      Instant start,
+      Detail detail) {
+    RunJson run = redaction.of(RunJson.since(start, console.hostName()));
+    boolean written =
+        output.write(
+            console,
+            json -> new JsonRenderer(tool(redaction), run, keys).render(shown, json),
+            text ->
+                new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
+                    .render(shown, text));
+    boolean allWritten =
+        pages.write(
+                console,
+                page -> new HtmlReport(tool(redaction), run, keys).render(shown, page),
+                script -> new RemedyScript(tool(redaction), run).render(shown, script),
+                script -> new PlanScript(tool(redaction), run).render(Plans.of(shown), script))
+            && written;
+    allWritten &= pages.writeKeys(console, shown);
+    return monitoring.write(console, shown, ExitStatus.of(shown).code()) && allWritten
+        ? ExitStatus.CLEAN
+        : ExitStatus.NOT_DONE;
+  }
+
+  private ComparisonRequest request() {
+    if (!directories.isEmpty()) {
+      refuseUnknownCommand(directories.get(0));
+    }
+    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+      throw problem(
+          "no directories given: name at least two brokers' log dirs, or --bootstrap-server HOST:PORT");
+    }
+    if (maxKeys < 1) {
+      throw problem("--max-keys must be at least 1, not " + maxKeys);
+    }
+    int threads = capacity.threads(spec.commandLine());
+
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    return new ComparisonRequest(
+        brokers(directories),
+        selection.partitions(),
+        selection.topicGlobs(),
+        threads,
+        capacity.memoryBytes(),
+        maxKeys,
+        evidence.showsValues(),
+        evidence.wantsManifest(),
+        pages.wantsReport(),
+        redact.redacts(),
+        config.given(spec.commandLine()),
+        ignoresIds,
+        statement.given(spec.commandLine()));
+  }
+
+  /** A mistyped command would else be reported as a missing directory. */
+  private void refuseUnknownCommand(String word) {
+    if (word.matches("[a-z]+(-[a-z]+)*") && !Files.exists(Path.of(word))) {
+      throw problem(
+          "'%s' is neither a directory here nor a command; commands: %s"
+              .formatted(word, String.join(", ", questions.keySet())));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package org.logdiff.cli.compare;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.key.history.AffectedKeys;
+import org.logdiff.cli.key.history.DisputedKeys;
+import org.logdiff.cli.option.FormOptions;
+import picocli.CommandLine.Option;
+
+/** Files for people that are written beside the results. */
+public final class PageOptions {
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write the report as one self-contained HTML page; - is standard output.")
+  private String report;
+
+  @Option(
+      names = "--remedy-script",
+      paramLabel = "FILE",
+      description =
+          "Write a script that checks the cluster, and then writes the lost tombstones again. It holds the keys.")
+  private String remedyScript;
+
+  @Option(
+      names = "--plan-script",
+      paramLabel = "FILE",
+      description =
+          "Write the whole plan as a script that checks the cluster before each step. It changes nothing unless it is given --execute.")
+  private String planScript;
+
+  @Option(
+      names = "--disputed-keys",
+      paramLabel = "FILE",
+      description =
+          "Where no replica is known to be correct, write the keys on which they differ, with each replica's value, as lines of JSON.")
+  private String disputedKeys;
+
+  @Option(
+      names = "--keys",
+      paramLabel = "FILE",
+      description =
+          "Write every key on which consumers of the replicas disagree, one per line: the partition, a tab, and the key as text or as 0x and hex; - is standard output.")
+  private String keys;
+
+  /**
+   * Writes the affected and the disputed keys, if they are wanted.
+   *
+   * @return false if they could not all be written; this has then been complained about
+   */
+  public boolean writeKeys(Console console, ComparisonReport report) {
+    Set<String> gaps = new LinkedHashSet<>();
+    boolean written =
+        FormOptions.writeTo(keys, true, console, out -> AffectedKeys.write(report, out, gaps));
+    gaps.forEach(gap -> console.complain("--keys: the list may be incomplete: " + gap));
+    return writeDisputedKeys(console, report) && written && gaps.isEmpty();
+  }
+
+  private boolean writeDisputedKeys(Console console, ComparisonReport report) {
+    Set<String> gaps = new LinkedHashSet<>();
+    boolean written =
+        FormOptions.writeTo(
+            disputedKeys,
+            true,
+            console,
+            out -> {
+              if (DisputedKeys.write(report, out, gaps) == 0 && gaps.isEmpty()) {
+                console.complain(
+                    "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");
+              }
+            });
+    gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
+    return written && gaps.isEmpty();
+  }
+
+  public boolean wantsReport() {
+    return report != null;
+  }
+
+  /**
+   * Writes those that are wanted.
+   *
+   * @return false if one could not be written; this has then been complained about
+   */
+  public boolean write(
+      Console console,
+      FormOptions.Rendering page,
+      FormOptions.Rendering remedy,
+      FormOptions.Rendering plan) {
+    boolean isPageWritten = FormOptions.writeTo(report, console, page);
+    boolean isRemedyWritten = FormOptions.writeTo(remedyScript, true, console, remedy);
+    return FormOptions.writeTo(planScript, true, console, plan) && isRemedyWritten && isPageWritten;
+  }
+}

@@ -1,0 +1,90 @@
+package org.logdiff.cli.compare.html;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.json.DumpCommand;
+import org.logdiff.cli.output.text.FindingWords;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordBatchHeader;
+
+/** A place in the evidence, with what lies there. */
+final class ExhibitItem {
+  /** More bytes than that are for a program to read: the JSON has them all. */
+  private static final int MOST_BYTES = 512;
+
+  private final HtmlWriter html;
+
+  ExhibitItem(HtmlWriter html) {
+    this.html = html;
+  }
+
+  void write(Exhibit exhibit) throws IOException {
+    html.begin("li");
+    html.element("p", exhibit.shows(), "class", "shows");
+    html.begin("p", "class", "place");
+    String place = FindingWords.place(exhibit);
+    html.text(place.isEmpty() ? "" : place + ", in ");
+    html.element("code", exhibit.file().toString()).end();
+    ExhibitContent content = exhibit.content();
+    if (content != null) {
+      html.begin("p", "class", "place").text("hash of these bytes: ");
+      html.element("code", content.sha256()).end();
+      if (content.header().isPresent()) {
+        header(content.header().get());
+      }
+      bytes(content, exhibit.position());
+    }
+    Optional<String> command = DumpCommand.of(exhibit.file());
+    if (command.isPresent()) {
+      html.element("pre", command.get(), "class", "command");
+    }
+    html.endLine();
+  }
+
+  private void header(RecordBatchHeader header) throws IOException {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("baseOffset", Long.toString(header.baseOffset()));
+    fields.put("batchLength", Integer.toString(header.batchLength()));
+    fields.put("partitionLeaderEpoch", Integer.toString(header.partitionLeaderEpoch()));
+    fields.put("magic", Integer.toString(header.magic()));
+    fields.put("crc", "0x%08x".formatted(header.crc()));
+    fields.put("attributes", "0x%04x".formatted(header.attributes() & 0xffff));
+    fields.put("lastOffsetDelta", Integer.toString(header.lastOffsetDelta()));
+    fields.put("baseTimestamp", Times.of(header.baseTimestamp()));
+    fields.put("maxTimestamp", Times.of(header.maxTimestamp()));
+    fields.put("producerId", Long.toString(header.producerId()));
+    fields.put("producerEpoch", Integer.toString(header.producerEpoch()));
+    fields.put("baseSequence", Integer.toString(header.baseSequence()));
+    fields.put("recordsCount", Integer.toString(header.recordsCount()));
+    html.begin("dl", "class", "header");
+    for (Map.Entry<String, String> field : fields.entrySet()) {
+      html.begin("div").element("dt", field.getKey()).element("dd", field.getValue()).end();
+    }
+    html.end();
+  }
+
+  /** All of them if they were read; else, of a batch, its header, which holds no keys or values. */
+  private void bytes(ExhibitContent content, long position) throws IOException {
+    if (content.bytes().isPresent()) {
+      Bytes bytes = content.bytes().get();
+      html.lines("pre", HexDump.of(bytes.toArray(), MOST_BYTES, position), "class", "hex");
+      if (bytes.length() > MOST_BYTES) {
+        note((bytes.length() - MOST_BYTES) + " more bytes are not shown; the JSON has them.");
+      }
+    } else if (content.header().isPresent()) {
+      byte[] head = HeaderBytes.of(content.header().get());
+      html.lines("pre", HexDump.of(head, head.length, position), "class", "hex");
+      note("Only the batch header is shown; --show-values adds the records.");
+    }
+  }
+
+  private void note(String text) throws IOException {
+    html.element("p", text, "class", "note");
+  }
+}

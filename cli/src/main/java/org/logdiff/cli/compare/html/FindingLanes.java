@@ -1,0 +1,102 @@
+package org.logdiff.cli.compare.html;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.html.HtmlWriter;
+
+/**
+ * Where the findings of a partition are, by offset: their numbers, and all offsets they can have.
+ */
+final class FindingLanes {
+  private static final int MOST_LANES = 6;
+  private static final int LANE_HEIGHT = 20;
+  private static final int MOST_RANGES = 50;
+
+  private final HtmlWriter html;
+  private final Scale scale;
+
+  FindingLanes(HtmlWriter html, Scale scale) {
+    this.html = html;
+    this.scale = scale;
+  }
+
+  /**
+   * Draws as many as find a place.
+   *
+   * @param numbers of the findings on the page
+   */
+  void draw(List<Finding> findings, List<Integer> numbers) throws IOException {
+    Lanes lanes = new Lanes(MOST_LANES);
+    int[] lane = new int[findings.size()];
+    int left = 0;
+    for (int i = 0; i < lane.length; i++) {
+      OffsetRange place = OutlineFigure.place(findings.get(i));
+      lane[i] = -1;
+      if (place != null) {
+        lane[i] = lanes.place(scale.at(place.first()), scale.at(place.last() + 1));
+        left += lane[i] < 0 ? 1 : 0;
+      }
+    }
+    if (lanes.used() == 0) {
+      return;
+    }
+    html.begin("div", "class", "track-label").element("strong", "findings");
+    html.text(left == 0 ? "" : " (" + left + " more do not fit)").endLine();
+    html.begin(
+        "svg",
+        "class",
+        "track",
+        "width",
+        "100%",
+        "height",
+        lanes.used() * LANE_HEIGHT + 2,
+        "role",
+        "img",
+        "aria-label",
+        "findings by offset; they are listed below");
+    for (int i = 0; i < lane.length; i++) {
+      if (lane[i] >= 0) {
+        draw(findings.get(i), numbers.get(i), lane[i] * LANE_HEIGHT);
+      }
+    }
+    html.endLine();
+  }
+
+  private void draw(Finding finding, int number, int top) throws IOException {
+    List<OffsetRange> places =
+        finding.candidateOffsets().isEmpty()
+            ? List.of(OutlineFigure.place(finding))
+            : finding.candidateOffsets();
+    for (OffsetRange range : places.stream().limit(MOST_RANGES).toList()) {
+      boolean isRuledOut = finding.offset() != null && !range.contains(finding.offset());
+      html.empty(
+          "rect",
+          "class",
+          isRuledOut ? "candidate unlikely" : "candidate",
+          "x",
+          scale.left(range.first()),
+          "width",
+          scale.width(range.first(), range.last() + 1),
+          "y",
+          top + 2,
+          "height",
+          4);
+    }
+    double at = scale.middle(OutlineFigure.place(finding).first());
+    if (finding.offset() != null) {
+      at = scale.middle(finding.offset());
+    }
+    String side = at < 4 ? " first" : at > 92 ? " last" : "";
+    html.element(
+        "text",
+        "#" + number,
+        "class",
+        "tag place" + side,
+        "x",
+        at < 4 ? "0%" : at > 92 ? "100%" : Scale.percent(at),
+        "y",
+        top + 18);
+  }
+}

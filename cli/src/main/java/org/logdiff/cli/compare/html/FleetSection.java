@@ -1,0 +1,63 @@
+package org.logdiff.cli.compare.html;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TopicSummary;
+import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.text.Phrases;
+
+/** Several partitions at a glance: findings by broker and topic. */
+final class FleetSection {
+  /** More do not fit on a phone. Those with most errors come first. */
+  private static final int MOST_BROKERS = 5;
+
+  private static final int MOST_TOPICS = 30;
+
+  private FleetSection() {}
+
+  static void write(HtmlWriter html, Overview overview) throws IOException {
+    html.begin("section");
+    List<String> brokers =
+        Stream.concat(
+                overview.brokers().stream().map(Overview.Broker::name),
+                overview.gravestFirst().stream()
+                    .flatMap(partition -> partition.replicas().stream())
+                    .map(ReplicaSummary::name))
+            .distinct()
+            .limit(MOST_BROKERS)
+            .sorted()
+            .toList();
+    html.begin("table", "class", "matrix")
+        .element("caption", "Findings by topic and broker (those with the most errors)")
+        .begin("thead")
+        .begin("tr")
+        .element("th", "topic");
+    for (String broker : brokers) {
+      html.element("th", broker);
+    }
+    html.end().end().begin("tbody");
+    for (TopicSummary topic :
+        TopicSummary.of(overview.gravestFirst()).stream()
+            .sorted(Comparator.comparingLong(each -> -Overview.errors(each.findings())))
+            .limit(MOST_TOPICS)
+            .toList()) {
+      html.begin("tr").element("th", topic.topic());
+      for (String broker : brokers) {
+        List<Finding> findings =
+            topic.findings().stream().filter(finding -> broker.equals(finding.replica())).toList();
+        html.element(
+            "td",
+            findings.isEmpty() ? "none" : Phrases.tally(findings),
+            "class",
+            Overview.errors(findings) > 0 ? "bad" : "calm");
+      }
+      html.endLine();
+    }
+    html.end().end().endLine();
+  }
+}

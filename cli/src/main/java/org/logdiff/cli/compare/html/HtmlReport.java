@@ -1,0 +1,325 @@
+package org.logdiff.cli.compare.html;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TopicSummary;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.compare.text.ComparisonSummary;
+import org.logdiff.cli.compare.text.CoverageLines;
+import org.logdiff.cli.compare.text.OverviewLines;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Summary;
+import org.logdiff.cli.output.text.Times;
+
+/**
+ * A comparison as one page for a browser. It needs no network and no script; a policy in it forbids
+ * both. It is bounded: what it leaves out it says, and the JSON has it.
+ */
+public final class HtmlReport {
+  /** Of so few partitions all are told in full, even where all is well. */
+  private static final int FEW_PARTITIONS = 3;
+
+  private static final int MOST_SECTIONS = 100;
+  private static final int MOST_PARTITIONS_LISTED = 1000;
+  private static final int MOST_TOPICS_LISTED = 200;
+  private static final int MOST_FINDINGS = 200;
+
+  private final ToolJson tool;
+  private final RunJson run;
+  private final KeyDisclosure keys;
+
+  public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys) {
+    this.tool = tool;
+    this.run = run;
+    this.keys = keys;
+  }
+
+  /** Writes the page. */
+  public void render(ComparisonReport report, Appendable out) throws IOException {
+    HtmlWriter html = new HtmlWriter(out);
+    html.doctype();
+    html.begin("html", "lang", "en");
+    head(
+        html,
+        "logdiff: " + CoverageLines.verdict(report.verdict(), report.partitions()) + names(report));
+    html.begin("body");
+    patterns(html);
+    Overview overview = Overview.of(report.partitions());
+    KeyLine keyLine = new KeyLine(new Printable(true), keys);
+    Summary summary = ComparisonSummary.of(report, keyLine);
+    banner(html, report, summary);
+    html.begin("main");
+    String gravest = summary.causes().gravest().map(PlacedFinding::partition).orElse("");
+    List<PartitionReport> ordered =
+        Stream.concat(
+                overview.gravestFirst().stream()
+                    .sorted(Comparator.comparing(each -> !each.partition().equals(gravest))),
+                report.partitions().stream()
+                    .filter(
+                        partition ->
+                            partition.verdict() == Verdict.CONSISTENT
+                                && partition.findings().isEmpty()))
+            .toList();
+    int sections =
+        ordered.size() <= FEW_PARTITIONS
+            ? ordered.size()
+            : Math.min(MOST_SECTIONS, overview.gravestFirst().size());
+    PartitionReport pictured =
+        sections == 0 ? null : PartitionSection.withFirstOfGroups(ordered.get(0));
+    failures(html, report.failures());
+    new FirstScreen(html)
+        .write(
+            summary,
+            pictured,
+            pictured == null ? List.of() : numbers(1, pictured.findings().size()),
+            Plans.of(report));
+    if (overview.gravestFirst().size() > 1) {
+      FleetSection.write(html, overview);
+    }
+    overview(html, ordered, sections);
+    sections(html, ordered.subList(0, sections), keyLine);
+    html.begin("section");
+    if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
+      new NotExaminedList(html).write("h2", report.notExamined());
+    }
+    html.endLine();
+    run(html);
+    html.endLine().endLine().endLine();
+  }
+
+  private static int weight(TopicSummary topic) {
+    return topic.inconsistent() > 0 ? 0 : topic.undetermined() > 0 ? 1 : 2;
+  }
+
+  private static String some(int partitions, Verdict verdict) {
+    return partitions == 0 ? "" : ", " + partitions + " " + Phrases.name(verdict);
+  }
+
+  public static void head(HtmlWriter html, String title) throws IOException {
+    String sheet = sheet();
+    html.begin("head").empty("meta", "charset", "utf-8");
+    html.empty(
+        "meta",
+        "http-equiv",
+        "Content-Security-Policy",
+        "content",
+        "default-src 'none'; style-src 'sha256-"
+            + digest(sheet)
+            + "'; base-uri 'none'; form-action 'none'");
+    html.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
+    html.empty("meta", "name", "referrer", "content", "no-referrer");
+    html.element("title", title);
+    html.style(sheet).endLine();
+  }
+
+  private static String names(ComparisonReport report) {
+    return report.partitions().size() == 1 ? ", " + report.partitions().get(0).partition() : "";
+  }
+
+  private static String sheet() {
+    try (InputStream in = HtmlReport.class.getResourceAsStream("report.css")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String digest(String sheet) {
+    try {
+      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+      return Base64.getEncoder()
+          .encodeToString(sha256.digest(sheet.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e); // every Java platform has it
+    }
+  }
+
+  /** Hatchings that the pictures use, so that nothing is told by colour alone. */
+  private static void patterns(HtmlWriter html) throws IOException {
+    html.begin("svg", "class", "patterns", "width", 0, "height", 0, "aria-hidden", "true");
+    html.begin("defs");
+    pattern(html, "hatch", "M0 6 L6 0");
+    pattern(html, "cross", "M0 6 L6 0 M0 0 L6 6");
+    html.end().endLine();
+  }
+
+  private static void pattern(HtmlWriter html, String id, String path) throws IOException {
+    html.begin("pattern", "id", id, "width", 6, "height", 6, "patternUnits", "userSpaceOnUse");
+    html.empty("rect", "class", "paper", "width", 6, "height", 6);
+    html.empty("path", "class", "stroke", "d", path).end();
+  }
+
+  private void banner(HtmlWriter html, ComparisonReport report, Summary summary)
+      throws IOException {
+    html.begin("header", "class", Phrases.name(report.verdict()));
+    html.element("h1", summary.verdict());
+    for (String line : summary.coverage()) {
+      html.element("p", line);
+    }
+    html.element(
+        "p",
+        counts(report.partitions())
+            + " Report by logdiff, "
+            + Times.readableIn(run.finishedAt())
+            + ".",
+        "class",
+        "kind");
+    html.endLine();
+  }
+
+  private static String counts(List<PartitionReport> partitions) {
+    if (partitions.isEmpty()) {
+      return "No partition was compared.";
+    }
+    List<Finding> findings = new ArrayList<>();
+    partitions.forEach(partition -> findings.addAll(partition.findings()));
+    long known = partitions.stream().mapToLong(PartitionReport::findingsKnown).sum();
+    String tally = Phrases.tally(findings);
+    String verdicts = OverviewLines.verdicts(partitions);
+    return (partitions.size() == 1
+            ? partitions.get(0).partition() + ": "
+            : Phrases.count(partitions.size(), "partition", "partitions") + ": " + verdicts + "; ")
+        + (tally.isEmpty() ? "no findings" : tally)
+        + (known == 0 ? "" : "; " + known + " known and left out")
+        + ".";
+  }
+
+  /** Which partitions there are; nothing for one alone. */
+  private static void overview(HtmlWriter html, List<PartitionReport> ordered, int sections)
+      throws IOException {
+    if (ordered.size() < 2) {
+      return;
+    }
+    html.begin("details")
+        .element("summary", "All topics and partitions")
+        .element("h2", "Topics")
+        .begin("ul", "class", "topics");
+    List<TopicSummary> topics =
+        TopicSummary.of(ordered).stream()
+            .sorted(Comparator.comparing(HtmlReport::weight)) // stable: else by name
+            .toList();
+    for (TopicSummary topic : topics.subList(0, Math.min(topics.size(), MOST_TOPICS_LISTED))) {
+      String tally = Phrases.tally(topic.findings());
+      html.begin("li").element("strong", topic.topic());
+      html.text(
+          " "
+              + Phrases.count(topic.partitions(), "partition", "partitions")
+              + some(topic.inconsistent(), Verdict.INCONSISTENT)
+              + some(topic.undetermined(), Verdict.UNDETERMINED)
+              + some(topic.consistent(), Verdict.CONSISTENT)
+              + (tally.isEmpty() ? "" : "; " + tally)
+              + (topic.findingsKnown() == 0 ? "" : "; " + topic.findingsKnown() + " known"));
+      html.end();
+    }
+    html.endLine();
+    more(html, topics.size() - MOST_TOPICS_LISTED, "topic", "topics");
+    html.element("h2", "Partitions").begin("ul", "class", "partitions");
+    int listed = Math.min(ordered.size(), MOST_PARTITIONS_LISTED);
+    for (int i = 0; i < listed; i++) {
+      PartitionReport partition = ordered.get(i);
+      html.begin("li");
+      if (i < sections) {
+        html.element("a", partition.partition(), "href", "#" + PartitionSection.id(i + 1));
+      } else {
+        html.text(partition.partition());
+      }
+      html.text(" ");
+      VerdictBadge.write(html, partition);
+      html.text(" " + Phrases.tally(partition.findings())).end();
+    }
+    html.endLine();
+    more(html, ordered.size() - listed, "partition", "partitions");
+    if (sections < ordered.size()) {
+      html.element("p", "Those without a link have no section on this page.", "class", "note");
+    }
+    html.endLine();
+  }
+
+  private static void more(HtmlWriter html, int number, String one, String many)
+      throws IOException {
+    if (number > 0) {
+      String what = Phrases.count(number, "more " + one + " is", "more " + many + " are");
+      html.element("p", what + " not listed.", "class", "note");
+    }
+  }
+
+  private static void failures(HtmlWriter html, List<String> failures) throws IOException {
+    if (failures.isEmpty()) {
+      return;
+    }
+    html.begin("section").element("h2", "Not done").begin("ul", "class", "failures");
+    for (String failure : failures.subList(0, Math.min(failures.size(), MOST_TOPICS_LISTED))) {
+      html.element("li", failure);
+    }
+    html.endLine();
+    more(html, failures.size() - MOST_TOPICS_LISTED, "failure", "failures");
+    html.endLine();
+  }
+
+  private static void sections(HtmlWriter html, List<PartitionReport> partitions, KeyLine keyLine)
+      throws IOException {
+    PartitionSection section =
+        new PartitionSection(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
+    int next = 1;
+    for (int i = 0; i < partitions.size(); i++) {
+      int findings = PartitionSection.withFirstOfGroups(partitions.get(i)).findings().size();
+      List<Integer> numbers = numbers(next, findings);
+      int shown = Math.max(0, Math.min(findings, MOST_FINDINGS - next + 1));
+      section.write(partitions.get(i), i + 1, numbers, shown);
+      next += findings;
+    }
+  }
+
+  private static List<Integer> numbers(int first, int count) {
+    return IntStream.range(first, first + count).boxed().toList();
+  }
+
+  private void run(HtmlWriter html) throws IOException {
+    html.begin("details", "class", "run")
+        .element("summary", "How this report was made")
+        .begin("dl");
+    fact(html, "tool", tool.name() + " " + tool.version());
+    fact(html, "build", tool.build() == null ? "unknown" : tool.build());
+    fact(html, "command line", "logdiff " + String.join(" ", tool.commandLine()));
+    fact(html, "started", run.startedAt());
+    fact(html, "finished", run.finishedAt());
+    fact(html, "user", run.user() == null ? "not recorded" : run.user());
+    fact(html, "host", run.host() == null ? "not recorded" : run.host());
+    fact(html, "system", run.system() + ", Java " + run.java());
+    html.end();
+    html.element(
+        "p",
+        "Observed: read from the files. Derived: follows from the files by Kafka's own rules."
+            + " Inferred: follows if the listed assumptions hold. logdiff explain ID describes each"
+            + " kind of finding. logdiff itself never changes anything.",
+        "class",
+        "note");
+    html.endLine();
+  }
+
+  private static void fact(HtmlWriter html, String name, String value) throws IOException {
+    html.begin("div").element("dt", name).element("dd", value).end();
+  }
+}

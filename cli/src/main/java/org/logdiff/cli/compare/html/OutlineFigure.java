@@ -1,0 +1,219 @@
+package org.logdiff.cli.compare.html;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionOutline;
+import org.logdiff.analysis.report.PartitionOutline.Cell;
+import org.logdiff.analysis.report.PartitionOutline.ReplicaOutline;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TouchedTransaction.Outcome;
+import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.text.Phrases;
+
+/** The replicas of a partition side by side, by offset: a track for each, one scale for all. */
+final class OutlineFigure {
+  private static final int MOST_GUIDES = 30;
+  private static final int AXIS_HEIGHT = 22;
+
+  private final HtmlWriter html;
+  private final PartitionReport partition;
+  private final PartitionOutline outline;
+  private final Scale scale;
+  private final Accused accused;
+
+  OutlineFigure(HtmlWriter html, PartitionReport partition) {
+    this.html = html;
+    this.partition = partition;
+    this.outline = partition.outline();
+    this.scale = new Scale(outline.offsets());
+    this.accused = Accused.of(partition.findings());
+  }
+
+  /**
+   * Draws it.
+   *
+   * @param numbers of the findings on the page, in the order of the partition's findings
+   */
+  void draw(List<Integer> numbers) throws IOException {
+    html.begin("figure");
+    List<Long> marked =
+        partition.findings().stream()
+            .map(OutlineFigure::place)
+            .filter(place -> place != null && place.count() == 1)
+            .map(OffsetRange::first)
+            .distinct()
+            .limit(MOST_GUIDES)
+            .toList();
+    ReplicaTrack track = new ReplicaTrack(html, outline, scale, marked);
+    Map<String, ReplicaSummary> summaries =
+        partition.replicas().stream()
+            .collect(Collectors.toMap(ReplicaSummary::name, Function.identity(), (a, b) -> a));
+    for (ReplicaOutline replica : outline.replicas()) {
+      ReplicaSummary summary = summaries.get(replica.name());
+      label(replica, summary);
+      track.draw(replica, summary, accused.of(replica.name()));
+    }
+    axis();
+    new TransactionLanes(html, scale).draw(partition.transactions());
+    new FindingLanes(html, scale).draw(partition.findings(), numbers);
+    legend();
+    html.endLine();
+  }
+
+  /** The one range of offsets that a finding is about; null if there are several or none. */
+  static OffsetRange place(Finding finding) {
+    if (finding.offset() != null) {
+      return new OffsetRange(finding.offset(), finding.offset());
+    }
+    List<OffsetRange> candidates = finding.candidateOffsets();
+    return candidates.isEmpty()
+        ? null
+        : new OffsetRange(candidates.get(0).first(), candidates.get(candidates.size() - 1).last());
+  }
+
+  private void label(ReplicaOutline replica, ReplicaSummary summary) throws IOException {
+    List<String> facts = new ArrayList<>();
+    facts.add("offsets " + summary.logStartOffset() + " to " + (summary.logEndOffset() - 1));
+    if (summary.logEndOffset() <= summary.logStartOffset()) {
+      facts.set(0, "empty, at offset " + summary.logStartOffset());
+    }
+    facts.add(
+        summary.cleanedTo() == null
+            ? "no cleaner checkpoint"
+            : "compacted up to " + summary.cleanedTo());
+    if (ReplicaTrack.isHeldUp(summary)) {
+      facts.add("LSO stuck at " + summary.lastStableOffset());
+    }
+    if (summary.damagedBytes() > 0) {
+      facts.add(Phrases.count(summary.damagedBytes(), "byte", "bytes") + " damaged");
+    }
+    if (replica.segmentsNotListed() > 0) {
+      facts.add("the first " + replica.segmentsNotListed() + " segments not drawn");
+    }
+    html.begin("div", "class", "track-label");
+    html.element("strong", replica.name()).text(" " + String.join(", ", facts));
+    html.endLine();
+  }
+
+  private void axis() throws IOException {
+    html.begin(
+        "svg",
+        "class",
+        "axis",
+        "width",
+        "100%",
+        "height",
+        AXIS_HEIGHT,
+        "role",
+        "img",
+        "aria-label",
+        "offsets");
+    html.empty("line", "class", "baseline", "x1", "0%", "x2", "100%", "y1", 1, "y2", 1);
+    List<Long> ticks = scale.ticks();
+    for (int i = 0; i < ticks.size(); i++) {
+      double middle = scale.middle(ticks.get(i));
+      String x = Scale.percent(middle);
+      html.empty("line", "class", "baseline", "x1", x, "x2", x, "y1", 1, "y2", 6);
+      boolean isFirst = i == 0 && middle < 8;
+      boolean isLast = i == ticks.size() - 1 && middle > 92;
+      html.element(
+          "text",
+          Long.toString(ticks.get(i)),
+          "class",
+          isFirst ? "tick first" : isLast ? "tick last" : "tick",
+          "x",
+          isFirst ? "0%" : isLast ? "100%" : x,
+          "y",
+          18);
+    }
+    html.endLine();
+  }
+
+  private void legend() throws IOException {
+    html.begin("figcaption");
+    html.text(
+        outline.offsetsPerCell() == 1
+            ? "Each column is one offset."
+            : "Each column stands for "
+                + outline.offsetsPerCell()
+                + " offsets. Its height is the share of them that still have a record.");
+    html.begin("ul", "class", "legend");
+    if (outline.replicas().stream().anyMatch(replica -> replica.segments().size() > 1)) {
+      entry("segment", "segment");
+    }
+    entry("segment active", "active segment");
+    if (outline.offsetsPerCell() > 1) {
+      entry("data", "records");
+    } else {
+      entry("data", outline.tellsTombstones() ? "record" : "record or tombstone", Cell::records);
+      entry("tombstone", "tombstone", Cell::tombstones);
+      entry("commit", "COMMIT marker", Cell::commits);
+      entry("abort", "ABORT marker", Cell::aborts);
+      entry("control", "other control record", Cell::otherControls);
+      entry("emptied", "empty batch", Cell::emptied);
+    }
+    entry("hidden", "unreadable", Cell::hidden);
+    if (partition.replicas().stream().anyMatch(replica -> replica.cleanedTo() != null)) {
+      entry("cleaned", "compacted up to here");
+    }
+    if (partition.replicas().stream().anyMatch(ReplicaTrack::isHeldUp)) {
+      entry("stable", "last stable offset");
+    }
+    if (!accused.isEmpty()) {
+      entry("accused", "differs from the other replicas");
+    }
+    entry("transaction committed", "committed", Outcome.COMMITTED);
+    entry("transaction aborted", "aborted", Outcome.ABORTED);
+    entry("transaction unproven", "ended, outcome unknown", Outcome.UNPROVEN);
+    entry("transaction open", "open", Outcome.OPEN);
+    html.end().endLine();
+  }
+
+  /** Only what is in the picture. */
+  private void entry(String shape, String name, ToLongFunction<Cell> number) throws IOException {
+    if (outline.replicas().stream()
+        .flatMap(replica -> replica.cells().stream())
+        .anyMatch(cell -> number.applyAsLong(cell) > 0)) {
+      entry(shape, name);
+    }
+  }
+
+  private void entry(String shape, String name, Outcome outcome) throws IOException {
+    if (partition.transactions().listed().stream().anyMatch(t -> t.outcome() == outcome)) {
+      entry(shape, name);
+    }
+  }
+
+  private void entry(String shape, String name) throws IOException {
+    html.begin("li");
+    html.begin("svg", "width", 16, "height", 14, "aria-hidden", "true");
+    int height =
+        switch (shape.split(" ")[0]) {
+          case "emptied", "transaction" -> 6;
+          case "cleaned" -> 4;
+          default -> 12;
+        };
+    if (shape.equals("stable")) {
+      html.empty("line", "class", shape, "x1", 8, "x2", 8, "y1", 0, "y2", 14);
+    } else {
+      html.empty("rect", "class", shape, "x", 1, "y", 13 - height, "width", 14, "height", height);
+    }
+    if (shape.equals("tombstone")) {
+      html.empty("line", "class", "cross", "x1", 1, "x2", 15, "y1", 1, "y2", 13);
+      html.empty("line", "class", "cross", "x1", 1, "x2", 15, "y1", 13, "y2", 1);
+    }
+    if (shape.equals("commit") || shape.equals("abort")) {
+      String letter = shape.equals("commit") ? "C" : "A";
+      html.element("text", letter, "class", "letter " + shape, "x", 8, "y", 11);
+    }
+    html.end().text(" " + name).end();
+  }
+}

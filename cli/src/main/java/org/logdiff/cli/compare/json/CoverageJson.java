@@ -1,0 +1,29 @@
+package org.logdiff.cli.compare.json;
+
+import java.util.List;
+import org.logdiff.analysis.report.Coverage;
+
+/** How much of a partition was there to be compared. */
+record CoverageJson(
+    Integer replicasAssigned,
+    int replicasNotCompared,
+    List<MissingJson> missing,
+    boolean tiered,
+    List<UnknownJson> unknownEvidence) {
+  record MissingJson(int nodeId, boolean inIsr) {}
+
+  record UnknownJson(String kind, List<String> replicas) {}
+
+  static CoverageJson of(Coverage coverage) {
+    return new CoverageJson(
+        coverage.replicasAssigned(),
+        coverage.replicasNotCompared(),
+        coverage.missing().stream()
+            .map(each -> new MissingJson(each.nodeId(), each.isInIsr()))
+            .toList(),
+        coverage.isTiered(),
+        coverage.unknown().stream()
+            .map(each -> new UnknownJson(each.kind(), each.replicas()))
+            .toList());
+  }
+}

@@ -1,0 +1,83 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/**
+ * The evidence file.
+ *
+ * @param isRedacted whether hashes need a salt to be checked
+ * @param failures what was asked for and could not be done
+ * @param session what somebody has seen and noted in a shell; else left out
+ */
+@JsonPropertyOrder({
+  "schema",
+  "tool",
+  "run",
+  "isRedacted",
+  "verdict",
+  "verdictWithKnown",
+  "replicasNotCompared",
+  "topics",
+  "partitions",
+  "plan",
+  "failures",
+  "notExamined",
+  "session"
+})
+record EvidenceJson(
+    String schema,
+    ToolJson tool,
+    RunJson run,
+    @JsonProperty("isRedacted") boolean isRedacted,
+    String verdict,
+    String verdictWithKnown,
+    long replicasNotCompared,
+    List<TopicJson> topics,
+    List<PartitionJson> partitions,
+    PlanJson plan,
+    List<String> failures,
+    List<NotExaminedJson> notExamined,
+    @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session) {
+  /** Changes when a reader of the old shape would misunderstand the new one. */
+  static final String SCHEMA = "logdiff-evidence/1";
+
+  static EvidenceJson of(
+      ComparisonReport report,
+      ToolJson tool,
+      RunJson run,
+      KeyDisclosure keys,
+      SessionJson session) {
+    return new EvidenceJson(
+        SCHEMA,
+        tool,
+        run,
+        keys.salt().isPresent(),
+        Names.of(report.verdict()),
+        Names.of(
+            report.partitions().stream()
+                .map(PartitionReport::verdictWithKnown)
+                .reduce(
+                    report.verdict(),
+                    (a, b) -> a == Verdict.INCONSISTENT || b == Verdict.CONSISTENT ? a : b)),
+        report.replicasNotCompared(),
+        TopicJson.of(report.partitions()),
+        report.partitions().stream().map(p -> PartitionJson.of(p, keys)).toList(),
+        PlanJson.of(Plans.of(report), keys),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        session);
+  }
+}

@@ -1,0 +1,51 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.report.Impact;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/** What a replica's losses do to a coordinator, to Kafka Streams or to Kafka Connect. */
+@JsonPropertyOrder({
+  "kind",
+  "replica",
+  "isLeader",
+  "statement",
+  "names",
+  "offset",
+  "expectedOffset",
+  "fingerprints"
+})
+record ImpactJson(
+    String kind,
+    String replica,
+    @JsonProperty("isLeader") boolean isLeader,
+    String statement,
+    List<NameJson> names,
+    Long offset,
+    Long expectedOffset,
+    List<String> fingerprints) {
+  /** A name as the statement has it. */
+  record NameJson(String role, String name) {}
+
+  static ImpactJson of(Impact impact, KeyDisclosure keys) {
+    return new ImpactJson(
+        Names.of(impact.kind()).replace('_', '-'),
+        impact.replica(),
+        impact.isLeader(),
+        impact.statement().text(name -> keys.name(name, UnaryOperator.identity())),
+        impact.statement().names().stream()
+            .map(
+                name ->
+                    new NameJson(
+                        Names.of(name.role()).replace('_', '-'),
+                        keys.name(name, UnaryOperator.identity())))
+            .toList(),
+        impact.offset(),
+        impact.expectedOffset(),
+        impact.fingerprints());
+  }
+}

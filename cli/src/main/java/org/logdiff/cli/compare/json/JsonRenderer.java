@@ -1,0 +1,31 @@
+package org.logdiff.cli.compare.json;
+
+import java.io.IOException;
+import java.io.Writer;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/** A comparison as data for programs. */
+public final class JsonRenderer {
+  private final ToolJson tool;
+  private final RunJson run;
+  private final KeyDisclosure keys;
+
+  public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys) {
+    this.tool = tool;
+    this.run = run;
+    this.keys = keys;
+  }
+
+  public void render(ComparisonReport report, Writer out) throws IOException {
+    JsonDocument.write(EvidenceJson.of(report, tool, run, keys, null), out);
+  }
+
+  /** With what somebody has seen and noted in a shell. */
+  public void render(ComparisonReport report, SessionJson session, Writer out) throws IOException {
+    JsonDocument.write(EvidenceJson.of(report, tool, run, keys, session), out);
+  }
+}

@@ -1,0 +1,34 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import org.logdiff.analysis.report.OverallRemedy;
+
+/** What to do about a partition as a whole. */
+@JsonPropertyOrder({"truthful", "truth", "actions"})
+record OverallRemedyJson(List<String> truthful, String truth, List<ActionJson> actions) {
+  /** Null if nothing has to be healed. */
+  static OverallRemedyJson of(OverallRemedy remedy) {
+    return remedy == null
+        ? null
+        : new OverallRemedyJson(
+            remedy.truthful(),
+            remedy.truth(),
+            remedy.actions().stream().map(ActionJson::of).toList());
+  }
+
+  /** One thing to do. */
+  @JsonPropertyOrder({"title", "steps", "risk"})
+  record ActionJson(String title, List<StepJson> steps, String risk) {
+    static ActionJson of(OverallRemedy.Action action) {
+      return new ActionJson(
+          action.title(),
+          action.steps().stream().map(s -> new StepJson(s.text(), s.command())).toList(),
+          action.risk());
+    }
+  }
+
+  /** One step of it. */
+  @JsonPropertyOrder({"text", "command"})
+  record StepJson(String text, String command) {}
+}

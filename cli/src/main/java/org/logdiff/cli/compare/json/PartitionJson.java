@@ -1,0 +1,141 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.report.Brief;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.OverallRemedy;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Trust;
+import org.logdiff.cli.output.json.FindingJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.ReplicaJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.start.StartJson;
+
+/** One partition. */
+@JsonPropertyOrder({
+  "partition",
+  "topicId",
+  "verdict",
+  "compared",
+  "coverage",
+  "replicas",
+  "transactions",
+  "transactionsNotListed",
+  "findings",
+  "findingsNotListed",
+  "findingsKnown",
+  "readers",
+  "remedy",
+  "premises",
+  "notExamined",
+  "clusterId",
+  "topic",
+  "partitionNumber",
+  "wrong",
+  "right",
+  "sinceMs",
+  "since",
+  "now",
+  "groups",
+  "impacts",
+  "differingKeys",
+  "quorum"
+})
+record PartitionJson(
+    String partition,
+    String topicId,
+    String verdict,
+    List<Long> compared,
+    CoverageJson coverage,
+    List<ReplicaJson> replicas,
+    List<TouchedTransactionJson> transactions,
+    long transactionsNotListed,
+    List<FindingJson> findings,
+    long findingsNotListed,
+    int findingsKnown,
+    List<ReaderJson> readers,
+    OverallRemedyJson remedy,
+    PremisesJson premises,
+    List<NotExaminedJson> notExamined,
+    String clusterId,
+    String topic,
+    int partitionNumber,
+    List<String> wrong,
+    List<String> right,
+    Long sinceMs,
+    String since,
+    String now,
+    List<GroupJson> groups,
+    List<ImpactJson> impacts,
+    DifferingKeysJson differingKeys,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum) {
+  /**
+   * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
+   * of that name gets the findings'.
+   */
+  record GroupJson(
+      String findingId,
+      String replica,
+      String summary,
+      String groupFingerprint,
+      List<String> fingerprints) {
+    static GroupJson of(FindingGroup group) {
+      return new GroupJson(
+          group.first().kind().id(),
+          group.first().replica(),
+          group.summary(),
+          group.fingerprint(),
+          group.findings().stream().map(Finding::fingerprint).toList());
+    }
+  }
+
+  static PartitionJson of(PartitionReport report, KeyDisclosure keys) {
+    Trust trust = Trust.of(report);
+    Optional<Brief> brief = Brief.of(report);
+    Optional<TimelineEntry> since = brief.map(Brief::since);
+    return new PartitionJson(
+        report.partition(),
+        report.topicId(),
+        Names.of(report.verdict()),
+        Names.of(report.compared()),
+        CoverageJson.of(report.background().coverage()),
+        report.replicas().stream()
+            .map(replica -> ReplicaJson.of(replica, evidence(report, replica.name())))
+            .toList(),
+        report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
+        report.transactions().notListed(),
+        report.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
+        report.findingsNotListed(),
+        report.findingsKnown(),
+        report.background().readers() == null
+            ? null
+            : report.background().readers().stream().map(ReaderJson::of).toList(),
+        OverallRemedyJson.of(OverallRemedy.of(report)),
+        PremisesJson.of(report.background().premises()),
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        report.background().clusterId(),
+        report.topic(),
+        report.number(),
+        trust.wrong(),
+        trust.right(),
+        since.map(TimelineEntry::fromMs).orElse(null),
+        since.map(TimelineEntry::statement).orElse(null),
+        brief.map(Brief::now).orElse(null),
+        FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
+        report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
+        DifferingKeysJson.of(report.background().differingKeys(), keys),
+        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList());
+  }
+
+  private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {
+    return report.evidence().stream().filter(e -> e.replica().equals(replica)).findFirst();
+  }
+}

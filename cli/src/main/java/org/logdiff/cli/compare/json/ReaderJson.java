@@ -1,0 +1,34 @@
+package org.logdiff.cli.compare.json;
+
+import java.util.List;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.cli.output.json.ExhibitJson;
+import org.logdiff.cli.output.json.Names;
+
+/** Where a group stands to some findings. */
+record ReaderJson(
+    String group,
+    String groupType,
+    String standing,
+    String replica,
+    List<String> fingerprints,
+    long position,
+    Long lagToLastStableOffset,
+    Long lagToHighWatermark,
+    String statement,
+    List<ExhibitJson> exhibits) {
+  static ReaderJson of(GroupStanding reader) {
+    GroupStanding.Lag lag = reader.lag();
+    return new ReaderJson(
+        reader.group(),
+        reader.isShareGroup() ? "share" : "consumer",
+        Names.of(reader.standing()).replace('_', '-'),
+        reader.replica(),
+        reader.fingerprints(),
+        reader.position(),
+        lag == null ? null : lag.toLastStableOffset(),
+        lag == null ? null : lag.toHighWatermark(),
+        reader.statement(),
+        reader.exhibits().stream().map(ExhibitJson::of).toList());
+  }
+}

@@ -1,0 +1,52 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.cli.output.json.ExhibitJson;
+
+/**
+ * What somebody has seen and noted in a shell.
+ *
+ * @param seen batches, in the order in which they were looked at
+ * @param notListed how many more there were
+ */
+@JsonPropertyOrder({"seen", "notListed", "marks", "notes"})
+public record SessionJson(
+    List<ExhibitJson> seen, long notListed, List<Mark> marks, List<Note> notes) {
+  /**
+   * A place that was given a name.
+   *
+   * @param place as in {@code kafka2/foo-0@3}
+   */
+  @JsonPropertyOrder({"name", "place"})
+  public record Mark(String name, String place) {}
+
+  /**
+   * Words of the user.
+   *
+   * @param at UTC
+   * @param place as in {@code kafka2/foo-0@3}; empty for none
+   */
+  @JsonPropertyOrder({"at", "place", "text"})
+  public record Note(String at, String place, String text) {
+    public static Note of(Instant at, String place, String text) {
+      return new Note(at.truncatedTo(ChronoUnit.MILLIS).toString(), place, text);
+    }
+  }
+
+  /**
+   * @param marks places by name
+   */
+  public static SessionJson of(
+      List<Exhibit> seen, long notListed, Map<String, String> marks, List<Note> notes) {
+    return new SessionJson(
+        seen.stream().map(ExhibitJson::of).toList(),
+        notListed,
+        marks.entrySet().stream().map(mark -> new Mark(mark.getKey(), mark.getValue())).toList(),
+        List.copyOf(notes));
+  }
+}

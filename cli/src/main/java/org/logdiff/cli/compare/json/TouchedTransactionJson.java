@@ -1,0 +1,57 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import org.logdiff.analysis.report.TouchedTransaction;
+import org.logdiff.cli.output.json.Names;
+
+/** A transaction that has written to a partition. */
+@JsonPropertyOrder({
+  "producerId",
+  "producerEpoch",
+  "data",
+  "dataOn",
+  "outcome",
+  "proof",
+  "isCertainlyOne",
+  "end",
+  "endLostOn"
+})
+record TouchedTransactionJson(
+    long producerId,
+    int producerEpoch,
+    List<Long> data,
+    List<String> dataOn,
+    String outcome,
+    String proof,
+    @JsonProperty("isCertainlyOne") boolean isCertainlyOne,
+    EndJson end,
+    List<String> endLostOn) {
+  static TouchedTransactionJson of(TouchedTransaction transaction) {
+    return new TouchedTransactionJson(
+        transaction.producerId(),
+        transaction.producerEpoch(),
+        Names.of(transaction.data()),
+        transaction.dataOn(),
+        Names.of(transaction.outcome()),
+        transaction.proof(),
+        transaction.isCertainlyOne(),
+        transaction.end() == null ? null : EndJson.of(transaction.end()),
+        transaction.endLostOn());
+  }
+
+  /** Its end marker, or what is left of it. */
+  @JsonPropertyOrder({"offset", "kind", "timestampMs", "fullOn", "emptiedOn"})
+  record EndJson(
+      long offset, String kind, Long timestampMs, List<String> fullOn, List<String> emptiedOn) {
+    static EndJson of(TouchedTransaction.End end) {
+      return new EndJson(
+          end.offset(),
+          end.kind() == null ? null : Names.of(end.kind()),
+          end.timestampMs() < 0 ? null : end.timestampMs(),
+          end.fullOn(),
+          end.emptiedOn());
+    }
+  }
+}

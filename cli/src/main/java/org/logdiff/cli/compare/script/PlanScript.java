@@ -1,0 +1,346 @@
+package org.logdiff.cli.compare.script;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+
+/**
+ * A script that carries out a plan, without its alternatives. Each action is a call of a function
+ * of the resources beside this class, which says what rows it takes.
+ */
+public final class PlanScript {
+  private final ToolJson tool;
+  private final RunJson run;
+
+  /**
+   * A function with its arguments, and its rows.
+   *
+   * @param tombstones null unless it writes some
+   */
+  private record Call(String function, List<String> rows, Tombstones tombstones) {
+    Call(String function, List<String> rows) {
+      this(function, rows, null);
+    }
+
+    /** The same, with lines for people among its rows. They begin with a blank. */
+    Call with(List<String> text) {
+      return new Call(function, Stream.concat(text.stream(), rows.stream()).toList(), tombstones);
+    }
+  }
+
+  public PlanScript(ToolJson tool, RunJson run) {
+    this.tool = tool;
+    this.run = run;
+  }
+
+  /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
+  public void render(Plan plan, Appendable out) throws IOException {
+    ScriptText script = new ScriptText(out);
+    script.comment(
+        "Carries out the plan that %s %s made at %s."
+            .formatted(tool.name(), tool.version(), run.finishedAt()));
+    script.comment(
+        List.of(
+            "",
+            "    bash FILE HOST:PORT [CLIENT.PROPERTIES]             checks, and shows what it would do",
+            "    bash FILE --execute HOST:PORT [CLIENT.PROPERTIES]   does it; --throttle 50M limits a rebuild",
+            "    bash FILE --restore HOST:PORT [CLIENT.PROPERTIES]   gives up, and undoes the changes",
+            ""));
+    script.comment(
+        "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in ~/.local/state/logdiff, or in STATE_DIR.");
+    script.beginCode();
+    // Distinguishes this script's steps in the state directory from those of other scripts.
+    script.line("PLAN_ID=" + UUID.randomUUID());
+    script.line("HAS_STEPS=" + !plan.steps().isEmpty());
+    script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
+    script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
+    Steps steps = new Steps(plan, script);
+    steps.write();
+    script.identity(plan.assessments(), steps.partitions);
+    script.table(
+        "repaired_partitions", steps.repaired.stream().map(PlanScript::partition).toList());
+    script.table("rights", steps.rights.rows());
+    script.table("other_ways", OtherWays.of(plan).stream().map(script::printable).toList());
+    plan.assessments().stream()
+        .filter(Assessment::hasUnlistedFindings)
+        .filter(partition -> partition.correct().isEmpty())
+        .forEach(partition -> steps.omissions.add(unlisted(partition)));
+    script.omissions(steps.omissions);
+    script.end(
+        "cluster.sh",
+        "rights.sh",
+        "logdiff.sh",
+        "tombstones.sh",
+        "state.sh",
+        "settings.sh",
+        "replicas.sh",
+        "plan.sh");
+  }
+
+  /** Writes the function with the steps, and collects what they need. */
+  private static final class Steps {
+    private final Plan plan;
+    private final ScriptText script;
+    private final Set<Assessment> partitions = new LinkedHashSet<>();
+    private final Set<Assessment> repaired = new LinkedHashSet<>();
+    private final Rights rights = new Rights();
+    private final List<String> omissions = new ArrayList<>();
+    private int number;
+
+    Steps(Plan plan, ScriptText script) {
+      this.plan = plan;
+      this.script = script;
+    }
+
+    void write() throws IOException {
+      // A topic that an earlier round has paused must stay so, and is paused again if need be.
+      List<Target> paused =
+          plan.actions().stream()
+              .filter(
+                  action ->
+                      action.type() == ClusterAction.PAUSE_COMPACTION
+                          || action.type() == ClusterAction.RESUME_COMPACTION)
+              .flatMap(action -> targetsOfTopics(action).stream())
+              .toList();
+      boolean isPauseDue = !paused.isEmpty();
+      script.line("steps() {");
+      boolean endsWithQuestion =
+          plan.actions().stream().anyMatch(action -> action.type() == ClusterAction.DECIDE);
+      for (Action action : plan.actions()) {
+        if (endsWithQuestion && action.type() instanceof ClusterAction) {
+          // The round that follows the answer compares them all, and only then undoes the changes.
+          for (Target target : targetsOfTopics(action)) {
+            partitions.add(target.assessment());
+            repaired.add(target.assessment());
+          }
+          if (action.phase() == Phase.FINISH) {
+            continue;
+          }
+        }
+        if (isPauseDue && isDuringPause(action)) {
+          isPauseDue = false;
+          write(
+              action.type() == ClusterAction.PAUSE_COMPACTION
+                  ? PlanWords.of(action).title()
+                  : "Keep compaction paused",
+              ofTopics("pause_compaction", paused, partition -> ""));
+        }
+        Optional<Call> runnable = onCluster(action, script);
+        if (runnable.isPresent()) {
+          note(action);
+        }
+        if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
+          write(title(action), runnable.orElseGet(() -> byHand(action, script)));
+        }
+      }
+      script.line("  return 0");
+      script.line("}");
+    }
+
+    private void note(Action action) {
+      for (Target target : targetsOfTopics(action)) {
+        partitions.add(target.assessment());
+        rights.add((ClusterAction) action.type(), target.assessment());
+        if (action.phase() == Phase.FINISH) {
+          repaired.add(target.assessment());
+        }
+      }
+    }
+
+    private void write(String title, Call call) throws IOException {
+      if (call.tombstones() != null) {
+        call.tombstones().comment(script);
+        omissions.addAll(call.tombstones().omissions());
+      }
+      script.rows(
+          "step " + ++number + " " + script.word(title) + " " + call.function(), call.rows());
+    }
+
+    private static boolean isDuringPause(Action action) {
+      return action.phase().compareTo(Phase.PRESERVE) >= 0
+          && action.phase().compareTo(Phase.FINISH) < 0;
+    }
+
+    private static String title(Action action) {
+      OptionalLong bytes = action.bytesToCopy();
+      return PlanWords.of(action).title()
+          + (bytes.isEmpty() ? "" : " (about " + Figures.bytes(bytes.getAsLong()) + " to copy)");
+    }
+  }
+
+  static String unlisted(Assessment partition) {
+    return "the keys of "
+        + partition.partition()
+        + " beyond --max-keys. Compare again with a higher --max-keys.";
+  }
+
+  /** Those that are partitions of a topic, which Kafka's tools can be asked about. */
+  private static List<Target> targetsOfTopics(Action action) {
+    return action.targets().stream()
+        .filter(target -> ScriptText.isOfTopic(target.assessment()))
+        .filter(target -> !target.assessment().isMetadataLog())
+        .toList();
+  }
+
+  /** Empty if it is not done on the cluster, or the evidence lacks the ids that this takes. */
+  private static Optional<Call> onCluster(Action action, ScriptText script) {
+    if (!(action.type() instanceof ClusterAction type)
+        || targetsOfTopics(action).size() < action.targets().size()) {
+      return Optional.empty();
+    }
+    Integer broker = action.broker() == null ? null : action.broker().nodeId();
+    boolean hasSources =
+        broker != null && action.targets().stream().allMatch(each -> hasId(each.sources()));
+    List<String> text = script.lines(PlanWords.of(action));
+    return Optional.ofNullable(
+        switch (type) {
+          case PAUSE_RECONCILIATION ->
+              ofTopics("pause_reconciliation", action.targets(), partition -> "").with(text);
+          case RESUME_RECONCILIATION ->
+              ofTopics("resume_reconciliation", action.targets(), partition -> "");
+          case MOVE_LEADERSHIP ->
+              canMove(action)
+                  ? call(
+                      "move_leadership",
+                      action,
+                      target ->
+                          ids(target.leaders().candidates())
+                              + " "
+                              + ids(target.assessment().lacking())
+                              + " "
+                              + target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR))
+                  : null;
+          case RESTORE_PREFERRED_LEADERS ->
+              canMove(action) ? call("restore_preferred_leaders", action) : null;
+          case PAUSE_COMPACTION -> ofTopics("pause_compaction", action.targets(), partition -> "");
+          case RESUME_COMPACTION ->
+              ofTopics(
+                  "resume_compaction",
+                  action.targets(),
+                  partition -> lags(partition.lagsBeforePause()));
+          case SAVE_COPIES -> call("save_copies", action).with(text);
+          case COMPARE -> call("compare", action).with(text);
+          case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
+          case START_BROKER ->
+              broker == null ? null : call("start_broker " + broker, action).with(text);
+          case REBUILD_BY_REASSIGNMENT ->
+              hasSources
+                  ? call(
+                      "rebuild_by_reassignment " + broker,
+                      action,
+                      target -> ids(target.sources()) + " " + list(target.leaders().assigned()))
+                  : null;
+          case REBUILD_ON_DISK ->
+              hasSources
+                  ? call("rebuild_on_disk " + broker, action, target -> ids(target.sources()))
+                  : null;
+          case WRITE_TOMBSTONES -> tombstones(action);
+          default -> null;
+        });
+  }
+
+  /** The script shows the action. It asks only where there is work that it cannot see. */
+  private static Call byHand(Action action, ScriptText script) {
+    Integer broker = action.broker() == null ? null : action.broker().nodeId();
+    String function = action.type() instanceof Note ? "remark" : "by_hand_while_paused";
+    if (action.type() instanceof ClusterAction type) {
+      function =
+          switch (type) {
+            // The rebuild checks the ISR, and the comparison at the end finds what is undecided.
+            case KEEP_STOPPED, START_IN_ORDER, WIDEN_ISR, COMPLETE_EVIDENCE -> "remark";
+            case DECIDE -> "ask_question";
+            case COPY_AGAIN -> "for_next_round";
+            case SAVE_COPIES -> "save_copies";
+            case COMPARE -> "compare";
+            case START_BROKER -> broker == null ? function : "start_by_hand " + broker;
+            default -> function;
+          };
+    }
+    return new Call(function, script.lines(PlanWords.of(action)));
+  }
+
+  private static boolean canMove(Action action) {
+    return action.targets().stream().allMatch(target -> hasId(target.leaders().candidates()));
+  }
+
+  private static Call call(String function, Action action) {
+    return call(function, action, target -> "");
+  }
+
+  private static Call call(String function, Action action, Function<Target, String> columns) {
+    return new Call(
+        function,
+        action.targets().stream()
+            .map(target -> (partition(target.assessment()) + " " + columns.apply(target)).strip())
+            .toList());
+  }
+
+  private static Call ofTopics(
+      String function, List<Target> targets, Function<Assessment, String> columns) {
+    Map<String, String> rows = new TreeMap<>();
+    for (Target target : targets) {
+      String topic = target.assessment().topic();
+      rows.putIfAbsent(topic, (topic + " " + columns.apply(target.assessment())).strip());
+    }
+    return new Call(function, List.copyOf(rows.values()));
+  }
+
+  private static Call tombstones(Action action) {
+    Tombstones tombstones = new Tombstones();
+    action.targets().forEach(target -> tombstones.add(target.assessment(), target.findings()));
+    return new Call("delete_keys", tombstones.rows(), tombstones);
+  }
+
+  private static String partition(Assessment assessment) {
+    return assessment.topic() + " " + assessment.topicPartition().orElseThrow().partition();
+  }
+
+  /** Both lags are numbers; a settings file can say anything. */
+  private static String lags(Map<String, String> byName) {
+    return list(
+        byName.entrySet().stream()
+            .filter(lag -> lag.getValue().matches("\\d+"))
+            .map(lag -> lag.getKey() + "=" + lag.getValue())
+            .toList());
+  }
+
+  private static boolean hasId(List<AssessedReplica> replicas) {
+    return !ids(replicas).equals(ScriptText.UNKNOWN);
+  }
+
+  private static String ids(List<AssessedReplica> replicas) {
+    return list(
+        replicas.stream().map(each -> each.broker().nodeId()).filter(Objects::nonNull).toList());
+  }
+
+  private static String list(List<?> items) {
+    return items.isEmpty()
+        ? ScriptText.UNKNOWN
+        : items.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,118 @@
+package org.logdiff.cli.compare.script;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+
+/** A script that writes lost tombstones again, with the whole plan in its comments. */
+public final class RemedyScript {
+  private final ToolJson tool;
+  private final RunJson run;
+
+  public RemedyScript(ToolJson tool, RunJson run) {
+    this.tool = tool;
+    this.run = run;
+  }
+
+  /** Writes it. */
+  public void render(ComparisonReport report, Appendable out) throws IOException {
+    List<Assessment> partitions =
+        report.partitions().stream()
+            .filter(each -> !each.findings().isEmpty())
+            .map(Assessment::of)
+            .toList();
+    Tombstones tombstones = new Tombstones();
+    List<String> omissions = new ArrayList<>();
+    List<String> keysLeftOut = new ArrayList<>();
+    for (Assessment partition : partitions) {
+      List<Finding> deleted = partition.isInternal() ? List.of() : partition.deletedKeys();
+      tombstones.add(partition, deleted);
+      LeftOutKeys leftOut = new LeftOutKeys(partition, deleted);
+      omissions.addAll(leftOut.omissions());
+      keysLeftOut.addAll(leftOut.lines());
+    }
+    omissions.addAll(tombstones.omissions());
+
+    ScriptText script = new ScriptText(out);
+    script.comment(
+        "Writes lost tombstones again. Made by %s %s at %s."
+            .formatted(tool.name(), tool.version(), run.finishedAt()));
+    script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
+    script.comment(
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. It writes a key only if it has recognised that key in the console consumer's output. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script also backs up the replicas before, and compares them afterwards. It can be run again. Its status is 0 only if it has left out nothing.");
+    for (NotExamined note : report.notExamined()) {
+      if (note.isRemark()) {
+        script.comment(note.what() + ": " + note.why());
+      }
+    }
+    plan(Plans.of(report), script);
+    script.line("#");
+    for (String omission : omissions) {
+      script.comment("Left out: " + omission);
+    }
+    if (!keysLeftOut.isEmpty()) {
+      script.comment("These are the keys that are left out, as logdiff key takes them:");
+      script.comment(keysLeftOut);
+    }
+    if (tombstones.rows().isEmpty()) {
+      tombstones.comment(script);
+      withoutKeys(omissions, script);
+      return;
+    }
+    script.beginCode();
+    script.identity(partitions, tombstones.partitions());
+    Rights rights = new Rights();
+    tombstones.partitions().forEach(rights::toWriteTombstones);
+    script.table("rights", rights.rows());
+    tombstones.comment(script);
+    script.table("keys", tombstones.rows());
+    script.omissions(omissions);
+    script.end("cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "remedy.sh");
+  }
+
+  private static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {
+    script.line("# shellcheck disable=SC2016,SC1112");
+    for (String omission : omissions) {
+      script.line("printf '%s\\n' " + script.word("Left out: " + omission) + " >&2");
+    }
+    script.line(
+        omissions.isEmpty()
+            ? "echo 'There are no deletions to be written again.'\nexit 0"
+            : "echo 'Nothing was written.' >&2\nexit 1");
+  }
+
+  private static void plan(Plan plan, ScriptText script) throws IOException {
+    if (plan.steps().isEmpty()) {
+      return;
+    }
+    script.line("#");
+    script.comment(
+        "The whole plan follows. This script does nothing else of it; that of --plan-script does.");
+    int number = 0;
+    for (Plan.Step step : plan.steps()) {
+      for (Action action : step.actions()) {
+        advice(++number + ". ", PlanWords.of(action), script);
+      }
+      for (Action action : step.alternatives()) {
+        advice("Instead: ", PlanWords.of(action), script);
+      }
+    }
+  }
+
+  private static void advice(String lead, Advice advice, ScriptText script) throws IOException {
+    script.line("#");
+    script.comment(lead + advice.title());
+    script.comment(script.lines(advice));
+  }
+}

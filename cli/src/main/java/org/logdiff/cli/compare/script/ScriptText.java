@@ -1,0 +1,160 @@
+package org.logdiff.cli.compare.script;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.Wrapping;
+
+/**
+ * The parts of a bash script. Whatever comes from the evidence stands in a comment, in single
+ * quotes or in a here-document that is not expanded. The functions that check and act are resources
+ * beside this class.
+ */
+final class ScriptText {
+  /** What stands in a row for something that is not known. */
+  static final String UNKNOWN = "-";
+
+  private static final int WIDTH = 98;
+  private static final String END = "END-OF:ROWS";
+
+  /** Kafka's Topic.LEGAL_CHARS. A row with any other name could be read as other rows. */
+  private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+");
+
+  private final Appendable out;
+  private final Printable printable = new Printable(false);
+
+  ScriptText(Appendable out) throws IOException {
+    this.out = out;
+    line("#!/usr/bin/env bash");
+  }
+
+  /** Whether Kafka's tools can be given its name. */
+  static boolean isOfTopic(Assessment partition) {
+    return partition.topicPartition().isPresent() && TOPIC.matcher(partition.topic()).matches();
+  }
+
+  void line(String text) throws IOException {
+    out.append(text).append('\n');
+  }
+
+  void comment(String text) throws IOException {
+    comment(Wrapping.of(text, WIDTH));
+  }
+
+  void comment(List<String> lines) throws IOException {
+    for (String line : lines) {
+      line(("# " + printable.text(line)).stripTrailing());
+    }
+  }
+
+  String printable(String text) {
+    return printable.text(text);
+  }
+
+  /** Text for people as one word. */
+  String word(String text) {
+    return Shell.quoted(printable.text(text));
+  }
+
+  /** The instructions with their commands, and the risk; each line is indented. */
+  List<String> lines(Advice advice) {
+    List<String> lines = new ArrayList<>();
+    for (Advice.Instruction instruction : advice.instructions()) {
+      Wrapping.of(instruction.text(), WIDTH - 2).forEach(line -> lines.add("  " + line));
+      for (Command command : instruction.commands()) {
+        command.lines(WIDTH - 6).forEach(line -> lines.add("      " + line));
+      }
+    }
+    if (advice.risk() != null) {
+      Wrapping.of("Risk: " + advice.risk(), WIDTH - 2).forEach(line -> lines.add("  " + line));
+    }
+    return lines.stream().map(printable::text).toList();
+  }
+
+  /** Ends the comments at the top. Kafka's own tools need bash, so it is there. */
+  void beginCode() throws IOException {
+    line("");
+    line("# shellcheck disable=SC2016,SC1112,SC2317,SC2329");
+    line("[ -n \"${BASH_VERSION:-}\" ] || exec bash \"$0\" \"$@\"");
+    line("");
+  }
+
+  /**
+   * Says which cluster and which topics the replicas were of, and which findings are known.
+   *
+   * @param partitions those of the compared partitions that the script works on
+   */
+  void identity(Collection<Assessment> compared, Collection<Assessment> partitions)
+      throws IOException {
+    String cluster =
+        compared.stream()
+            .map(Assessment::clusterId)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(UNKNOWN);
+    line("CLUSTER_ID=" + word(cluster));
+    table(
+        "topic_ids",
+        partitions.stream()
+            .map(each -> each.topic() + " " + Objects.requireNonNullElse(each.topicId(), UNKNOWN))
+            .map(printable::text)
+            .distinct()
+            .toList());
+    table(
+        "known_findings",
+        partitions.stream()
+            .flatMap(each -> each.report().background().knownFindings().stream())
+            .map(Finding::fingerprint)
+            .toList());
+  }
+
+  /** A function that prints these rows. */
+  void table(String name, Collection<String> rows) throws IOException {
+    line(name + "() {");
+    rows("cat", List.copyOf(rows));
+    line("}");
+  }
+
+  /** A command with rows on its standard input. No row may have a line break. */
+  void rows(String command, List<String> rows) throws IOException {
+    line("  " + command + " <<'" + END + "'");
+    for (String row : rows) {
+      line(row);
+    }
+    line(END);
+  }
+
+  /** A function that says what the script leaves out, and makes it end with status 1. */
+  void omissions(List<String> omissions) throws IOException {
+    line("omissions() {");
+    for (String omission : omissions) {
+      line("  leave_out " + word(omission));
+    }
+    line("  return 0");
+    line("}");
+  }
+
+  /** Nothing runs before the last line, so a script that was cut short does nothing. */
+  void end(String... resources) throws IOException {
+    for (String name : resources) {
+      try (InputStream in = ScriptText.class.getResourceAsStream(name)) {
+        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        // The first line is for shellcheck, where it is given the resource alone.
+        out.append(text.substring(text.indexOf('\n')));
+      }
+    }
+    line("");
+    line("main \"$@\"");
+  }
+}

@@ -1,0 +1,132 @@
+package org.logdiff.cli.compare.script;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.output.key.WellFormedText;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.Bytes;
+
+/** The keys that a script deletes with Kafka's console producer, and those that it cannot. */
+final class Tombstones {
+  private final List<Assessment> partitions = new ArrayList<>();
+  private final List<String> rows = new ArrayList<>();
+  private final List<String> binary = new ArrayList<>();
+  private final List<String> omissions = new ArrayList<>();
+
+  /**
+   * @param findings whose keys the assessment allows to be deleted
+   */
+  void add(Assessment partition, List<Finding> findings) {
+    List<Bytes> keys = findings.stream().map(each -> each.key().bytes()).distinct().toList();
+    if (keys.isEmpty()) {
+      return;
+    }
+    String name = partition.partition();
+    if (hasHashedKeys(partition)) {
+      omissions.add(
+          name + ". The keys of these slim copies are hashes: collect again without --redact.");
+      return;
+    }
+    if (!ScriptText.isOfTopic(partition)) {
+      omissions.add(name + ", since no topic of Kafka can have that name.");
+      return;
+    }
+    // From here on, some replica may have records that were not compared with all.
+    long since =
+        partition.replicas().stream()
+            .map(AssessedReplica::logEndOffset)
+            .filter(Objects::nonNull)
+            .min(Long::compare)
+            .orElse(0L);
+    int before = binary.size();
+    for (Bytes key : keys) {
+      Optional<String> line = lineOf(key);
+      if (line.isEmpty()) {
+        binary.add("  " + name + " " + Base64.getEncoder().encodeToString(key.toArray()));
+        continue;
+      }
+      rows.add(
+          String.join(
+              "\t",
+              partition.topic(),
+              name.substring(name.lastIndexOf('-') + 1),
+              Long.toString(since),
+              Integer.toString(KeyPartition.hash(key.toArray())),
+              line.get(),
+              asProperty(line.get())));
+    }
+    if (binary.size() - before < keys.size()) {
+      partitions.add(partition);
+    }
+    if (binary.size() > before) {
+      omissions.add(
+          Phrases.count(binary.size() - before, "key", "keys")
+              + " of "
+              + name
+              + " that the console producer cannot write as text. Rebuild the replica, or see the comments in this script.");
+    }
+  }
+
+  static boolean hasHashedKeys(Assessment partition) {
+    return partition.replicas().stream()
+        .map(AssessedReplica::directory)
+        .anyMatch(directory -> directory != null && SlimCopies.isRedacted(directory));
+  }
+
+  /**
+   * What the console producer makes the key of: it reads lines of UTF-8 (Kafka's
+   * LineMessageReader). Empty for bytes that no such line gives, or that an editor may change.
+   */
+  private static Optional<String> lineOf(Bytes key) {
+    return WellFormedText.of(key)
+        .filter(text -> text.chars().noneMatch(Character::isISOControl))
+        .filter(text -> text.chars().noneMatch(c -> c == 0x2028 || c == 0x2029 || c == 0xfeff));
+  }
+
+  /** As in a properties file, which is how the console consumer is given the key to print. */
+  private static String asProperty(String key) {
+    return key.chars()
+        .mapToObj(
+            c ->
+                c < 0x80 && (Character.isLetterOrDigit(c) || c == '-')
+                    ? Character.toString(c)
+                    : "\\u" + HexFormat.of().toHexDigits((char) c))
+        .collect(Collectors.joining());
+  }
+
+  /** Those that have rows. */
+  List<Assessment> partitions() {
+    return partitions;
+  }
+
+  /** As write_tombstones of tombstones.sh takes them. */
+  List<String> rows() {
+    return rows;
+  }
+
+  List<String> omissions() {
+    return omissions;
+  }
+
+  void comment(ScriptText script) throws IOException {
+    if (!binary.isEmpty()) {
+      script.comment(
+          "These keys are no lines of text, and stand here in base64. Write each with a null value into its partition, with the application's own producer:");
+      script.comment(binary);
+    }
+    if (!rows.isEmpty()) {
+      script.comment(
+          "The keys to delete, each with its topic, its partition, the offset up to which the replicas were compared, and its murmur2 hash; the last column has the key again, as in a properties file. Take out the line of a key that is to stay.");
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.logdiff.cli.compare.text;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.output.text.Page;
+
+/** Which groups have read what is wrong in a partition. */
+public final class ReadersSection {
+  public static final String TITLE = "Who has read it";
+  public static final String NOBODY =
+      "In these log dirs, no consumer group has committed an offset for this partition.";
+  private static final int MOST_SHOWN = 20;
+  private static final int GROUPS_IN_SHORT = 4;
+
+  private ReadersSection() {}
+
+  /** As in {@code Has read: group billing}. */
+  public static String lead(GroupStanding reader) {
+    return switch (reader.standing()) {
+          case AHEAD_OF_LOG -> "Has read records that are now lost";
+          case HAS_READ -> "Has read from " + reader.replica();
+          case MAY_HAVE_READ -> "May have read from " + reader.replica();
+          case HELD_UP -> "Stuck, if read_committed";
+          case NOT_YET -> "Has not reached these offsets";
+          case SPARED -> "Not affected";
+        }
+        + (reader.isShareGroup() ? ": share group " : ": group ")
+        + reader.group();
+  }
+
+  /** Of a whole run, in a sentence or two; empty if no committed offsets were given. */
+  static Optional<String> inShort(List<PartitionReport> partitions) {
+    Map<String, GroupStanding.Standing> gravest = new TreeMap<>();
+    boolean isKnown = false;
+    for (PartitionReport partition : partitions) {
+      List<GroupStanding> readers = partition.background().readers();
+      if (readers != null && !partition.findings().isEmpty()) {
+        isKnown = true;
+        readers.forEach(
+            reader ->
+                gravest.merge(
+                    reader.group(),
+                    reader.standing(),
+                    (one, other) -> one.compareTo(other) <= 0 ? one : other));
+      }
+    }
+    Map<GroupStanding.Standing, List<String>> groups = new EnumMap<>(GroupStanding.Standing.class);
+    gravest.forEach(
+        (group, standing) -> groups.computeIfAbsent(standing, any -> new ArrayList<>()).add(group));
+    groups.remove(GroupStanding.Standing.SPARED);
+    groups.remove(GroupStanding.Standing.NOT_YET);
+    if (groups.isEmpty()) {
+      return isKnown
+          ? Optional.of("Going by committed offsets, no consumer group has read wrong data.")
+          : Optional.empty();
+    }
+    return groups.entrySet().stream()
+        .map(
+            each ->
+                switch (each.getKey()) {
+                      case AHEAD_OF_LOG -> "Has read records that are now lost: ";
+                      case HAS_READ -> "Already read wrong data: ";
+                      case MAY_HAVE_READ -> "May have read wrong data: ";
+                      default -> "At risk of getting stuck, if it uses read_committed: ";
+                    }
+                    + (each.getValue().size() == 1 ? "group " : "groups ")
+                    + Words.some(each.getValue(), GROUPS_IN_SHORT)
+                    + (partitions.size() == 1
+                        ? ""
+                        : " (in " + where(partitions, each.getKey()) + ")")
+                    + ".")
+        .reduce((one, other) -> one + " " + other);
+  }
+
+  private static String where(List<PartitionReport> partitions, GroupStanding.Standing standing) {
+    return Words.some(
+        partitions.stream()
+            .filter(
+                each ->
+                    each.background().readers() != null
+                        && each.background().readers().stream()
+                            .anyMatch(reader -> reader.standing() == standing))
+            .map(PartitionReport::partition)
+            .toList(),
+        2);
+  }
+
+  static void render(List<GroupStanding> readers, Page page) throws IOException {
+    page.blank();
+    page.heading(0, Paint.Style.STRONG, TITLE);
+    if (readers.isEmpty()) {
+      page.paragraph(2, NOBODY);
+      return;
+    }
+    for (GroupStanding reader : readers.stream().limit(MOST_SHOWN).toList()) {
+      page.item(2, "- ", lead(reader));
+      page.paragraph(4, reader.statement());
+    }
+    if (readers.size() > MOST_SHOWN) {
+      page.paragraph(2, (readers.size() - MOST_SHOWN) + " more are in the JSON.");
+    }
+    page.paragraph(2, GroupStanding.CAVEAT);
+  }
+}

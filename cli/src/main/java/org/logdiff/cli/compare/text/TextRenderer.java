@@ -1,0 +1,186 @@
+package org.logdiff.cli.compare.text;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TopicSummary;
+import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.SummaryText;
+
+/** A comparison for people: one screen, or that and the proof. */
+public final class TextRenderer {
+  /** Of partitions in full, of healthy ones by name, and of lines in a list. */
+  private static final int MOST_SHOWN = 10;
+
+  private final Paint paint;
+  private final Printable printable;
+  private final KeyDisclosure keys;
+  private final Detail detail;
+  private final boolean showsAll;
+
+  /**
+   * @param showsAll whether the proof has every finding, and a line for every healthy partition
+   */
+  public TextRenderer(
+      Paint paint, Printable printable, KeyDisclosure keys, Detail detail, boolean showsAll) {
+    this.paint = paint;
+    this.printable = printable;
+    this.keys = keys;
+    this.detail = showsAll && detail != Detail.QUIET ? Detail.VERBOSE : detail;
+    this.showsAll = showsAll;
+  }
+
+  public void render(ComparisonReport report, Appendable out) throws IOException {
+    Page page = new Page(out, paint, printable);
+    KeyLine keyLine = new KeyLine(printable, keys);
+    SummaryText screen = new SummaryText(page, detail);
+    screen.render(ComparisonSummary.of(report, keyLine), Plans.of(report), true);
+    if (detail != Detail.VERBOSE) {
+      return;
+    }
+    PartitionSection sections = new PartitionSection(page, keyLine, showsAll);
+    if (report.partitions().size() == 1) {
+      sections.renderInFull(report.partitions().get(0));
+    } else {
+      List<PartitionReport> unwell = Overview.of(report.partitions()).gravestFirst();
+      for (int i = 0; i < unwell.size(); i++) {
+        if (i == MOST_SHOWN && !showsAll) {
+          page.paragraph(
+              0,
+              "The other partitions follow in brief. For their proof, add --partition T-P or --all.");
+        }
+        if (showsAll || i < MOST_SHOWN) {
+          sections.renderInFull(unwell.get(i));
+        } else {
+          sections.renderBriefly(unwell.get(i));
+        }
+      }
+      healthy(
+          report.partitions().stream().filter(PartitionSection::isWell).toList(), sections, page);
+    }
+    new NotExaminedSection(page).render(report.notExamined());
+    conclude(report, page);
+    screen.failures(report.failures());
+  }
+
+  private void healthy(List<PartitionReport> partitions, PartitionSection sections, Page page)
+      throws IOException {
+    page.blank();
+    if (showsAll || partitions.size() <= MOST_SHOWN) {
+      for (PartitionReport partition : partitions) {
+        sections.renderInShort(partition);
+      }
+      return;
+    }
+    page.paragraph(
+        0,
+        partitions.size()
+            + (partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)
+                ? " partitions are consistent and have no findings"
+                : " partitions have no new findings")
+            + "; --all lists them.");
+    Map<String, List<String>> byRemark = new LinkedHashMap<>();
+    for (PartitionReport partition : partitions) {
+      Stream.concat(
+              PartitionSection.behind(partition).stream()
+                  .map(replica -> replica.name() + " is behind"),
+              partition.notExamined().stream()
+                  .map(gap -> NotExaminedSection.lead(gap) + NotExaminedSection.line(gap)))
+          .forEach(
+              remark ->
+                  byRemark
+                      .computeIfAbsent(remark, key -> new ArrayList<>())
+                      .add(partition.partition()));
+    }
+    for (Map.Entry<String, List<String>> remark : byRemark.entrySet()) {
+      page.item(2, "- ", Words.some(remark.getValue(), FindingGroup.FEW) + ": " + remark.getKey());
+    }
+  }
+
+  private static void verdict(ComparisonReport report, Page page) throws IOException {
+    page.heading(
+        0,
+        Phrases.style(report.verdict()),
+        "Verdict: "
+            + CoverageLines.verdict(report.verdict(), report.partitions())
+            + CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
+                .map(words -> "; " + words)
+                .orElse("")
+            + ". "
+            + OverviewLines.counts(report.partitions()));
+  }
+
+  /** What a reader of the last lines must know; one partition has said it all at its top. */
+  private void conclude(ComparisonReport report, Page page) throws IOException {
+    List<PartitionReport> partitions = report.partitions();
+    Verdict only = partitions.size() == 1 ? partitions.get(0).verdict() : null;
+    boolean saidAll = only == report.verdict() && report.failures().isEmpty();
+    if (saidAll || partitions.isEmpty()) {
+      return;
+    }
+    page.blank();
+    List<TopicSummary> topics = TopicSummary.of(partitions);
+    if (partitions.size() > 1 && (showsAll || topics.size() <= MOST_SHOWN)) {
+      new TopicTable(page).render(topics);
+      page.blank();
+    }
+    verdict(report, page);
+    if (partitions.size() > 1) {
+      named(Verdict.INCONSISTENT, partitions, page);
+      named(Verdict.UNDETERMINED, partitions, page);
+      notAllExamined(partitions, page);
+    }
+  }
+
+  private static void named(Verdict verdict, List<PartitionReport> partitions, Page page)
+      throws IOException {
+    List<String> names =
+        partitions.stream()
+            .filter(partition -> partition.verdict() == verdict)
+            .map(TextRenderer::withReplicas)
+            .toList();
+    if (!names.isEmpty()) {
+      page.item(
+          2,
+          Phrases.name(verdict) + ": ",
+          names.size() > MOST_SHOWN ? Words.some(names, MOST_SHOWN) : String.join(", ", names));
+    }
+  }
+
+  /** Else "consistent" would be taken for more than it is, as where a replica was not given. */
+  private static void notAllExamined(List<PartitionReport> partitions, Page page)
+      throws IOException {
+    long open = partitions.stream().filter(p -> !p.notExamined().isEmpty()).count();
+    if (open > 0) {
+      page.item(
+          2,
+          "not fully examined: ",
+          Phrases.count((int) open, "partition", "partitions")
+              + "; what was left out may hide a fault");
+    }
+  }
+
+  /** As in {@code foo-0 (kafka2)}: those that its errors are laid to. */
+  private static String withReplicas(PartitionReport partition) {
+    List<String> wrong = Trust.of(partition).wrong();
+    return partition.partition() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
+  }
+}

@@ -1,0 +1,198 @@
+package org.logdiff.cli.export;
+
+import static org.logdiff.cli.output.text.RescueLines.offsets;
+import static org.logdiff.cli.output.text.RescueLines.records;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.rescue.ExportReport;
+import org.logdiff.analysis.rescue.TopicExport;
+import org.logdiff.analysis.rescue.TopicExportReport;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.RescueLines;
+
+/** What {@code export} reports, for people. */
+public final class ExportRenderer {
+  private final Page page;
+  private final RescueLines lines;
+  private final boolean isForProducer;
+
+  /**
+   * @param isForProducer whether the records are in a form that a producer reads
+   */
+  public ExportRenderer(Appendable out, Paint paint, Printable printable, boolean isForProducer) {
+    page = new Page(out, paint, printable);
+    lines = new RescueLines(page);
+    this.isForProducer = isForProducer;
+  }
+
+  public void render(ExportReport report, List<Advice> steps) throws IOException {
+    page.heading(0, Paint.Style.STRONG, headline(report, " under " + report.isolation().id()));
+    details(report);
+    end(List.of(report), steps);
+  }
+
+  /** Incomplete partitions come first; complete ones are listed only as far as there is room. */
+  public void render(TopicExportReport report, List<Advice> steps) throws IOException {
+    List<ExportReport> all = report.partitions();
+    List<String> topics =
+        all.stream().map(each -> each.partition().orElseThrow().topic()).distinct().toList();
+    page.heading(
+        0,
+        Paint.Style.STRONG,
+        "%s: %s of %s exported under %s.%s"
+            .formatted(
+                Words.some(topics, 3),
+                records(report.records()),
+                Phrases.count(all.size(), "partition", "partitions"),
+                all.get(0).isolation().id(),
+                report.isComplete() ? "" : " INCOMPLETE."));
+    absent(report.absentPartitions());
+    lines.notes(report.notExamined());
+    List<ExportReport> ordered =
+        all.stream()
+            .sorted(
+                Comparator.comparing(ExportRenderer::isComplete)
+                    .thenComparing(ExportRenderer::isPlain))
+            .toList();
+    int shown = Math.min(ordered.size(), RescueLines.LISTED);
+    for (ExportReport each : ordered.subList(0, shown)) {
+      page.paragraph(
+          0,
+          headline(
+              each,
+              " from " + each.directory().toAbsolutePath().getParent().normalize().getFileName()));
+      details(each);
+    }
+    long incomplete = ordered.stream().skip(shown).filter(each -> !isComplete(each)).count();
+    lines.say(
+        shown < ordered.size(),
+        "And %d more, %s; --json lists all."
+            .formatted(
+                ordered.size() - shown,
+                incomplete == 0 ? "all complete" : incomplete + " of them INCOMPLETE"));
+    end(all, steps);
+  }
+
+  private void absent(List<TopicExport.AbsentPartition> absent) throws IOException {
+    TreeSet<Integer> brokers = new TreeSet<>();
+    absent.forEach(each -> brokers.addAll(each.replicas()));
+    lines.say(
+        !absent.isEmpty(),
+        "NOT EXPORTED: %s, which none of the directories has. Add the log dirs of %s."
+            .formatted(
+                Words.some(
+                    absent.stream().map(each -> each.partition().toString()).toList(),
+                    RescueLines.LISTED),
+                brokers.isEmpty()
+                    ? "the other brokers"
+                    : (brokers.size() == 1 ? "broker " : "brokers ")
+                        + Words.and(brokers.stream().map(String::valueOf).toList())));
+  }
+
+  private static boolean isComplete(ExportReport report) {
+    return !report.hasLoss() && !report.isOpen();
+  }
+
+  private static boolean isPlain(ExportReport report) {
+    return report.omissions().isEmpty()
+        && report.aboveHighWatermark().isEmpty()
+        && report.notExamined().isEmpty();
+  }
+
+  private static String headline(ExportReport report, String how) {
+    return "%s: %s%s exported%s.%s"
+        .formatted(
+            report.partition().map(Object::toString).orElse(report.directory().toString()),
+            records(report.records()),
+            report.offsets().map(range -> " (" + offsets(List.of(range)) + ")").orElse(""),
+            how,
+            isComplete(report) ? "" : " INCOMPLETE.");
+  }
+
+  private void details(ExportReport report) throws IOException {
+    lines.omissions(report.omissions(), ExportRenderer::howToGet);
+    lines.holes(report.holes(), "Skipped");
+    lines.transactions(report.unended(), "Skipped the transaction");
+    lines.say(
+        report.heldBackRecords() > 0,
+        "Behind the LSO, not exported: "
+            + records(report.heldBackRecords())
+            + ". Add --skip-open for those, or --isolation read_uncommitted for all.");
+    for (Map.Entry<String, List<OffsetRange>> refused : report.refused().entrySet()) {
+      lines.say(true, "Refused " + offsets(refused.getValue()) + ": " + refused.getKey() + ".");
+    }
+    lines.say(!report.refused().isEmpty(), "--as json carries every record.");
+    lines.say(
+        report.abortedRecords() > 0,
+        "Left out as aborted: " + records(report.abortedRecords()) + ".");
+    lines.say(
+        report.deletedKeys() > 0,
+        "Left out as deleted: " + Phrases.count(report.deletedKeys(), "key.", "keys."));
+    lines.say(
+        report.keylessRecords() > 0,
+        "Left out for having no key: " + records(report.keylessRecords()) + ".");
+    lines.say(
+        report.compactedElsewhere() > 0,
+        "Another replica's cleaner may have removed "
+            + records(report.compactedElsewhere())
+            + " of these as deleted or aborted. Compare the replicas before you produce any.");
+    if (report.aboveHighWatermark().isPresent()) {
+      OffsetRange above = report.aboveHighWatermark().get();
+      lines.say(
+          true,
+          "Included, but perhaps never committed: "
+              + offsets(List.of(above))
+              + ", at or above the high watermark that the broker last stored. That checkpoint can be a few seconds old."
+              + (above.first() == 0
+                  ? ""
+                  : " To stop below it, add --offsets .." + (above.first() - 1) + "."));
+    }
+    lines.notes(report.notExamined());
+  }
+
+  private static String howToGet(Entry entry) {
+    String option =
+        "--with-deleted --offsets " + entry.offsets().first() + ".." + entry.offsets().last();
+    return switch (entry.location()) {
+      case DELETED_SEGMENTS ->
+          "The broker erases these files when it starts, or within a minute if it is running. To export them, add "
+              + option
+              + ".";
+      case LIVE_SEGMENTS -> "To export them, add " + option + ".";
+      case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
+          "To export them, give that directory.";
+      case TIERED_STORAGE ->
+          "Only a consumer of the running cluster can read them. For the local records alone, add --offsets "
+              + (entry.offsets().last() + 1)
+              + ".. to the command.";
+      case OTHER_REPLICA -> "To export them, give that replica.";
+      case NOWHERE -> "";
+    };
+  }
+
+  private void end(List<ExportReport> reports, List<Advice> steps) throws IOException {
+    boolean isDeleted =
+        reports.stream().anyMatch(each -> each.origin().topic() == Replacement.Topic.DELETED);
+    lines.say(
+        !isForProducer
+            && (isDeleted || reports.stream().anyMatch(each -> each.origin().hasDeletedRecords())),
+        "For the steps that bring the records back without downtime, export them again with --as kcat or --as console-producer.");
+    lines.say(
+        isDeleted,
+        "To keep offsets and timestamps, use logdiff salvage instead. That way stops every broker that has the topic.");
+    new PlanSection(page).render(steps);
+  }
+}

@@ -1,2 +1,0 @@
-/** Keys across replicas: the history of one, and those that findings affect. */
-package org.logdiff.cli.history;

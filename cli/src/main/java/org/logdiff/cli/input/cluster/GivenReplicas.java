@@ -1,0 +1,36 @@
+package org.logdiff.cli.input.cluster;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.format.TopicPartition;
+
+/** Which replicas lie in the directories that were given beside a running cluster. */
+final class GivenReplicas {
+  private final Map<TopicPartition, Set<Integer>> nodes = new HashMap<>();
+
+  /** What is wrong with the directories is reported by the command that reads them. */
+  GivenReplicas(List<List<Path>> directories) {
+    new RequestResolver(directories)
+        .held()
+        .forEach(
+            (partition, sources) -> {
+              Set<Integer> own = nodes.computeIfAbsent(partition, p -> new HashSet<>());
+              sources.forEach(
+                  source ->
+                      source.logDir().meta().ifPresent(meta -> meta.nodeId().ifPresent(own::add)));
+            });
+  }
+
+  boolean has(int node, TopicPartition partition) {
+    return nodes.getOrDefault(partition, Set.of()).contains(node);
+  }
+
+  boolean hasAny(TopicPartition partition) {
+    return nodes.containsKey(partition);
+  }
+}

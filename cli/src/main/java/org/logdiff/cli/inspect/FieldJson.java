@@ -1,0 +1,21 @@
+package org.logdiff.cli.inspect;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.HexFormat;
+import java.util.List;
+import org.logdiff.format.FieldBytes;
+
+/** A field with its bytes. */
+@JsonPropertyOrder({"field", "position", "hex"})
+record FieldJson(String field, int position, String hex) {
+
+  /** Null if there are none. */
+  static List<FieldJson> of(List<FieldBytes> layout) {
+    return layout.isEmpty() ? null : layout.stream().map(FieldJson::of).toList();
+  }
+
+  private static FieldJson of(FieldBytes field) {
+    return new FieldJson(
+        field.name(), field.position(), HexFormat.of().formatHex(field.bytes().toArray()));
+  }
+}

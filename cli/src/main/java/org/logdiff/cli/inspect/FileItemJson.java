@@ -1,0 +1,325 @@
+package org.logdiff.cli.inspect;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.format.Damage;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/** Directories, files, and what those that are no logs hold. */
+final class FileItemJson {
+  private FileItemJson() {}
+
+  /** The first line. */
+  @JsonPropertyOrder({"type", "schema", "tool"})
+  record StartJson(String type, String schema, ToolJson tool) {}
+
+  /** A directory. */
+  @JsonPropertyOrder({"type", "file", "partition", "state"})
+  record DirectoryJson(String type, String file, String partition, String state) {
+    static DirectoryJson of(Item.DirectoryStart item) {
+      return new DirectoryJson(
+          "directory",
+          item.file().toString(),
+          item.partition().orElse(null),
+          item.state().orElse(null));
+    }
+  }
+
+  /** A file. */
+  @JsonPropertyOrder({"type", "file", "kind", "size", "baseOffset", "isRecognisedByContent"})
+  record FileJson(
+      String type,
+      String file,
+      String kind,
+      long size,
+      Long baseOffset,
+      @JsonProperty("isRecognisedByContent") boolean isRecognisedByContent) {
+    static FileJson of(Item.FileStart item) {
+      return new FileJson(
+          "file",
+          item.file().toString(),
+          item.kind().words(),
+          item.sizeBytes(),
+          boxed(item.baseOffset()),
+          item.isByContent());
+    }
+
+    static FileJson of(Item.Listed item) {
+      return new FileJson(
+          "listedFile", item.file().toString(), item.kind().words(), item.sizeBytes(), null, false);
+    }
+  }
+
+  /** A partition of a log dir. */
+  @JsonPropertyOrder({"type", "file", "partition", "segments", "size"})
+  record PartitionJson(String type, String file, String partition, int segments, long size) {
+    static PartitionJson of(Item.ListedPartition item) {
+      return new PartitionJson(
+          "listedPartition",
+          item.file().toString(),
+          item.partition(),
+          item.segments(),
+          item.sizeBytes());
+    }
+  }
+
+  /** An entry of an offset index. */
+  @JsonPropertyOrder({
+    "type",
+    "file",
+    "entryPosition",
+    "relativeOffset",
+    "offset",
+    "position",
+    "fields"
+  })
+  record OffsetEntryJson(
+      String type,
+      String file,
+      long entryPosition,
+      int relativeOffset,
+      Long offset,
+      int position,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static OffsetEntryJson of(Item.OffsetEntry item) {
+      return new OffsetEntryJson(
+          "offsetIndexEntry",
+          item.file().toString(),
+          item.position(),
+          item.relativeOffset(),
+          boxed(item.offset()),
+          item.logPosition(),
+          FieldJson.of(item.layout()));
+    }
+  }
+
+  /** An entry of a time index. */
+  @JsonPropertyOrder({
+    "type",
+    "file",
+    "entryPosition",
+    "timestamp",
+    "relativeOffset",
+    "offset",
+    "fields"
+  })
+  record TimeEntryJson(
+      String type,
+      String file,
+      long entryPosition,
+      long timestamp,
+      int relativeOffset,
+      Long offset,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static TimeEntryJson of(Item.TimeEntry item) {
+      return new TimeEntryJson(
+          "timeIndexEntry",
+          item.file().toString(),
+          item.position(),
+          item.timestamp(),
+          item.relativeOffset(),
+          boxed(item.offset()),
+          FieldJson.of(item.layout()));
+    }
+  }
+
+  /** An entry of a transaction index. */
+  @JsonPropertyOrder({
+    "type",
+    "file",
+    "version",
+    "producerId",
+    "firstOffset",
+    "lastOffset",
+    "lastStableOffset",
+    "fields"
+  })
+  record AbortedTxnJson(
+      String type,
+      String file,
+      int version,
+      long producerId,
+      long firstOffset,
+      long lastOffset,
+      long lastStableOffset,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static AbortedTxnJson of(Item.AbortedTransaction item) {
+      return new AbortedTxnJson(
+          "abortedTransaction",
+          item.file().toString(),
+          item.entry().version(),
+          item.entry().producerId(),
+          item.entry().firstOffset(),
+          item.entry().lastOffset(),
+          item.entry().lastStableOffset(),
+          FieldJson.of(item.layout()));
+    }
+  }
+
+  /** An entry of a transaction index in another version. */
+  @JsonPropertyOrder({"type", "file", "entryPosition", "version", "base64"})
+  record UnrecognisedTxnJson(
+      String type, String file, long entryPosition, int version, String base64) {
+    static UnrecognisedTxnJson of(Item.UnrecognisedTransaction item) {
+      return new UnrecognisedTxnJson(
+          "unrecognisedTransaction",
+          item.file().toString(),
+          item.position(),
+          item.version(),
+          Base64.getEncoder().encodeToString(item.bytes().toArray()));
+    }
+  }
+
+  /** A producer snapshot. */
+  @JsonPropertyOrder({"type", "file", "offset", "version", "crc", "producers", "fields"})
+  record SnapshotJson(
+      String type,
+      String file,
+      Long offset,
+      int version,
+      long crc,
+      int producers,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static SnapshotJson of(Item.Snapshot item) {
+      return new SnapshotJson(
+          "producerSnapshot",
+          item.file().toString(),
+          boxed(item.offset()),
+          item.version(),
+          item.crc(),
+          item.producers(),
+          FieldJson.of(item.layout()));
+    }
+  }
+
+  /** An entry of a producer snapshot. */
+  @JsonPropertyOrder({
+    "type",
+    "file",
+    "producerId",
+    "producerEpoch",
+    "coordinatorEpoch",
+    "currentTxnFirstOffset",
+    "lastTimestamp",
+    "firstSequence",
+    "lastSequence",
+    "lastOffset",
+    "offsetDelta",
+    "fields"
+  })
+  record ProducerJson(
+      String type,
+      String file,
+      long producerId,
+      int producerEpoch,
+      int coordinatorEpoch,
+      Long currentTxnFirstOffset,
+      long lastTimestamp,
+      Integer firstSequence,
+      int lastSequence,
+      long lastOffset,
+      int offsetDelta,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static ProducerJson of(Item.Producer item) {
+      ProducerEntry entry = item.entry();
+      return new ProducerJson(
+          "producer",
+          item.file().toString(),
+          entry.producerId(),
+          entry.epoch(),
+          entry.coordinatorEpoch(),
+          entry.hasOpenTransaction() ? entry.currentTxnFirstOffset() : null,
+          entry.timestamp(),
+          entry.hasData() ? entry.lastSequence() - entry.offsetDelta() : null,
+          entry.lastSequence(),
+          entry.lastOffset(),
+          entry.offsetDelta(),
+          FieldJson.of(item.layout()));
+    }
+  }
+
+  /** An entry of a leader epoch checkpoint. */
+  @JsonPropertyOrder({"type", "file", "epoch", "startOffset"})
+  record EpochJson(String type, String file, int epoch, long startOffset) {
+    static EpochJson of(Item.LeaderEpoch item) {
+      return new EpochJson("leaderEpoch", item.file().toString(), item.epoch(), item.startOffset());
+    }
+  }
+
+  /** An entry of a log dir's checkpoint. */
+  @JsonPropertyOrder({"type", "file", "topic", "partition", "offset"})
+  record CheckpointJson(String type, String file, String topic, int partition, long offset) {
+    static CheckpointJson of(Item.Checkpoint item) {
+      return new CheckpointJson(
+          "checkpoint", item.file().toString(), item.topic(), item.partition(), item.offset());
+    }
+  }
+
+  /** A name and a value of a small file. */
+  @JsonPropertyOrder({"type", "file", "name", "value"})
+  record PropertyJson(String type, String file, String name, String value) {
+    static PropertyJson of(Item.Property item) {
+      return new PropertyJson("property", item.file().toString(), item.name(), item.value());
+    }
+  }
+
+  /** Damage. */
+  @JsonPropertyOrder({
+    "type",
+    "file",
+    "position",
+    "size",
+    "damage",
+    "field",
+    "stored",
+    "expected",
+    "fields"
+  })
+  record DamageJson(
+      String type,
+      String file,
+      long position,
+      long size,
+      String damage,
+      String field,
+      String stored,
+      String expected,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
+    static DamageJson of(Item.Damaged item, ShownParts shown) {
+      Damage damage = item.damage();
+      return new DamageJson(
+          "damaged",
+          item.file().toString(),
+          damage.position(),
+          damage.length(),
+          damage.kind().name().toLowerCase(Locale.ROOT),
+          damage.field(),
+          damage.stored(),
+          damage.expected(),
+          shown.keys() && shown.values() ? FieldJson.of(item.layout()) : null);
+    }
+  }
+
+  /** Something to know of what was shown. */
+  @JsonPropertyOrder({"type", "file", "text"})
+  record NoteJson(String type, String file, String text) {
+    static NoteJson of(Item.Note item) {
+      return new NoteJson("note", item.file().toString(), item.text());
+    }
+  }
+
+  /** Something that could not be done. */
+  @JsonPropertyOrder({"type", "text"})
+  record FailureJson(String type, @JsonInclude String text) {}
+
+  private static Long boxed(OptionalLong value) {
+    return value.isPresent() ? value.getAsLong() : null;
+  }
+}

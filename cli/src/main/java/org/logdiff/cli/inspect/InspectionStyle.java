@@ -1,0 +1,17 @@
+package org.logdiff.cli.inspect;
+
+/**
+ * What of a log is shown, and when.
+ *
+ * @param decodesPlainText whether a decoded text is no more than the value's own
+ * @param cut bytes of a key or value that are shown, 0 for all
+ * @param atMs when delete horizons are looked at
+ * @param isSearch whether only some of it is wanted, so that a directory without any is passed over
+ */
+public record InspectionStyle(
+    boolean showsKeys,
+    boolean showsValues,
+    boolean decodesPlainText,
+    int cut,
+    long atMs,
+    boolean isSearch) {}

@@ -1,0 +1,262 @@
+package org.logdiff.cli.inspect;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
+import org.logdiff.analysis.replica.key.DecodedKey;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.ShownBytes;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.output.text.Wrapping;
+import org.logdiff.format.batch.Compression;
+import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.Record;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.message.MessageReading;
+import org.logdiff.format.message.MessageText;
+import org.logdiff.format.message.RecordReading;
+
+/** One line for each record, or for each batch, with the outcome of its transaction beside it. */
+final class LogTable {
+  private static final int LEAST_OFFSET_COLUMNS = 6;
+  private static final int OUTCOME_COLUMNS = "committed".length();
+  private static final int KEY_COLUMNS = "sha256:".length() + 8;
+  private static final String GAP = "  ";
+
+  /** A message's kind, version and fields. Beside a key, the fields say more than the kind. */
+  private static final Pattern VERSION =
+      Pattern.compile("^(\\w+?)(?:Value|Record)? \\d+: (.*)", Pattern.DOTALL);
+
+  private final Page page;
+  private final InspectionStyle style;
+  private final ShownBytes bytes;
+  private final TransactionOutcomes outcomes;
+  private final boolean isOfBatches;
+  private int offsetColumns;
+  private boolean hasCut;
+
+  /** A batch of which no record has come yet. */
+  private Item.Batch pending;
+
+  LogTable(
+      Page page,
+      InspectionStyle style,
+      ShownBytes bytes,
+      TransactionOutcomes outcomes,
+      boolean isOfBatches) {
+    this.page = page;
+    this.style = style;
+    this.bytes = bytes;
+    this.outcomes = outcomes;
+    this.isOfBatches = isOfBatches;
+  }
+
+  /** The next row gets the headings above it. */
+  void restart() {
+    offsetColumns = 0;
+  }
+
+  void batch(Item.Batch item) throws IOException {
+    flush();
+    if (!isOfBatches) {
+      pending = item;
+      return;
+    }
+    RecordBatchHeader header = item.header();
+    String columns = "%8s %7s %7s  %s";
+    row(
+        range(header),
+        2 * Long.toString(header.lastOffset()).length() + 2,
+        header.maxTimestamp(),
+        header.isControl() ? "control" : outcome(item.file(), item.position(), header),
+        columns.formatted("PRODUCER", "RECORDS", "BYTES", "CODEC"),
+        columns.formatted(
+            header.hasProducerId() ? header.producerId() : "",
+            header.recordsCount(),
+            header.sizeBytes(),
+            Compression.of(header.compressionId()).map(Compression::kafkaName).orElse("?")));
+  }
+
+  void record(Item.LogRecord item) throws IOException {
+    pending = null;
+    Record record = item.record();
+    String offset = Long.toString(record.offset());
+    Optional<ControlRecord.Type> marker =
+        item.control().map(ControlRecord::type).filter(ControlRecord.Type::isEndTransaction);
+    if (marker.isPresent()) {
+      recordRow(
+          offset, record.timestamp(), marker.get().name(), "producer " + item.batch().producerId());
+    } else if (item.kind() == RecordKind.MARKER) {
+      recordRow(
+          offset,
+          record.timestamp(),
+          "",
+          item.control().map(LogLines::control).orElse("an unreadable control record"));
+    } else {
+      String key = key(item);
+      recordRow(
+          offset,
+          record.timestamp(),
+          outcome(item.file(), item.position(), item.batch()),
+          key.isEmpty() ? value(item) : padded(key, KEY_COLUMNS) + GAP + value(item));
+    }
+  }
+
+  /** Shows a batch of which no record was shown. */
+  void flush() throws IOException {
+    if (pending != null) {
+      Item.Batch item = pending;
+      RecordBatchHeader header = item.header();
+      pending = null;
+      String what =
+          header.isEmpty()
+              ? (header.isControl() ? "empty control batch" : "empty batch")
+              : item.isOversized() ? "batch too large to be decoded" : "batch with no record here";
+      recordRow(
+          range(header),
+          header.maxTimestamp(),
+          outcome(item.file(), item.position(), header),
+          "(" + what + ")");
+    }
+  }
+
+  void finished() throws IOException {
+    flush();
+    if (hasCut) {
+      page.heading(
+          0,
+          Style.FAINT,
+          "Lines that end in ~ are cut. --show-values, --long or a pipe shows them whole.");
+    }
+  }
+
+  private static String range(RecordBatchHeader header) {
+    return header.baseOffset()
+        + (header.lastOffset() > header.baseOffset() ? "-" + header.lastOffset() : "");
+  }
+
+  private String outcome(Path file, long position, RecordBatchHeader header) {
+    return outcomes.of(file, position, header).map(Phrases::name).orElse("");
+  }
+
+  /** Empty in an internal topic whose records have no keys. */
+  private String key(Item.LogRecord item) {
+    Optional<DecodedKey> decoded = item.reading().flatMap(DecodedKey::of);
+    if (decoded.isPresent()) {
+      return decoded.get().text();
+    }
+    return item.record()
+        .key()
+        .map(
+            key ->
+                style.showsKeys() ? bytes.shown(key) : KeyDigest.of(key).substring(0, KEY_COLUMNS))
+        .orElse(item.reading().isPresent() ? "" : "null");
+  }
+
+  private String value(Item.LogRecord item) {
+    Record record = item.record();
+    Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
+    StringBuilder text = new StringBuilder();
+    if (record.value().isEmpty()) {
+      text.append(item.kind() == RecordKind.TOMBSTONE ? "tombstone" : "null");
+      item.reading()
+          .flatMap(DecodedKey::of)
+          .ifPresent(key -> text.append(" of ").append(key.kind()));
+    } else if (message.isPresent()) {
+      text.append(
+          bytes.message(
+              VERSION
+                  .matcher(MessageText.of(message.get(), style.showsValues()))
+                  .replaceFirst(item.record().key().isPresent() ? "$2 ($1)" : "$1: $2")));
+    } else if (style.showsValues()) {
+      text.append(
+          item.decoded()
+              .filter(any -> !style.decodesPlainText())
+              .map(bytes::decoded)
+              .orElseGet(() -> bytes.shown(record.value().get())));
+    } else {
+      text.append(Phrases.count(record.value().get().length(), "byte", "bytes"));
+    }
+    for (RecordHeader header : style.showsValues() ? record.headers() : List.<RecordHeader>of()) {
+      text.append(GAP)
+          .append(bytes.shown(header.key()))
+          .append('=')
+          .append(header.value().map(bytes::shown).orElse("null"));
+    }
+    return text.toString();
+  }
+
+  private void recordRow(String offsets, long timestampMs, String outcome, String rest)
+      throws IOException {
+    row(
+        offsets,
+        offsets.length() + 1,
+        timestampMs,
+        outcome,
+        padded("KEY", KEY_COLUMNS) + GAP + "VALUE",
+        rest);
+  }
+
+  private void row(
+      String offsets,
+      int wantedColumns,
+      long timestampMs,
+      String outcome,
+      String restHeading,
+      String rest)
+      throws IOException {
+    if (offsetColumns == 0) {
+      offsetColumns = Math.max(LEAST_OFFSET_COLUMNS + (isOfBatches ? 3 : 0), wantedColumns);
+      page.row(
+          List.of(
+              new Page.Piece(
+                  Style.FAINT,
+                  lead(isOfBatches ? "OFFSETS" : "OFFSET", "TIMESTAMP", "TXN") + restHeading)));
+    }
+    String line =
+        lead(offsets, timestampMs == -1 ? "" : Times.of(timestampMs), outcome) + page.shown(rest);
+    boolean isWanted = isOfBatches || style.showsValues() || style.showsKeys();
+    if (Printable.columns(line) <= page.tableWidth()) {
+      page.row(
+          List.of(
+              new Page.Piece(
+                  outcome.equals("aborted")
+                      ? Style.FAINT
+                      : outcome.equals("open") ? Style.WARNING : Style.PLAIN,
+                  line)));
+    } else if (isWanted) {
+      List<String> lines = Wrapping.keepingSpaces(line, page.tableWidth());
+      page.row(List.of(Page.Piece.plain(lines.get(0))));
+      page.spaced(
+          offsetColumns + GAP.length(), "", line.substring(lines.get(0).length()).stripLeading());
+    } else {
+      hasCut = true;
+      page.row(
+          List.of(Page.Piece.plain(Wrapping.ofOneWord(line, page.tableWidth() - 1).get(0) + "~")));
+    }
+  }
+
+  private String lead(String offsets, String time, String outcome) {
+    return " ".repeat(Math.max(0, offsetColumns - offsets.length()))
+        + offsets
+        + GAP
+        + padded(time, Times.COLUMNS)
+        + GAP
+        + padded(outcome, OUTCOME_COLUMNS)
+        + GAP;
+  }
+
+  private static String padded(String text, int columns) {
+    return text + " ".repeat(Math.max(0, columns - Printable.columns(text)));
+  }
+}

@@ -1,0 +1,129 @@
+package org.logdiff.cli.key;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.option.OutputOptions;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.key.Salt;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the history of a key on all replicas. */
+@Command(
+    name = "key",
+    sortOptions = false,
+    description = {
+      "Shows the history of a key, side by side on all replicas.",
+      "'-' is a replica without a record at that offset. 'latest' is the last record that is neither aborted nor in an open transaction."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = "logdiff key KEY DIR... [OPTION...]",
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The replicas were searched, whatever they hold.",
+      "2:Something that was asked for could not be done.",
+      "3:Some records could not be read, so the history may be incomplete."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  logdiff key order-17 /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 -t orders",
+      "  logdiff key sha256:9da2aeb24657b466 /mnt/kafka* -p foo-0 --show-keys"
+    })
+public final class KeyCommand extends ConsoleCommand {
+  @Parameters(
+      index = "0",
+      paramLabel = "KEY",
+      description =
+          "Its text, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
+  private String key;
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "DIR",
+      description =
+          "A broker's log dir, several of one broker joined by commas, or a partition directory.")
+  private List<String> directories = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Show the key's last N offsets. Default: 20.")
+  private int limit = 20;
+
+  @Option(names = "--show-values", description = "Show the values too.")
+  private boolean showsValues;
+
+  @Option(
+      names = "--secret",
+      paramLabel = "FILE",
+      description =
+          "To find a key by the hash in a redacted report: the file that --redact was given.")
+  private Path secret;
+
+  @Mixin private OutputOptions output;
+
+  @Mixin private ReadingOptions reading;
+
+  public KeyCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    if (limit < 1) {
+      throw problem("--limit must be at least 1");
+    }
+    KeyFilter filter = filter();
+    List<List<Path>> brokers = brokers(directories);
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    KeySearch search = KeySearch.run(brokers, partitions.given(spec.commandLine()), filter, limit);
+    search.failures().forEach(console::complain);
+    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
+    boolean written =
+        output.write(
+            console,
+            json -> JsonDocument.write(KeyHistoryJson.of(search, tool(), keys, showsValues), json),
+            text ->
+                new KeyHistoryRenderer(
+                        output.paint(console), console.printable(), keys, showsValues)
+                    .render(search, limit, text));
+    return (written && search.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED)
+        .code();
+  }
+
+  private KeyFilter filter() {
+    try {
+      return KeyArgument.parse(
+          key,
+          secret == null ? Optional.empty() : Optional.of(Salt.read(secret, console::complain)));
+    } catch (IOException e) {
+      throw problem("--secret " + secret + ": " + OutputFile.reason(e));
+    } catch (IllegalArgumentException e) {
+      throw problem(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package org.logdiff.cli.key;
+
+import java.util.List;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.key.history.KeyHistory;
+import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.output.json.BytesJson;
+import org.logdiff.cli.output.json.KeyJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/** The histories of keys as data for programs. */
+public record KeyHistoryJson(
+    String schema,
+    ToolJson tool,
+    int replicasSearched,
+    List<History> histories,
+    List<String> failures,
+    List<String> gaps) {
+  /** Changes when a reader of the old shape would misunderstand the new one. */
+  private static final String SCHEMA = "logdiff-key/1";
+
+  record History(String partition, KeyJson key, boolean agree, List<Replica> replicas) {}
+
+  record Replica(
+      String name,
+      long logStartOffset,
+      long logEndOffset,
+      long recordCount,
+      Long latestOffset,
+      List<Version> records) {}
+
+  record Version(long offset, long timestampMs, String transaction, BytesJson value) {}
+
+  public static KeyHistoryJson of(
+      KeySearch search, ToolJson tool, KeyDisclosure keys, boolean showsValues) {
+    return new KeyHistoryJson(
+        SCHEMA,
+        tool,
+        search.replicasSearched(),
+        search.histories().stream()
+            .map(
+                history ->
+                    new History(
+                        history.partition(),
+                        KeyJson.of(new KeyEvidence(history.key()), keys),
+                        history.endsAlike(),
+                        history.replicas().stream()
+                            .map(replica -> replica(replica, showsValues))
+                            .toList()))
+            .toList(),
+        search.failures(),
+        search.gaps());
+  }
+
+  private static Replica replica(KeyHistory.OnReplica replica, boolean showsValues) {
+    return new Replica(
+        replica.name(),
+        replica.extent().startOffset(),
+        replica.extent().endOffset(),
+        replica.records(),
+        replica.latest().map(KeyHistory.Version::offset).orElse(null),
+        replica.versions().stream()
+            .map(
+                version ->
+                    new Version(
+                        version.offset(),
+                        version.timestampMs(),
+                        Names.of(version.outcome()),
+                        BytesJson.of(version.value(), showsValues, null, null)))
+            .toList());
+  }
+}

@@ -1,0 +1,161 @@
+package org.logdiff.cli.key;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.key.history.KeyHistory;
+import org.logdiff.cli.key.history.KeyHistory.Version;
+import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.ShownBytes;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.Bytes;
+
+/** The history of a key, with a column for each replica. */
+public final class KeyHistoryRenderer {
+  private static final int VALUE_BYTES_SHOWN = 256;
+
+  private final Paint paint;
+  private final Printable printable;
+  private final KeyDisclosure keys;
+  private final boolean showsValues;
+
+  public KeyHistoryRenderer(
+      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues) {
+    this.paint = paint;
+    this.printable = printable;
+    this.keys = keys;
+    this.showsValues = showsValues;
+  }
+
+  /**
+   * @param limit how many offsets of a key are shown
+   */
+  public void render(KeySearch search, int limit, Appendable out) throws IOException {
+    Page page = new Page(out, paint, printable);
+    for (KeyHistory history : search.histories()) {
+      page.blank();
+      history(history, limit, page);
+    }
+    if (search.histories().isEmpty() && search.replicasSearched() > 0) {
+      page.paragraph(
+          0,
+          "No record with this key in "
+              + Phrases.count(search.replicasSearched(), "replica", "replicas")
+              + ".");
+    }
+    page.blank();
+    for (String gap : search.gaps()) {
+      page.item(0, "Incomplete: ", gap);
+    }
+  }
+
+  private void history(KeyHistory history, int limit, Page page) throws IOException {
+    page.heading(
+        0,
+        Paint.Style.STRONG,
+        history.partition()
+            + ", key "
+            + new KeyLine(printable, keys).of(history.partition(), new KeyEvidence(history.key())));
+    List<KeyHistory.OnReplica> replicas = history.replicas();
+    List<Long> offsets = history.offsets(limit);
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("offset", replicas, KeyHistory.OnReplica::name));
+    offsets.forEach(
+        offset ->
+            rows.add(row(offset.toString(), replicas, replica -> cell(history, replica, offset))));
+    rows.add(row("latest", replicas, KeyHistoryRenderer::latest));
+    for (int i = 0; i < rows.size(); i++) {
+      boolean isRecord = i > 0 && i <= offsets.size();
+      List<Version> versions = isRecord ? at(history, offsets.get(i - 1)) : List.of();
+      String time = i == 0 ? "timestamp" : isRecord ? Times.of(versions.get(0).timestampMs()) : "";
+      page.row(List.of(Page.Piece.plain(aligned(rows, i, page) + time)));
+      if (showsValues) {
+        for (Bytes value :
+            versions.stream().flatMap(version -> version.value().stream()).distinct().toList()) {
+          page.spaced(10, "", new ShownBytes(printable, VALUE_BYTES_SHOWN).shown(value));
+        }
+      }
+    }
+    if (replicas.stream()
+        .anyMatch(
+            replica ->
+                replica.records()
+                    > offsets.stream().flatMap(offset -> replica.at(offset).stream()).count())) {
+      page.paragraph(
+          2,
+          "Only the last "
+              + Phrases.count(offsets.size(), "offset is", "offsets are")
+              + " shown: see --limit.");
+    }
+    if (replicas.size() > 1) {
+      page.paragraph(
+          2,
+          history.endsAlike()
+              ? "The replicas agree on the key's latest committed state."
+              : "The replicas differ on the key's latest committed state. To learn whether that is lag or a fault: logdiff DIR... -p "
+                  + history.partition());
+    }
+  }
+
+  private static List<String> row(
+      String first,
+      List<KeyHistory.OnReplica> replicas,
+      Function<KeyHistory.OnReplica, String> cell) {
+    return Stream.concat(Stream.of(first), replicas.stream().map(cell)).toList();
+  }
+
+  private static String aligned(List<List<String>> rows, int row, Page page) {
+    StringBuilder line = new StringBuilder("  ");
+    for (int column = 0; column < rows.get(row).size(); column++) {
+      int width = 0;
+      for (List<String> each : rows) {
+        width = Math.max(width, Printable.columns(page.shown(each.get(column))));
+      }
+      String cell = rows.get(row).get(column);
+      line.append(cell).append(" ".repeat(width + 2 - Printable.columns(page.shown(cell))));
+    }
+    return line.toString();
+  }
+
+  private static List<Version> at(KeyHistory history, long offset) {
+    return history.replicas().stream().flatMap(replica -> replica.at(offset).stream()).toList();
+  }
+
+  private static String cell(KeyHistory history, KeyHistory.OnReplica replica, long offset) {
+    Version version = replica.at(offset).orElse(null);
+    if (version == null) {
+      return replica.extent().covers(offset)
+          ? "-"
+          : offset < replica.extent().startOffset() ? "before log start" : "after log end";
+    }
+    boolean isOther =
+        at(history, offset).stream()
+            .flatMap(each -> each.value().stream())
+            .findFirst()
+            .filter(first -> !version.value().equals(Optional.of(first)))
+            .isPresent();
+    String kind = version.value().isEmpty() ? "tombstone" : isOther ? "other value" : "value";
+    return version.outcome() == Explained.Outcome.NONE
+        ? kind
+        : kind + ", " + Phrases.name(version.outcome());
+  }
+
+  private static String latest(KeyHistory.OnReplica replica) {
+    return replica
+        .latest()
+        .map(
+            version -> (version.value().isEmpty() ? "deleted at " : "value at ") + version.offset())
+        .orElse("none");
+  }
+}

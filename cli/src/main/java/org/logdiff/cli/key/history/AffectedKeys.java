@@ -1,0 +1,59 @@
+package org.logdiff.cli.key.history;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.format.Bytes;
+
+/** The keys on which consumers of the replicas disagree, and any other that a finding names. */
+public final class AffectedKeys {
+  private AffectedKeys() {}
+
+  /**
+   * Writes a line for each: the partition, a tab, and the key as {@code logdiff key} takes it.
+   *
+   * @param gaps is told why the list may be incomplete
+   */
+  public static void write(ComparisonReport report, Appendable out, Collection<String> gaps)
+      throws IOException {
+    for (PartitionReport partition : report.partitions()) {
+      for (Bytes key : of(partition, gaps)) {
+        out.append(partition.partition()).append('\t').append(KeyArgument.of(key)).append('\n');
+      }
+    }
+  }
+
+  /**
+   * Those of one partition.
+   *
+   * @param gaps is told why they may be incomplete
+   */
+  static Set<Bytes> of(PartitionReport partition, Collection<String> gaps) {
+    DifferingKeys differing = partition.background().differingKeys();
+    Set<Bytes> keys = new LinkedHashSet<>();
+    differing.listed().forEach(each -> keys.add(each.key().bytes()));
+    for (Finding finding : partition.findings()) {
+      if (finding.key() != null) {
+        keys.add(finding.key().bytes());
+      }
+    }
+    if (differing.notListed() > 0) {
+      gaps.add(
+          "the replicas of %s differ in %d keys, of which only the first %d are listed; raise --max-keys, and if that is not enough, the heap (LOGDIFF_OPTS=-Xmx4g)"
+              .formatted(
+                  partition.partition(),
+                  differing.listed().size() + differing.notListed(),
+                  differing.listed().size()));
+    }
+    if (differing.hasUnreadableRecords()) {
+      gaps.add("some records of " + partition.partition() + " are damaged or cannot be read");
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,143 @@
+package org.logdiff.cli.key.history;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.cli.output.key.WellFormedText;
+import org.logdiff.format.Bytes;
+
+/**
+ * The keys on whose value the replicas differ where none of them is known to be correct, with what
+ * each replica has. The application's owner chooses, and writes them again.
+ */
+public final class DisputedKeys {
+  private DisputedKeys() {}
+
+  /**
+   * Writes a line of JSON for each key.
+   *
+   * @param gaps is told why the list may be incomplete
+   * @return how many keys were written
+   */
+  public static long write(ComparisonReport report, Appendable out, Collection<String> gaps)
+      throws IOException {
+    Set<String> undecided =
+        Plans.of(report).actions().stream()
+            .filter(
+                action ->
+                    action.type() == ClusterAction.DECIDE
+                        || action.type() == ClusterAction.CHOOSE_VALUES
+                        || action.type() == ClusterAction.CHOOSE_REPLICA)
+            .flatMap(action -> action.targets().stream())
+            .filter(target -> !target.assessment().isInternal())
+            .map(Target::partition)
+            .collect(Collectors.toSet());
+    long count = 0;
+    for (PartitionReport partition : report.partitions()) {
+      if (undecided.contains(partition.partition())) {
+        count += write(partition, out, gaps);
+      }
+    }
+    return count;
+  }
+
+  private static long write(PartitionReport partition, Appendable out, Collection<String> gaps)
+      throws IOException {
+    List<ReplicaSummary> replicas = partition.replicas();
+    if (replicas.stream().anyMatch(each -> SlimCopies.holding(each.directory()).isPresent())) {
+      gaps.add(partition.partition() + " is left out: slim copies hold no values; give full ones");
+      return 0;
+    }
+    Set<Bytes> keys = AffectedKeys.of(partition, gaps);
+    List<Map<Bytes, KeyHistory.Version>> latest = new ArrayList<>();
+    replicas.forEach(replica -> latest.add(latest(replica, keys, gaps)));
+    long count = 0;
+    for (Bytes key : keys) {
+      List<Optional<KeyHistory.Version>> versions =
+          latest.stream().map(own -> Optional.ofNullable(own.get(key))).toList();
+      // A tombstone is as good as no record.
+      if (versions.stream().map(own -> own.flatMap(KeyHistory.Version::value)).distinct().count()
+          > 1) {
+        out.append(line(partition, key, versions).toString()).append('\n');
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Of each key, the last record that this replica takes neither for aborted nor for open. */
+  private static Map<Bytes, KeyHistory.Version> latest(
+      ReplicaSummary replica, Set<Bytes> keys, Collection<String> gaps) {
+    Map<Bytes, KeyHistory.Version> latest = new HashMap<>();
+    ReplicaRecords.read(
+        replica.directory(),
+        ReplicaRecords.of(
+            replica.logStartOffset() == null ? Long.MIN_VALUE : replica.logStartOffset(),
+            Long.MAX_VALUE,
+            Optional.of(KeyFilter.of(keys::contains)),
+            OptionalLong.empty()),
+        true,
+        found -> {
+          Explained.Outcome outcome =
+              found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
+          if (outcome == Explained.Outcome.NONE || outcome == Explained.Outcome.COMMITTED) {
+            var record = found.record();
+            latest.put(
+                record.key().orElseThrow(),
+                new KeyHistory.Version(
+                    record.offset(), record.timestamp(), record.value(), outcome));
+          }
+        },
+        gaps);
+    return latest;
+  }
+
+  private static ObjectNode line(
+      PartitionReport partition, Bytes key, List<Optional<KeyHistory.Version>> versions) {
+    ObjectNode line = JsonNodeFactory.instance.objectNode();
+    line.put("topic", partition.topic()).put("partition", partition.number());
+    line.set("key", bytes(key));
+    ArrayNode replicas = line.putArray("replicas");
+    for (int i = 0; i < versions.size(); i++) {
+      Optional<KeyHistory.Version> version = versions.get(i);
+      replicas
+          .addObject()
+          .put("replica", BrokerNames.stored(partition.replicas().get(i).name()))
+          .put("offset", version.map(KeyHistory.Version::offset).orElse(null))
+          .put("timestampMs", version.map(KeyHistory.Version::timestampMs).orElse(null))
+          .set(
+              "value",
+              version.flatMap(KeyHistory.Version::value).map(DisputedKeys::bytes).orElse(null));
+    }
+    return line;
+  }
+
+  private static ObjectNode bytes(Bytes bytes) {
+    ObjectNode node = JsonNodeFactory.instance.objectNode();
+    return WellFormedText.of(bytes)
+        .filter(text -> text.chars().noneMatch(Character::isISOControl))
+        .map(text -> node.put("text", text))
+        .orElseGet(() -> node.put("base64", Base64.getEncoder().encodeToString(bytes.toArray())));
+  }
+}

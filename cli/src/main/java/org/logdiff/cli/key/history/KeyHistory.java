@@ -1,0 +1,62 @@
+package org.logdiff.cli.key.history;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.inspect.LogExtent;
+import org.logdiff.format.Bytes;
+
+/**
+ * The records of one key on all replicas of a partition, also on those that have none.
+ *
+ * @param partition as in {@code foo-0}
+ */
+public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) {
+  /**
+   * One record.
+   *
+   * @param value empty for a tombstone
+   * @param outcome of its transaction, as this replica serves it
+   */
+  public record Version(
+      long offset, long timestampMs, Optional<Bytes> value, Explained.Outcome outcome) {}
+
+  /**
+   * What one replica has.
+   *
+   * @param versions the latest ones, by offset
+   * @param records how many it has in all
+   * @param latest the last one that is neither aborted nor in an open transaction
+   */
+  public record OnReplica(
+      String name,
+      LogExtent extent,
+      List<Version> versions,
+      long records,
+      Optional<Version> latest) {
+    public Optional<Version> at(long offset) {
+      return versions.stream().filter(version -> version.offset() == offset).findFirst();
+    }
+  }
+
+  /** The last offsets at which any replica has the key. */
+  public List<Long> offsets(int most) {
+    List<Long> all =
+        replicas.stream()
+            .flatMap(replica -> replica.versions().stream())
+            .map(Version::offset)
+            .distinct()
+            .sorted()
+            .toList();
+    return all.subList(Math.max(0, all.size() - most), all.size());
+  }
+
+  /** Whether the key ends with one value everywhere. A tombstone is as good as no record. */
+  public boolean endsAlike() {
+    return replicas.stream()
+            .map(replica -> replica.latest().flatMap(Version::value))
+            .distinct()
+            .count()
+        == 1;
+  }
+}

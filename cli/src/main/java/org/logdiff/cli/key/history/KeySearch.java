@@ -1,0 +1,187 @@
+package org.logdiff.cli.key.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.inspect.LogExtent;
+import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.analysis.replica.SegmentOpener;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/**
+ * The result of a search for a key.
+ *
+ * @param histories one for each partition and key that matched
+ * @param replicasSearched of all partitions
+ * @param failures what was asked for and could not be done
+ * @param gaps what may hide a record
+ */
+public record KeySearch(
+    List<KeyHistory> histories, int replicasSearched, List<String> failures, List<String> gaps) {
+  /** A regular expression may match all keys of a topic. */
+  private static final int MOST_KEYS = 20;
+
+  /**
+   * Reads all replicas of the partitions selected.
+   *
+   * @param limit how many of a key's latest records are kept for each replica
+   */
+  public static KeySearch run(
+      List<List<Path>> brokers, PartitionSelection selection, KeyFilter key, int limit) {
+    HeldReplicas held = HeldReplicas.of(brokers);
+    Map<String, List<HeldReplica>> partitions = new LinkedHashMap<>();
+    for (HeldReplica replica : held.replicas()) {
+      if (selection.takes(replica.partition())) {
+        partitions
+            .computeIfAbsent(replica.partition().toString(), name -> new ArrayList<>())
+            .add(replica);
+      }
+    }
+    List<String> failures = new ArrayList<>(held.failures());
+    Stream.concat(
+            selection.partitions().stream()
+                .map(name -> new PartitionSelection(List.of(name), List.of())),
+            selection.topicGlobs().stream()
+                .map(glob -> new PartitionSelection(List.of(), List.of(glob))))
+        .filter(
+            one -> held.replicas().stream().noneMatch(replica -> one.takes(replica.partition())))
+        .forEach(one -> failures.add(one + ": not found in any of the directories"));
+    Set<String> gaps = new LinkedHashSet<>();
+    List<KeyHistory> histories = new ArrayList<>();
+    partitions.forEach(
+        (name, replicas) -> histories.addAll(histories(name, replicas, key, limit, gaps)));
+    return new KeySearch(
+        histories,
+        partitions.values().stream().mapToInt(List::size).sum(),
+        failures,
+        List.copyOf(gaps));
+  }
+
+  private static List<KeyHistory> histories(
+      String partition, List<HeldReplica> replicas, KeyFilter filter, int limit, Set<String> gaps) {
+    Selection selection =
+        ReplicaRecords.of(
+            Long.MIN_VALUE, Long.MAX_VALUE, Optional.of(filter), OptionalLong.empty());
+    Set<Bytes> keys = new LinkedHashSet<>();
+    List<Map<Bytes, Versions>> found = new ArrayList<>();
+    List<LogExtent> extents = new ArrayList<>();
+    for (HeldReplica replica : replicas) {
+      LogExtent extent = extent(replica, gaps);
+      Map<Bytes, Versions> own = new HashMap<>();
+      Consumer<Item.LogRecord> keep =
+          record -> {
+            Bytes key = record.record().key().orElseThrow();
+            if (record.record().offset() < extent.startOffset()) {
+              return; // deleted, though its segment is still there
+            }
+            if (keys.size() < MOST_KEYS || keys.contains(key)) {
+              keys.add(key);
+              own.computeIfAbsent(key, any -> new Versions(limit)).add(record);
+            } else {
+              gaps.add(
+                  partition + ": more than " + MOST_KEYS + " keys match; only the first are shown");
+            }
+          };
+      ReplicaRecords.read(replica.directory(), selection, false, keep, gaps);
+      if (own.values().stream().anyMatch(versions -> versions.isTransactional)) {
+        own.clear();
+        ReplicaRecords.read(replica.directory(), selection, true, keep, gaps);
+      }
+      found.add(own);
+      extents.add(extent);
+    }
+    List<KeyHistory> histories = new ArrayList<>();
+    for (Bytes key : keys) {
+      List<KeyHistory.OnReplica> columns = new ArrayList<>();
+      for (int i = 0; i < replicas.size(); i++) {
+        Versions own = found.get(i).getOrDefault(key, new Versions(limit));
+        columns.add(
+            new KeyHistory.OnReplica(
+                replicas.get(i).broker(),
+                extents.get(i),
+                List.copyOf(own.last),
+                own.count,
+                own.latest));
+      }
+      histories.add(new KeyHistory(partition, key, columns));
+    }
+    return histories;
+  }
+
+  private static LogExtent extent(HeldReplica replica, Set<String> gaps) {
+    SlimCopies.holding(replica.directory())
+        .ifPresent(copy -> gaps.add(replica.broker() + ": " + copy.remark()));
+    try {
+      LogExtent extent =
+          LogExtent.of(replica.directory(), replica.storedLogStart()).orElse(new LogExtent(0, 0));
+      if (extent.isLocal(replica.storedLogStart())) {
+        gaps.add(
+            "%s on %s: offsets below %d are in tiered storage, or their segments were not copied"
+                .formatted(replica.partition(), replica.broker(), extent.startOffset()));
+      }
+      for (long base :
+          PartitionDirectory.list(replica.directory())
+              .map(SegmentOpener::orphanedBaseOffsets)
+              .orElse(List.of())) {
+        gaps.add(
+            "%s on %s: the segment at offset %d is missing; only its indexes are there"
+                .formatted(replica.partition(), replica.broker(), base));
+      }
+      return extent;
+    } catch (IOException e) {
+      gaps.add(replica.directory() + ": " + OutputFile.reason(e));
+      return new LogExtent(0, 0);
+    }
+  }
+
+  /** Of one key on one replica. */
+  private static final class Versions {
+    private final int limit;
+    private final Deque<KeyHistory.Version> last = new ArrayDeque<>();
+    private long count;
+    private boolean isTransactional;
+    private Optional<KeyHistory.Version> latest = Optional.empty();
+
+    Versions(int limit) {
+      this.limit = limit;
+    }
+
+    void add(Item.LogRecord found) {
+      Explained.Outcome outcome =
+          found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
+      KeyHistory.Version version =
+          new KeyHistory.Version(
+              found.record().offset(), found.record().timestamp(), found.record().value(), outcome);
+      count++;
+      isTransactional |= found.batch().isTransactional();
+      last.addLast(version);
+      if (last.size() > limit) {
+        last.removeFirst();
+      }
+      if (outcome == Explained.Outcome.NONE || outcome == Explained.Outcome.COMMITTED) {
+        latest = Optional.of(version);
+      }
+    }
+  }
+}

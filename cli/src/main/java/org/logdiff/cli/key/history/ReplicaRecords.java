@@ -1,0 +1,93 @@
+package org.logdiff.cli.key.history;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.logdiff.analysis.inspect.Detail;
+import org.logdiff.analysis.inspect.Inspection;
+import org.logdiff.analysis.inspect.InspectionListener;
+import org.logdiff.analysis.inspect.InspectionRequest;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.inspect.Selection;
+
+/** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
+final class ReplicaRecords implements InspectionListener {
+  private final Consumer<Item.LogRecord> records;
+  private final Collection<String> gaps;
+
+  private ReplicaRecords(Consumer<Item.LogRecord> records, Collection<String> gaps) {
+    this.records = records;
+    this.gaps = gaps;
+  }
+
+  /**
+   * @param explains whether the outcomes of transactions are wanted, for two more passes
+   * @param gaps is told of what could not be read
+   */
+  static void read(
+      Path directory,
+      Selection selection,
+      boolean explains,
+      Consumer<Item.LogRecord> records,
+      Collection<String> gaps) {
+    Inspection.run(
+        new InspectionRequest(
+            List.of(directory.toString()),
+            selection,
+            Detail.RECORDS,
+            Optional.empty(),
+            selection.key().isPresent(), // those of internal topics are found as they are shown
+            false,
+            false,
+            explains,
+            Optional.empty()),
+        new ReplicaRecords(records, gaps));
+  }
+
+  static Selection of(
+      long firstOffset, long lastOffset, Optional<KeyFilter> key, OptionalLong producerId) {
+    Selection all = Selection.ALL;
+    return new Selection(
+        firstOffset,
+        lastOffset,
+        all.fromMs(),
+        all.toMs(),
+        key,
+        producerId,
+        all.producerEpoch(),
+        all.leaderEpoch(),
+        all.kinds(),
+        all.grep(),
+        all.limit(),
+        false,
+        false,
+        false);
+  }
+
+  @Override
+  public void found(Item item) {
+    if (item instanceof Item.LogRecord record) {
+      if (record.control().isEmpty() && record.record().key().isPresent()) {
+        records.accept(record);
+      }
+    } else if (item instanceof Item.Damaged
+        || item instanceof Item.BatchTrouble
+        || item instanceof Item.UnrecognisedBatch) {
+      gaps.add(item.file() + ": has batches that cannot be read; logdiff check tells where");
+    }
+  }
+
+  @Override
+  public boolean wantsMore() {
+    return true;
+  }
+
+  @Override
+  public void failed(String complaint) {
+    gaps.add(complaint);
+  }
+}

@@ -1,0 +1,2 @@
+/** Keys across replicas: the history of one, and those that findings affect. */
+package org.logdiff.cli.key.history;

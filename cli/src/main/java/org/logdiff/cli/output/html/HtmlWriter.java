@@ -1,0 +1,130 @@
+package org.logdiff.cli.output.html;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.logdiff.cli.console.Printable;
+
+/**
+ * Writes elements, and escapes by construction: names of elements and attributes are the program's
+ * own, and whatever else is written is text or an attribute's value. There is no way to write
+ * markup as text. What a browser would obey or hide (control characters, marks that turn the
+ * direction of text) is shown by its number, as on a terminal.
+ *
+ * <p>What comes out is well-formed XML too, so that any XML parser can check it.
+ */
+public final class HtmlWriter {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9-]*");
+
+  /** What could end a style element, or begin something else in it. */
+  private static final Pattern MARKUP = Pattern.compile("[<&]");
+
+  private final Appendable out;
+  private final Printable printable = new Printable(true);
+  private final Deque<String> open = new ArrayDeque<>();
+
+  public HtmlWriter(Appendable out) {
+    this.out = out;
+  }
+
+  /** The line before all elements. */
+  public void doctype() throws IOException {
+    out.append("<!DOCTYPE html>\n");
+  }
+
+  /**
+   * Begins an element.
+   *
+   * @param attributes names and values in turn
+   */
+  public HtmlWriter begin(String element, Object... attributes) throws IOException {
+    tag(element, attributes);
+    out.append('>');
+    open.push(element);
+    return this;
+  }
+
+  /** Ends the element that was begun last. */
+  public HtmlWriter end() throws IOException {
+    out.append("</").append(open.pop()).append('>');
+    return this;
+  }
+
+  /** Ends the element that was begun last, and the line. */
+  public HtmlWriter endLine() throws IOException {
+    end();
+    out.append('\n');
+    return this;
+  }
+
+  /** An element that has no content, as a line break or a shape. */
+  public HtmlWriter empty(String element, Object... attributes) throws IOException {
+    tag(element, attributes);
+    out.append("/>");
+    return this;
+  }
+
+  /** An element with text alone. */
+  public HtmlWriter element(String element, String text, Object... attributes) throws IOException {
+    return begin(element, attributes).text(text).end();
+  }
+
+  /** An element with lines of text, for one that keeps them. */
+  public HtmlWriter lines(String element, List<String> lines, Object... attributes)
+      throws IOException {
+    begin(element, attributes);
+    for (int i = 0; i < lines.size(); i++) {
+      if (i > 0) {
+        out.append('\n');
+      }
+      text(lines.get(i));
+    }
+    return end();
+  }
+
+  public HtmlWriter text(String text) throws IOException {
+    escape(printable.text(text));
+    return this;
+  }
+
+  /** The page's own style sheet; not for anything from outside. */
+  public HtmlWriter style(String sheet) throws IOException {
+    if (MARKUP.matcher(sheet).find()) {
+      throw new IllegalArgumentException("a style sheet with markup");
+    }
+    out.append("<style>").append(sheet).append("</style>\n");
+    return this;
+  }
+
+  private void tag(String element, Object[] attributes) throws IOException {
+    out.append('<').append(checked(element));
+    for (int i = 0; i < attributes.length; i += 2) {
+      out.append(' ').append(checked((String) attributes[i])).append("=\"");
+      escape(printable.text(attributes[i + 1].toString()));
+      out.append('"');
+    }
+  }
+
+  private static String checked(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException("no name: " + name);
+    }
+    return name;
+  }
+
+  private void escape(String text) throws IOException {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      switch (c) {
+        case '<' -> out.append("&lt;");
+        case '>' -> out.append("&gt;");
+        case '&' -> out.append("&amp;");
+        case '"' -> out.append("&quot;");
+        case '\'' -> out.append("&#39;");
+        default -> out.append(c);
+      }
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package org.logdiff.cli.output.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import org.logdiff.analysis.report.NotExamined;
+
+/** Something that was not examined. */
+@JsonPropertyOrder({"replica", "what", "why", "leavesVerdictOpen", "remark"})
+public record NotExaminedJson(
+    String replica,
+    String what,
+    String why,
+    boolean leavesVerdictOpen,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean remark) {
+  public static NotExaminedJson of(NotExamined gap) {
+    return new NotExaminedJson(
+        gap.replica(), gap.what(), gap.why(), gap.leavesVerdictOpen(), gap.isRemark());
+  }
+}

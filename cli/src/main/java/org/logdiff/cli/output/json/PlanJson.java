@@ -1,0 +1,176 @@
+package org.logdiff.cli.output.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Relief;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/** What to do, as data for programs. */
+public record PlanJson(
+    List<PresentJson> partitions, List<StepJson> steps, Map<String, String> variables) {
+
+  /** Of a command that shows no keys. */
+  public static PlanJson of(Plan plan) {
+    return of(plan, KeyDisclosure.of(false));
+  }
+
+  public static PlanJson of(Plan plan, KeyDisclosure keys) {
+    return new PlanJson(
+        plan.assessments().stream().filter(each -> !each.isLogDir()).map(PresentJson::of).toList(),
+        plan.steps().stream()
+            .map(
+                step ->
+                    new StepJson(
+                        PlanWords.title(step),
+                        ActionJson.of(step.actions(), keys),
+                        ActionJson.of(step.alternatives(), keys)))
+            .toList(),
+        PlanWords.variables(plan));
+  }
+
+  /** A partition as last known. */
+  record PresentJson(
+      String partition,
+      String topicId,
+      Integer leader,
+      Long leaderSinceMs,
+      Integer preferredLeader,
+      List<Integer> replicas,
+      List<Integer> isr,
+      List<Integer> elr,
+      Long asOfMs,
+      List<StateJson> states) {
+    static PresentJson of(Assessment assessment) {
+      Placement placement = assessment.placement();
+      boolean isKnown = placement.isKnown();
+      return new PresentJson(
+          assessment.partition(),
+          assessment.topicId(),
+          isKnown ? placement.leader() : null,
+          placement.leaderSinceMs(),
+          isKnown ? placement.replicas().get(0) : null,
+          isKnown ? placement.replicas() : null,
+          isKnown ? placement.isr() : null,
+          isKnown ? placement.elr() : null,
+          placement.asOfMs(),
+          assessment.replicas().stream()
+              .map(
+                  replica ->
+                      new StateJson(
+                          replica.name(),
+                          replica.broker().nodeId(),
+                          Names.hyphenated(replica.state())))
+              .toList());
+    }
+  }
+
+  record StateJson(String replica, Integer nodeId, String state) {}
+
+  record StepJson(String title, List<ActionJson> actions, List<ActionJson> alternatives) {}
+
+  record ActionJson(
+      String type,
+      String effect,
+      String broker,
+      Integer nodeId,
+      List<TargetJson> targets,
+      List<PreconditionJson> preconditions,
+      String title,
+      List<InstructionJson> instructions,
+      String risk,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy) {
+    static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
+      return actions.stream().map(action -> of(action, keys)).toList();
+    }
+
+    private static ActionJson of(Action action, KeyDisclosure keys) {
+      Advice advice = PlanWords.of(action);
+      return new ActionJson(
+          action.type().id(),
+          Names.hyphenated(action.type().effect()),
+          action.broker() == null ? null : action.broker().name(),
+          action.broker() == null ? null : action.broker().nodeId(),
+          action.targets().stream().map(target -> TargetJson.of(action, target, keys)).toList(),
+          action.preconditions().stream()
+              .map(each -> new PreconditionJson(each.id(), PlanWords.of(each, action)))
+              .toList(),
+          advice.title(),
+          advice.instructions().stream()
+              .map(
+                  each ->
+                      new InstructionJson(
+                          each.text(), each.commands().stream().map(Command::text).toList()))
+              .toList(),
+          advice.risk(),
+          action.bytesToCopy().stream().boxed().findFirst().orElse(null));
+    }
+  }
+
+  record TargetJson(
+      String partition,
+      List<String> sources,
+      List<Integer> replicas,
+      List<String> files,
+      List<KeyJson> keys,
+      List<Long> offsets,
+      List<String> preconditions,
+      @JsonInclude(JsonInclude.Include.NON_NULL) ReliefJson relief) {
+    static TargetJson of(Action action, Target target, KeyDisclosure keys) {
+      boolean isOfKeys =
+          action.type() == ClusterAction.WRITE_TOMBSTONES
+              || action.type() == ClusterAction.CHOOSE_VALUES;
+      boolean isOfOffsets =
+          action.type() == ClusterAction.ABORT_TRANSACTION
+              || action.type() == ClusterAction.EXPORT_RECORDS;
+      return new TargetJson(
+          target.assessment().isLogDir() ? null : target.partition(),
+          target.sources().stream().map(AssessedReplica::name).toList(),
+          action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS
+              ? target.leaders().assigned()
+              : target.leaders().order(),
+          target.files(),
+          isOfKeys ? target.keys().stream().map(key -> KeyJson.of(key, keys)).toList() : List.of(),
+          isOfOffsets
+              ? target.findings().stream().map(Finding::offset).filter(Objects::nonNull).toList()
+              : List.of(),
+          target.preconditions().stream().map(Precondition::id).toList(),
+          target.relief() == null ? null : ReliefJson.of(target.relief()));
+    }
+  }
+
+  record ReliefJson(
+      long bytes,
+      boolean estimate,
+      Long logStartOffset,
+      long records,
+      long recordsStillKept,
+      Map<String, String> settings) {
+    static ReliefJson of(Relief relief) {
+      return new ReliefJson(
+          relief.bytes(),
+          relief.isEstimate(),
+          relief.offset() < 0 ? null : relief.offset(),
+          relief.records(),
+          relief.recordsStillKept(),
+          relief.settings());
+    }
+  }
+
+  record PreconditionJson(String type, String text) {}
+
+  record InstructionJson(String text, List<String> commands) {}
+}

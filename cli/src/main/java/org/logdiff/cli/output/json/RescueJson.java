@@ -1,0 +1,188 @@
+package org.logdiff.cli.output.json;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.rescue.ExportReport;
+import org.logdiff.analysis.rescue.Hole;
+import org.logdiff.analysis.rescue.Omission;
+import org.logdiff.analysis.rescue.SalvageReport;
+import org.logdiff.analysis.rescue.TopicExportReport;
+import org.logdiff.analysis.rescue.UnendedTransaction;
+
+/** What {@code export} and {@code salvage} report. */
+public final class RescueJson {
+
+  private RescueJson() {}
+
+  public static Map<String, Object> of(ExportReport report, List<Advice> steps, ToolJson tool) {
+    return withSteps(withExport(head("logdiff-export/1", tool), report), steps);
+  }
+
+  public static Map<String, Object> of(
+      TopicExportReport report, List<Advice> steps, ToolJson tool) {
+    Map<String, Object> json = head("logdiff-topic-export/1", tool);
+    json.put("records", report.records());
+    json.put("complete", report.isComplete());
+    json.put(
+        "partitions",
+        report.partitions().stream().map(each -> withExport(new LinkedHashMap<>(), each)).toList());
+    json.put(
+        "absentPartitions",
+        report.absentPartitions().stream()
+            .map(each -> new AbsentJson(each.partition().toString(), each.replicas()))
+            .toList());
+    json.put("failures", report.failures());
+    json.put("notExamined", report.notExamined().stream().map(NotExaminedJson::of).toList());
+    return withSteps(json, steps);
+  }
+
+  private static Map<String, Object> withExport(Map<String, Object> json, ExportReport report) {
+    json.put("source", report.directory().toString());
+    json.put("partition", report.partition().map(Object::toString).orElse(null));
+    json.put("isolation", report.isolation().id());
+    json.put("records", report.records());
+    json.put("offsets", report.offsets().orElse(null));
+    json.put("abortedRecords", report.abortedRecords());
+    json.put("heldBackRecords", report.heldBackRecords());
+    json.put("refused", report.refused());
+    json.put("aboveHighWatermark", report.aboveHighWatermark().orElse(null));
+    return tail(json, report.holes(), report.omissions(), report.unended(), report.notExamined());
+  }
+
+  public static Map<String, Object> of(
+      SalvageReport report, List<Advice> withoutDowntime, List<Advice> steps, ToolJson tool) {
+    Map<String, Object> json = head("logdiff-salvage/1", tool);
+    json.put("source", report.source().toString());
+    json.put("partition", report.replacement().partition().toString());
+    json.put("out", report.replacement().directory().toString());
+    json.put("topicId", report.topicId().map(Object::toString).orElse(null));
+    json.put("logEndOffset", report.logEndOffset());
+    json.put("keptRecords", report.keptRecords());
+    json.put("kept", report.kept());
+    json.put("filled", report.filled());
+    json.put("unusedReplicas", report.unusedReplicas());
+    json.put(
+        "restoredMarkers",
+        report.restoredMarkers().stream()
+            .map(
+                m ->
+                    new MarkerJson(
+                        m.offset(), m.producerId(), m.isCommit() ? "COMMIT" : "ABORT", m.proof()))
+            .toList());
+    json.put("repairedMarkers", report.repairedMarkers());
+    json.put("repairedEpochs", report.repairedEpochs());
+    json.put("expiring", report.start().expired().orElse(null));
+    json.put("errors", report.errors());
+    json.put("objections", report.replacement().objections());
+    tail(json, report.holes(), report.omissions(), report.open(), report.notExamined());
+    json.put("stepsWithoutDowntime", withoutDowntime.stream().map(StepJson::of).toList());
+    return withSteps(json, steps);
+  }
+
+  private static Map<String, Object> withSteps(Map<String, Object> json, List<Advice> steps) {
+    json.put("steps", steps.stream().map(StepJson::of).toList());
+    return json;
+  }
+
+  private static Map<String, Object> head(String schema, ToolJson tool) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("schema", schema);
+    json.put("tool", tool);
+    return json;
+  }
+
+  private static Map<String, Object> tail(
+      Map<String, Object> json,
+      List<Hole> holes,
+      List<Omission> omissions,
+      List<UnendedTransaction> unended,
+      List<NotExamined> notes) {
+    json.put("holes", holes.stream().map(HoleJson::of).toList());
+    json.put(
+        "transactions",
+        unended.stream()
+            .map(
+                t ->
+                    new UnendedJson(
+                        t.producerId(),
+                        new OffsetRange(t.firstOffset(), t.lastOffset()),
+                        Names.hyphenated(t.outcome()),
+                        t.why()))
+            .toList());
+    json.put("leftOut", omissions.stream().map(LeftOutJson::of).toList());
+    json.put(
+        "notExamined",
+        Stream.concat(omissions.stream().map(RescueJson::asNote), notes.stream())
+            .map(NotExaminedJson::of)
+            .toList());
+    return json;
+  }
+
+  /** For programs that look for everything that leaves the answer open in notExamined. */
+  private static NotExamined asNote(Omission omission) {
+    OffsetRange offsets = omission.entry().offsets();
+    return new NotExamined(
+        null,
+        "offsets " + offsets.first() + " to " + offsets.last(),
+        omission.entry().toString(),
+        !omission.isIntended());
+  }
+
+  record LeftOutJson(
+      OffsetRange offsets, String location, String directory, String why, boolean intended) {
+    static LeftOutJson of(Omission omission) {
+      Entry entry = omission.entry();
+      return new LeftOutJson(
+          entry.offsets(),
+          Names.hyphenated(entry.location()),
+          entry.directory().toString(),
+          entry.toString(),
+          omission.isIntended());
+    }
+  }
+
+  record AbsentJson(String partition, List<Integer> replicas) {}
+
+  record HoleJson(
+      OffsetRange offsets,
+      boolean endKnown,
+      String file,
+      long position,
+      long lengthBytes,
+      String why) {
+    static HoleJson of(Hole hole) {
+      return new HoleJson(
+          hole.offsetCount() == 0 ? null : new OffsetRange(hole.firstOffset(), hole.lastOffset()),
+          hole.isEndKnown(),
+          hole.file().toString(),
+          hole.position(),
+          hole.lengthBytes(),
+          hole.why());
+    }
+  }
+
+  record MarkerJson(long offset, long producerId, String type, String proof) {}
+
+  record UnendedJson(long producerId, OffsetRange offsets, String outcome, String why) {}
+
+  record StepJson(String title, List<PlanJson.InstructionJson> instructions, String risk) {
+    static StepJson of(Advice advice) {
+      return new StepJson(
+          advice.title(),
+          advice.instructions().stream()
+              .map(
+                  each ->
+                      new PlanJson.InstructionJson(
+                          each.text(),
+                          each.commands().stream().map(command -> command.text()).toList()))
+              .toList(),
+          advice.risk());
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package org.logdiff.cli.output.monitoring;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.Brief;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.compare.text.CoverageLines;
+import org.logdiff.cli.console.Printable;
+
+/**
+ * A comparison as JUnit XML: a test for each partition, and one for the run. An error found is a
+ * failure; an open verdict is an error.
+ */
+public final class JUnitReport {
+  private static final String ALL_EXAMINED = "all that was given was examined";
+
+  private JUnitReport() {}
+
+  /**
+   * @param result the element that says what went wrong; empty if nothing did
+   */
+  private record Case(String topic, String name, String result, List<String> lines) {}
+
+  public static void write(ComparisonReport report, Writer out) throws IOException {
+    List<Case> cases = new ArrayList<>(report.partitions().stream().map(JUnitReport::of).toList());
+    List<String> undone =
+        Stream.concat(report.failures().stream(), open(report.notExamined())).toList();
+    cases.add(
+        new Case(
+            "logdiff",
+            ALL_EXAMINED,
+            undone.isEmpty() ? "" : "error",
+            Stream.concat(
+                    undone.stream(),
+                    report.notExamined().stream()
+                        .filter(NotExamined::isRemark)
+                        .map(note -> note.what() + ": " + note.why()))
+                .toList()));
+    CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
+        .ifPresent(
+            words ->
+                cases.add(
+                    new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
+    write("logdiff", cases, Map.of("replicasNotCompared", report.replicasNotCompared()), out);
+  }
+
+  public static void write(RunSummary summary, Writer out) throws IOException {
+    List<Case> cases = new ArrayList<>();
+    for (RunSummary.Subject subject : summary.subjects()) {
+      String result =
+          switch (subject.result()) {
+            case OK -> "";
+            case FAILED -> "failure";
+            case UNDETERMINED -> "error";
+          };
+      cases.add(
+          new Case(BrokerNames.stored(subject.group()), subject.name(), result, subject.lines()));
+    }
+    cases.add(
+        new Case(
+            "logdiff", ALL_EXAMINED, summary.undone().isEmpty() ? "" : "error", summary.undone()));
+    boolean isComparison = summary.command().equals(RunSummary.COMPARISON);
+    write(isComparison ? "logdiff" : "logdiff " + summary.command(), cases, Map.of(), out);
+  }
+
+  private static void write(
+      String suite, List<Case> cases, Map<String, Long> properties, Writer out) throws IOException {
+    try {
+      XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
+      xml.writeStartDocument("UTF-8", "1.0");
+      xml.writeStartElement("testsuite");
+      xml.writeAttribute("name", suite);
+      xml.writeAttribute("tests", Integer.toString(cases.size()));
+
+      for (String result : List.of("skipped", "failure", "error")) {
+        xml.writeAttribute(
+            result.equals("skipped") ? result : result + "s",
+            Long.toString(cases.stream().filter(each -> each.result.equals(result)).count()));
+      }
+      xml.writeStartElement("properties");
+      for (Map.Entry<String, Long> property : properties.entrySet()) {
+        xml.writeEmptyElement("property");
+        xml.writeAttribute("name", property.getKey());
+        xml.writeAttribute("value", property.getValue().toString());
+      }
+      xml.writeEndElement();
+      for (Case each : cases) {
+        write(each, xml);
+      }
+      xml.writeEndDocument();
+      xml.flush();
+    } catch (XMLStreamException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    out.write('\n');
+  }
+
+  private static Case of(PartitionReport partition) {
+    return new Case(
+        partition.topic(),
+        partition.partition(),
+        Overview.errors(partition.findings()) > 0
+            ? "failure"
+            : partition.verdict() == Verdict.CONSISTENT ? "" : "error",
+        Stream.of(
+                FindingGroup.of(partition.findings()).stream().map(JUnitReport::line),
+                Brief.of(partition).stream()
+                    .flatMap(brief -> Stream.of("Wrong: " + brief.who(), "Now: " + brief.now())),
+                open(partition.notExamined()))
+            .flatMap(lines -> lines)
+            .toList());
+  }
+
+  static String line(FindingGroup group) {
+    return "%s: %s (fingerprint %s)"
+        .formatted(group.first().kind().id(), group.summary(), group.fingerprint());
+  }
+
+  static Stream<String> open(List<NotExamined> gaps) {
+    return gaps.stream()
+        .filter(NotExamined::leavesVerdictOpen)
+        .map(gap -> "not examined: " + gap.what() + ": " + gap.why());
+  }
+
+  private static void write(Case test, XMLStreamWriter xml) throws XMLStreamException {
+    Printable printable = new Printable(true);
+    List<String> lines = test.lines.stream().map(printable::text).toList();
+    xml.writeCharacters("\n");
+    xml.writeStartElement("testcase");
+    xml.writeAttribute("classname", printable.text(test.topic));
+    xml.writeAttribute("name", printable.text(test.name));
+    if (!test.result.isEmpty() || !lines.isEmpty()) {
+      xml.writeStartElement(test.result.isEmpty() ? "system-out" : test.result);
+      if (!test.result.isEmpty()) {
+        xml.writeAttribute("message", lines.isEmpty() ? "undetermined" : lines.get(0));
+      }
+      xml.writeCharacters(String.join("\n", lines));
+      xml.writeEndElement();
+    }
+    xml.writeEndElement();
+  }
+}

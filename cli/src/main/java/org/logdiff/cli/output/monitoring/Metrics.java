@@ -1,0 +1,169 @@
+package org.logdiff.cli.output.monitoring;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.output.text.Phrases;
+
+/** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
+public final class Metrics {
+  private final Appendable out;
+
+  /** Keeps the series of several files apart. */
+  private final String runLabels;
+
+  private final String prefix;
+
+  public Metrics(Appendable out, String prefix, String runLabels) {
+    this.out = out;
+    this.prefix = prefix;
+    this.runLabels = runLabels;
+  }
+
+  /** Each command has names of its own, so that a rule on one does not fire for another. */
+  public static void write(
+      RunSummary summary, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    Metrics metrics = new Metrics(out, "logdiff_" + summary.command() + "_", label("run", run));
+    Map<String, Long> results = new TreeMap<>();
+    Map<String, Long> findings = new TreeMap<>();
+    for (RunSummary.Result result : RunSummary.Result.values()) {
+      results.put(
+          label("result", Phrases.name(result)),
+          summary.subjects().stream().filter(subject -> subject.result() == result).count());
+    }
+    for (RunSummary.Subject subject : summary.subjects()) {
+      String group = label("group", BrokerNames.stored(subject.group())) + ",";
+      subject
+          .findings()
+          .forEach((id, count) -> findings.merge(group + label("id", id), count, Long::sum));
+    }
+    metrics.ending(exitStatus, finished);
+    metrics.gauge("results", "Partitions, log dirs, brokers or clusters, by result.", results);
+    metrics.gauge("findings", "Findings, without known ones.", findings);
+  }
+
+  /**
+   * @param run tells this run from others, also where the cluster is the same or not known
+   */
+  public static void write(
+      ComparisonReport report, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    Metrics metrics =
+        new Metrics(
+            out,
+            "logdiff_",
+            label(
+                    "cluster_id",
+                    report.partitions().stream()
+                        .map(partition -> partition.background().clusterId())
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(""))
+                + ","
+                + label("run", run));
+    Map<String, Long> partitions = new TreeMap<>();
+    Map<String, Long> findings = new TreeMap<>();
+    for (Verdict verdict : Verdict.values()) {
+      partitions.put(
+          label("verdict", Phrases.name(verdict)),
+          report.partitions().stream().filter(partition -> partition.verdict() == verdict).count());
+    }
+    for (PartitionReport partition : report.partitions()) {
+      for (Finding finding : partition.findings()) {
+        findings.merge(
+            String.join(
+                ",",
+                label("topic", partition.topic()),
+                label(
+                    "replica",
+                    BrokerNames.stored(Objects.requireNonNullElse(finding.replica(), ""))),
+                label("id", finding.kind().id()),
+                label("severity", Phrases.name(finding.severity()))),
+            1L,
+            Long::sum);
+      }
+    }
+    metrics.ending(exitStatus, finished);
+    metrics.failures(report.failures().size());
+    metrics.gauge("partitions", "Partitions compared.", partitions);
+    metrics.gauge(
+        "replicas_not_compared",
+        "Replicas that are known to exist and were not compared.",
+        Map.of("", report.replicasNotCompared()));
+    metrics.gauge("findings", "Findings, without known ones.", findings);
+    metrics.gauge(
+        "known_findings",
+        "Findings left out by --known.",
+        Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
+  }
+
+  /** A run without a result has only the metrics of its ending: a count of 0 would be a claim. */
+  public static void writeFailure(
+      RunSummary failure, String run, int exitStatus, Instant finished, Appendable out)
+      throws IOException {
+    if (failure.command().equals(RunSummary.COMPARISON)) {
+      Metrics metrics =
+          new Metrics(out, "logdiff_", label("cluster_id", "") + "," + label("run", run));
+      metrics.ending(exitStatus, finished);
+      metrics.failures(1);
+    } else {
+      new Metrics(out, "logdiff_" + failure.command() + "_", label("run", run))
+          .ending(exitStatus, finished);
+    }
+  }
+
+  /**
+   * Writes when and how the run ended. A failed run uses the same help texts as a good one, since
+   * the node exporter rejects a metric whose help text differs between two files.
+   */
+  public void ending(int exitStatus, Instant finished) throws IOException {
+    gauge(
+        "last_run_timestamp_seconds",
+        prefix.equals("logdiff_") ? "When the comparison ended." : "When the run ended.",
+        Map.of("", finished.getEpochSecond()));
+    gauge(
+        "exit_status",
+        switch (prefix) {
+          case "logdiff_" -> "0 consistent, 1 an error was found, 2 not done, 3 undetermined.";
+          case "logdiff_txns_" -> "0 answered, 2 not done or answered in part.";
+          case "logdiff_usage_" -> "0 answered, 2 not done, 3 answered in part.";
+          default -> "0 OK, 1 an error was found, 2 not done, 3 undetermined.";
+        },
+        Map.of("", (long) exitStatus));
+  }
+
+  private void failures(long count) throws IOException {
+    gauge("failures", "Things that were asked for and could not be done.", Map.of("", count));
+  }
+
+  public void gauge(String name, String help, Map<String, ? extends Number> byLabels)
+      throws IOException {
+    out.append("# HELP " + prefix + name + " " + help + "\n# TYPE " + prefix + name + " gauge\n");
+    for (Map.Entry<String, ? extends Number> series : byLabels.entrySet()) {
+      out.append(
+          prefix
+              + name
+              + "{"
+              + runLabels
+              + (series.getKey().isEmpty() ? "" : "," + series.getKey())
+              + "} "
+              + series.getValue()
+              + "\n");
+    }
+  }
+
+  public static String label(String name, String value) {
+    return name
+        + "=\""
+        + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+        + "\"";
+  }
+}

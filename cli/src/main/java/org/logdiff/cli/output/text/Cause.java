@@ -1,0 +1,36 @@
+package org.logdiff.cli.output.text;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+
+/** Findings that are told in one paragraph, however many partitions they are in. */
+sealed interface Cause permits MissedRecords, FindingsOfKind {
+  /** The order in which causes are told. */
+  enum Urgency {
+    START_DESTROYS_DATA,
+    AFFECTS_CONSUMERS_NOW,
+    AFFECTS_CONSUMERS_LATER,
+    DIVERGES_ON_RETURN,
+    OTHER_ERROR,
+    LEAVES_VERDICT_OPEN,
+    WARNING,
+    INFO
+  }
+
+  /** Not empty. */
+  List<PlacedFinding> findings();
+
+  Urgency urgency();
+
+  /** What it means, in one short sentence for the first line; empty if that takes more. */
+  Optional<String> consequence();
+
+  /**
+   * The cause in words.
+   *
+   * @param namesPartitions false if the first line has named the only one
+   * @param isFirst whether the first line has told its consequence
+   */
+  Paragraph paragraph(boolean namesPartitions, boolean isFirst);
+}

@@ -1,0 +1,215 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+
+/** The findings of a run, by cause and the most urgent first. */
+public final class Causes {
+  /** Errors, and what leaves the verdict open. Any more are named by their ids. */
+  private static final int MOST_GRAVE = 6;
+
+  private static final int MOST_WARNINGS = 3;
+
+  private final List<PlacedFinding> findings;
+  private final List<Cause> causes = new ArrayList<>();
+
+  public Causes(List<PlacedFinding> findings) {
+    this.findings = findings;
+    Map<String, List<PlacedFinding>> missed = new LinkedHashMap<>();
+    Map<FindingKind, List<PlacedFinding>> others = new LinkedHashMap<>();
+    for (PlacedFinding placed : findings) {
+      MissedRecords.key(placed)
+          .map(key -> missed.computeIfAbsent(key, any -> new ArrayList<>()))
+          .orElseGet(
+              () -> others.computeIfAbsent(placed.finding().kind(), any -> new ArrayList<>()))
+          .add(placed);
+    }
+    missed.values().forEach(alike -> causes.add(new MissedRecords(alike)));
+    Set<String> summaries = new HashSet<>();
+    findings.forEach(placed -> summaries.add(placed.finding().summary()));
+    others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
+    causes.sort(
+        Comparator.comparing(Cause::urgency)
+            .thenComparing(cause -> cause.findings().get(0).isOnlyProbable()));
+  }
+
+  /** Whether there is more to say than infos do. */
+  public boolean hasErrorsOrWarnings() {
+    return !causes.isEmpty() && causes.get(0).urgency() != Cause.Urgency.INFO;
+  }
+
+  /** Of the most urgent cause, with a space before it; empty if it has none. */
+  public String consequence() {
+    return causes.stream().findFirst().flatMap(Cause::consequence).map(" "::concat).orElse("");
+  }
+
+  boolean isInOnePartition() {
+    return PlacedFinding.partitions(findings).size() == 1;
+  }
+
+  /** The finding that is told first. */
+  public Optional<PlacedFinding> gravest() {
+    return causes.stream().findFirst().map(cause -> cause.findings().get(0));
+  }
+
+  /**
+   * One for each cause, as far as a screen goes.
+   *
+   * @param namesPartitions false if the first line has named the only one
+   * @param isConsequenceTold whether the first line has {@link #consequence}
+   */
+  public List<Paragraph> paragraphs(boolean namesPartitions, boolean isConsequenceTold) {
+    List<Paragraph> paragraphs = new ArrayList<>();
+    for (Cause cause : told()) {
+      paragraphs.add(cause.paragraph(namesPartitions, isConsequenceTold && paragraphs.isEmpty()));
+    }
+    return paragraphs;
+  }
+
+  public int paragraphCount() {
+    return told().size();
+  }
+
+  private List<Cause> told() {
+    List<Cause> told = new ArrayList<>();
+    for (Cause cause : causes) {
+      if (isGrave(cause)
+          ? told.size() < MOST_GRAVE
+          : cause.urgency() == Cause.Urgency.WARNING
+              && told.size() < MOST_WARNINGS
+              && !(isGrave(causes.get(0)) && isEffectOfError(cause))) {
+        told.add(cause);
+      }
+    }
+    return told;
+  }
+
+  /** Names the findings that have no paragraph; empty if all have one. */
+  public Optional<String> rest() {
+    List<Cause> told = told();
+    List<PlacedFinding> rest =
+        causes.stream()
+            .filter(cause -> !told.contains(cause))
+            .flatMap(cause -> cause.findings().stream())
+            .toList();
+    return rest.isEmpty()
+        ? Optional.empty()
+        : Optional.of((told.isEmpty() ? "Found: " : "Also found: ") + counted(rest) + ".");
+  }
+
+  private static boolean isGrave(Cause cause) {
+    return cause.urgency().compareTo(Cause.Urgency.WARNING) < 0;
+  }
+
+  private static boolean isEffectOfError(Cause cause) {
+    return cause.findings().get(0).finding().kind() == FindingKind.SPLIT_TRANSACTION;
+  }
+
+  private static String counted(List<PlacedFinding> findings) {
+    Map<FindingKind, Integer> counts = new LinkedHashMap<>();
+    findings.forEach(placed -> counts.merge(placed.finding().kind(), 1, Integer::sum));
+    return counts.entrySet().stream()
+        .map(
+            count -> {
+              String severity = Phrases.name(count.getKey().severity());
+              return count.getKey().id()
+                  + " ("
+                  + Phrases.count(count.getValue(), severity, severity + "s")
+                  + ")";
+            })
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Of the errors and what leaves the verdict open, in a sentence; empty if there are none. */
+  public Optional<String> certainty() {
+    List<Finding> grave =
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .map(PlacedFinding::finding)
+            .toList();
+    if (grave.isEmpty()) {
+      return Optional.empty();
+    }
+    List<PlacedFinding> open =
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .filter(
+                placed ->
+                    placed.isOnlyProbable()
+                        || (placed.finding().replica() == null
+                            && placed.finding().readings().size() > 1))
+            .toList();
+    List<String> where = PlacedFinding.partitions(open);
+    Optional<String> choice =
+        grave.stream().flatMap(finding -> MissedKinds.choice(finding).stream()).findFirst();
+    if (open.isEmpty() && choice.isPresent()) {
+      return Optional.of(
+          "the files show which replica is wrong, but not "
+              + (grave.size() > 1 ? "in every case " : "")
+              + "what it missed: a "
+              + choice.get());
+    }
+    Confidence least =
+        grave.stream().map(Finding::confidence).max(Comparator.naturalOrder()).orElseThrow();
+    return Optional.of(
+        !open.isEmpty()
+            ? "the files fit more than one cause"
+                + (where.isEmpty() || isInOnePartition() ? "" : " in " + Phrases.partitions(where))
+            : switch (least) {
+              case OBSERVED -> "read directly from the files";
+              case DERIVED -> "follows from the files by Kafka's rules";
+              case INFERRED -> "follows from the files, under assumptions that the proof lists";
+            });
+  }
+
+  /** Of the errors, or else of the warnings; the most urgent first. */
+  public List<String> ids() {
+    return causes.stream()
+        .filter(
+            cause ->
+                isGrave(cause)
+                    || (!isGrave(causes.get(0)) && cause.urgency() == Cause.Urgency.WARNING))
+        .flatMap(cause -> cause.findings().stream())
+        .map(placed -> placed.finding().kind().id())
+        .distinct()
+        .toList();
+  }
+
+  /** Those that {@code --known} takes for all errors and warnings. */
+  public List<String> fingerprints() {
+    Map<String, List<Finding>> byPartition = new LinkedHashMap<>();
+    for (PlacedFinding placed : findings) {
+      if (placed.finding().severity() != Severity.INFO) {
+        byPartition
+            .computeIfAbsent(placed.partition(), any -> new ArrayList<>())
+            .add(placed.finding());
+      }
+    }
+    return byPartition.values().stream()
+        .flatMap(own -> FindingGroup.of(own).stream())
+        .flatMap(
+            group ->
+                group.isMany()
+                    ? Stream.of(group.fingerprint())
+                    : group.findings().stream().map(Finding::fingerprint))
+        .distinct()
+        .toList();
+  }
+}

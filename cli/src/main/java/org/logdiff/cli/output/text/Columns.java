@@ -1,0 +1,45 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+
+/** A table whose columns are as wide as their cells. */
+public final class Columns {
+  private final String alignments;
+  private final List<String[]> rows = new ArrayList<>();
+
+  /**
+   * @param alignments {@code l} or {@code r} for each column
+   */
+  public Columns(String alignments, String... headings) {
+    this.alignments = alignments;
+    add(headings);
+  }
+
+  public void add(String... cells) {
+    rows.add(cells);
+  }
+
+  public void render(Page page, int indent) throws IOException {
+    int[] widths = new int[alignments.length()];
+    for (String[] row : rows) {
+      for (int i = 0; i < widths.length; i++) {
+        widths[i] = Math.max(widths[i], Printable.columns(page.shown(row[i])));
+      }
+    }
+    for (int r = 0; r < rows.size(); r++) {
+      StringBuilder line = new StringBuilder(" ".repeat(indent));
+      for (int i = 0; i < widths.length; i++) {
+        String cell = rows.get(r)[i];
+        String fill = " ".repeat(widths[i] - Printable.columns(page.shown(cell)));
+        line.append(alignments.charAt(i) == 'r' ? fill + cell : cell + fill).append("  ");
+      }
+      page.row(
+          List.of(
+              new Page.Piece(r == 0 ? Style.FAINT : Style.PLAIN, line.toString().stripTrailing())));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+
+/** Findings of one kind, told by the first few. */
+final class FindingsOfKind implements Cause {
+  private static final int ERRORS_SHOWN = 2;
+
+  private final List<PlacedFinding> findings;
+  private final Finding first;
+  private final Set<String> summaries;
+
+  /**
+   * @param summaries of all findings: a damaged file's effect may be a finding of its own
+   */
+  FindingsOfKind(List<PlacedFinding> findings, Set<String> summaries) {
+    this.summaries = summaries;
+    this.findings = findings;
+    first = findings.get(0).finding();
+  }
+
+  @Override
+  public List<PlacedFinding> findings() {
+    return findings;
+  }
+
+  @Override
+  public Urgency urgency() {
+    if (first.severity() == Severity.ERROR) {
+      KindMeaning meaning = KindMeaning.of(first);
+      return meaning == KindMeaning.CONTRADICTION || meaning == KindMeaning.UNSAFE_TO_START
+          ? Urgency.START_DESTROYS_DATA
+          : Urgency.OTHER_ERROR;
+    }
+    if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT || mayLackMetadata()) {
+      return Urgency.LEAVES_VERDICT_OPEN;
+    }
+    return first.severity() == Severity.WARNING ? Urgency.WARNING : Urgency.INFO;
+  }
+
+  private boolean mayLackMetadata() {
+    return findings.stream()
+        .map(placed -> placed.finding().detail().hazard())
+        .anyMatch(hazard -> hazard != null && hazard.cause() == Hazard.Cause.TOPIC_NOT_CONFIRMED);
+  }
+
+  @Override
+  public Optional<String> consequence() {
+    List<String> replicas = PlacedFinding.replicas(findings);
+    String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
+    if (first.mayBeOfIncompleteCopy() || first.kind() == FindingKind.MISSING_SEGMENT) {
+      return Optional.of(
+          "Segments are missing: either the copy is incomplete, or the broker has lost them.");
+    }
+    if (mayLackMetadata()) {
+      return Optional.of("If no controller has its topics, starting " + who + " would lose them.");
+    }
+    return Optional.ofNullable(
+        switch (first.kind()) {
+          case CONFLICTING_RECORD, ONLY_COPY ->
+              replicas.isEmpty()
+                  ? "The replicas hold different records at the same offsets."
+                  : "Starting " + who + " would destroy committed records.";
+          case POSSIBLY_COMMITTED_TAIL ->
+              "Starting " + who + " would destroy records that may have been committed.";
+          case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
+          case BROKER_DOES_NOT_START -> "The next start of " + who + " would fail.";
+          case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";
+          case QUORUM_LOSES_METADATA -> "The cluster's metadata would be lost.";
+          case QUORUM_HAS_NO_LEADER -> "The controllers cannot elect a leader.";
+          case UNEXPLAINED_LOSS ->
+              "Records are missing on "
+                  + Words.and(replicas.isEmpty() ? List.of("a replica") : replicas)
+                  + ".";
+          case STRAY_HOLDS_RECORDS -> "Stray directories hold records that may exist nowhere else.";
+          case UNACCOUNTED_RECORDS -> "Some records are not accounted for.";
+          case STALLED_CLEANER -> "Compaction has stalled.";
+          case DAMAGED_BATCH -> "A log segment is corrupt.";
+          case DISPUTED_VALUE -> "The replicas disagree about some keys.";
+          case HANGING_TRANSACTION, LATE_TRANSACTIONAL_DATA, OPEN_ON_ALL_REPLICAS ->
+              "An open transaction blocks read_committed consumers.";
+          case UNCLEAN_ELECTION, GROUP_AHEAD_OF_LOG ->
+              "Committed records were lost on all replicas.";
+          default -> null;
+        });
+  }
+
+  @Override
+  public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
+    List<String> replicas = PlacedFinding.replicas(findings);
+    List<String> partitions = PlacedFinding.partitions(findings);
+    int shown = urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1;
+    List<String> points =
+        findings.stream()
+            .limit(shown)
+            .map(placed -> point(placed, partitions.size() > 1))
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (findings.size() > shown) {
+      points.set(
+          shown - 1, points.get(shown - 1) + " (" + (findings.size() - shown) + " more like it.)");
+    }
+    return new Paragraph(
+        Phrases.style(first.severity()),
+        Phrases.name(first.severity())
+            + ": "
+            + first.kind().id()
+            + (replicas.isEmpty() ? "" : " on " + Words.some(replicas, FindingGroup.FEW))
+            + (namesPartitions && !partitions.isEmpty()
+                ? " in " + Phrases.partitions(partitions)
+                : ""),
+        points);
+  }
+
+  private String point(PlacedFinding placed, boolean namesPartition) {
+    Finding finding = placed.finding();
+    return (namesPartition && placed.partition() != null ? placed.partition() + ": " : "")
+        + (placed.isOnlyProbable() ? "Most likely cause: " : "")
+        + placed.sentence()
+        + finding.effects().stream()
+            .filter(
+                effect ->
+                    finding.severity() == Severity.ERROR && !summaries.contains(effect.statement()))
+            .filter(
+                effect ->
+                    finding.replica() != null && effect.replicas().contains(finding.replica()))
+            .findFirst()
+            .map(effect -> " " + Phrases.ended(EffectLines.of(finding, effect)))
+            .orElse("");
+  }
+}

@@ -1,0 +1,499 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Fault;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+
+/** The tombstones and transaction markers that one broker missed, or is about to miss. */
+final class MissedRecords implements Cause {
+  private static final int OUTAGES_SHOWN = 2;
+  private static final int SYMPTOMS_SHOWN = 3;
+
+  private final List<PlacedFinding> findings;
+  private final String broker;
+  private final KindMeaning meaning;
+  private final boolean isOnlyProbable;
+  private final List<String> partitions;
+
+  /**
+   * @param findings all with the same {@link #key}
+   */
+  MissedRecords(List<PlacedFinding> findings) {
+    this.findings =
+        findings.stream()
+            .sorted(
+                Comparator.comparing((PlacedFinding placed) -> !placed.isOnLeader())
+                    .thenComparing(placed -> Symptom.of(placed)))
+            .toList();
+    PlacedFinding first = findings.get(0);
+    broker = first.finding().replica();
+    meaning = KindMeaning.of(first.finding());
+    isOnlyProbable = first.isOnlyProbable();
+    partitions = PlacedFinding.partitions(this.findings);
+  }
+
+  /** The same for findings that belong together; empty if the finding is of another sort. */
+  static Optional<String> key(PlacedFinding placed) {
+    Finding finding = placed.finding();
+    KindMeaning meaning = KindMeaning.of(finding);
+    return (meaning == KindMeaning.MISSED || meaning.isOfReplicaBehind())
+            && finding.replica() != null
+            && placed.partition() != null
+            && !finding.mayBeOfIncompleteCopy()
+        ? Optional.of(meaning + " " + placed.isOnlyProbable() + " " + finding.replica())
+        : Optional.empty();
+  }
+
+  @Override
+  public List<PlacedFinding> findings() {
+    return findings;
+  }
+
+  @Override
+  public Urgency urgency() {
+    if (meaning != KindMeaning.MISSED) {
+      return meaning == KindMeaning.AT_RISK ? Urgency.WARNING : Urgency.DIVERGES_ON_RETURN;
+    }
+    return findings.get(0).isOnLeader()
+        ? Urgency.AFFECTS_CONSUMERS_NOW
+        : Urgency.AFFECTS_CONSUMERS_LATER;
+  }
+
+  @Override
+  public Optional<String> consequence() {
+    String probably = isOnlyProbable ? "probably " : "";
+    if (meaning != KindMeaning.MISSED) {
+      return Optional.of(
+          broker
+              + (meaning == KindMeaning.AT_RISK ? " may " : " will " + probably)
+              + "diverge if it rejoins as it is.");
+    }
+    PlacedFinding gravest = findings.get(0);
+    Symptom symptom = Symptom.of(gravest);
+    if (symptom == Symptom.NONE_SEEN) {
+      return Optional.of(broker + " " + probably + "lacks a transaction marker.");
+    }
+    if (gravest.isOnLeader()) {
+      return Optional.of(
+          (isOnlyProbable ? "Probably happening now: " : "Happening now: ")
+              + symptom.words()
+              + ".");
+    }
+    String when =
+        gravest.assessment() == null
+            ? "If %s is or becomes the leader, "
+            : isLeaderKnown(gravest)
+                ? "Latent for now: if %s becomes the leader, "
+                : "Possibly happening now: if %s is the leader, ";
+    return Optional.of(
+        when.formatted(broker)
+            + (isOnlyProbable ? "most likely " : "")
+            + (isLeaderKnown(gravest) ? symptom.future() : symptom.words())
+            + ".");
+  }
+
+  @Override
+  public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
+    boolean isPresent = meaning == KindMeaning.MISSED;
+    List<String> points = new ArrayList<>();
+    if (isPresent) {
+      leadership(isFirst).ifPresent(points::add);
+      if (!isFirst || partitions.size() > 1 || symptoms(findings).size() > 1) {
+        symptomsNow(points);
+        symptomsLater().ifPresent(points::add);
+      }
+    }
+    return new Paragraph(
+        Style.PLAIN,
+        Stream.of(
+                what(namesPartitions, isFirst), isPresent ? when() : untilReturn(), whoIsCorrect())
+            .filter(sentence -> !sentence.isEmpty())
+            .collect(Collectors.joining(" ")),
+        points);
+  }
+
+  private String what(boolean namesPartitions, boolean isFirst) {
+    String likely = !isOnlyProbable ? "" : isFirst ? "Most likely cause: " : "Less certain: ";
+    if (findings.size() == 1 && meaning == KindMeaning.MISSED) {
+      return likely
+          + (namesPartitions ? (isOnlyProbable ? "in " : "In ") + partitions.get(0) + ", " : "")
+          + findings.get(0).sentence();
+    }
+    String where =
+        !namesPartitions
+            ? ""
+            : " in "
+                + (partitions.size() > 1 && meaning == KindMeaning.MISSED
+                    ? partitions.size() + " partitions"
+                    : Phrases.partitions(partitions));
+    return likely
+        + broker
+        + switch (meaning) {
+          case GONE_BEFORE_CATCH_UP ->
+              " is behind"
+                  + where
+                  + ". The other replicas have already compacted away "
+                  + counts()
+                  + " that it needs.";
+          case AT_RISK ->
+              " is behind"
+                  + where
+                  + ". Some replicas have already compacted away "
+                  + counts()
+                  + " that it needs.";
+          default -> " missed " + counts() + where + ".";
+        };
+  }
+
+  private String counts() {
+    Map<String, Long> byName = new LinkedHashMap<>();
+    Map<String, Long> byChoice = new TreeMap<>();
+    findings.stream()
+        .map(PlacedFinding::finding)
+        .sorted(Comparator.comparing(Finding::kind))
+        .forEach(
+            finding ->
+                MissedKinds.choice(finding)
+                    .ifPresentOrElse(
+                        choice -> byChoice.merge(choice + mostLikely(finding), 1L, Long::sum),
+                        () -> byName.merge(name(finding.kind()), 1L, Long::sum)));
+    List<String> counts = new ArrayList<>();
+    byName.forEach(
+        (name, count) ->
+            counts.add(
+                Phrases.count(count, name, name + "s")
+                    + (meaning == KindMeaning.MISSED && name.equals("transaction marker")
+                        ? " of unknown outcome"
+                        : "")));
+    byChoice.forEach(
+        (choice, count) ->
+            counts.add(
+                Phrases.count(count, "record that may be", "records that may each be")
+                    + " a "
+                    + choice));
+    boolean areMore =
+        findings.stream()
+            .anyMatch(
+                placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
+    return (areMore ? "at least " : "") + Words.and(counts);
+  }
+
+  private static String mostLikely(Finding finding) {
+    String name = name(finding.kind());
+    return " (most likely " + (name.startsWith("A") ? "an " : "a ") + name + ")";
+  }
+
+  private static String name(FindingKind kind) {
+    return switch (kind) {
+      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP, TOMBSTONE_AT_RISK -> "tombstone";
+      case LOST_ABORT_MARKER -> "ABORT marker";
+      case LOST_COMMIT_MARKER -> "COMMIT marker";
+      default -> "transaction marker";
+    };
+  }
+
+  /** How it came about, as far as all findings agree on that. */
+  private String when() {
+    Set<LifeEvent> events = EnumSet.noneOf(LifeEvent.class);
+    for (PlacedFinding placed : findings) {
+      Fault fault = placed.finding().fault();
+      events.add(fault == null || fault.event() == null ? LifeEvent.UNKNOWN : fault.event());
+    }
+    String it =
+        findings.size() > 1
+            ? "them"
+            : name(findings.get(0).finding().kind()).equals("tombstone")
+                ? "the tombstone"
+                : "the marker";
+    Optional<String> outages = outages();
+    if (events.equals(EnumSet.of(LifeEvent.MADE_ANEW))) {
+      return "It was reassigned or rebuilt, and fetched from a leader that already lacked "
+          + it
+          + ".";
+    }
+    if (!events.equals(EnumSet.of(LifeEvent.AWAY))) {
+      return outages.map(times -> broker + " was out of the ISR " + times + ".").orElse("");
+    }
+    return "The leader compacted "
+        + it
+        + " away while "
+        + broker
+        + outages.map(times -> " was out of the ISR " + times + ".").orElse(" was down or behind.");
+  }
+
+  private String untilReturn() {
+    boolean hasTombstones =
+        findings.stream().anyMatch(placed -> name(placed.finding().kind()).equals("tombstone"));
+    boolean hasMarkers =
+        findings.stream().anyMatch(placed -> !name(placed.finding().kind()).equals("tombstone"));
+    return outages().map(times -> "It has been out of the ISR " + times + ". ").orElse("")
+        + (meaning == KindMeaning.AT_RISK
+            ? "If it fetches from one of those, it"
+            : "If it rejoins as it is, it")
+        + (hasTombstones ? " keeps deleted keys for good" : "")
+        + (hasTombstones && hasMarkers ? ", and" : "")
+        + (hasMarkers ? " never learns how a transaction ended" : "")
+        + ".";
+  }
+
+  /**
+   * The most likely one of each finding. A broker leaves each ISR at a slightly different time, so
+   * spans that overlap are one outage.
+   */
+  private Optional<String> outages() {
+    List<long[]> spans = new ArrayList<>();
+    findings.stream()
+        .flatMap(
+            placed ->
+                placed.finding().timeline().stream().filter(TimelineEntry::isAbsence).limit(1))
+        .sorted(Comparator.comparingLong(TimelineEntry::fromMs))
+        .forEach(
+            absence -> {
+              long untilMs = Objects.requireNonNullElse(absence.untilMs(), Long.MAX_VALUE);
+              long[] last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
+              if (last != null && absence.fromMs() <= last[1]) {
+                last[1] = Math.max(last[1], untilMs);
+              } else {
+                spans.add(new long[] {absence.fromMs(), untilMs});
+              }
+            });
+    if (spans.size() > OUTAGES_SHOWN) {
+      return Optional.of(spans.size() + " times since " + Times.readable(spans.get(0)[0]));
+    }
+    return spans.stream()
+        .map(
+            span ->
+                span[1] == Long.MAX_VALUE
+                    ? "since " + Times.readable(span[0])
+                    : "from " + Times.readable(span[0], span[1]))
+        .reduce((one, other) -> one + " and " + other);
+  }
+
+  private String whoIsCorrect() {
+    List<Assessment> assessments = assessments();
+    if (assessments.isEmpty()) {
+      return "";
+    }
+    List<String> without =
+        assessments.stream()
+            .filter(each -> each.correct().isEmpty())
+            .map(Assessment::partition)
+            .toList();
+    List<String> suspects = names(assessments, ReplicaState.NOT_RULED_OUT);
+    suspects.remove(broker);
+    if (without.size() == assessments.size()) {
+      return suspects.isEmpty()
+          ? "No replica is known to be correct."
+          : isOnlyProbable
+              ? "It is less likely, but possible, that "
+                  + Words.and(suspects)
+                  + are(suspects)
+                  + " wrong instead."
+              : "No replica is known to be correct: " + Words.and(suspects) + " may be wrong too.";
+    }
+    List<String> correct = names(assessments, ReplicaState.CORRECT);
+    boolean isEachAlike =
+        assessments.stream()
+            .map(each -> each.correct().size())
+            .allMatch(count -> count == 0 || count == correct.size());
+    List<String> everywhere = new ArrayList<>(correct);
+    for (Assessment each : assessments) {
+      if (!each.correct().isEmpty()) {
+        everywhere.retainAll(each.correct().stream().map(AssessedReplica::name).toList());
+      }
+    }
+    if (without.isEmpty()) {
+      return isEachAlike
+          ? Words.and(correct)
+              + are(correct)
+              + " correct"
+              + (partitions.size() > 1 ? " in these partitions." : ".")
+          : everywhere.isEmpty()
+              ? "Each partition has a correct replica."
+              : Words.and(everywhere) + are(everywhere) + " correct in all of them.";
+    }
+    boolean isOneLeft = assessments.size() - without.size() == 1;
+    String others = isOneLeft ? "the other partition" : "the other partitions";
+    return "No replica is known to be correct in "
+        + Phrases.partitions(without)
+        + ". "
+        + (everywhere.isEmpty()
+            ? "Each of " + others + " has a correct replica."
+            : "In " + others + ", " + Words.and(everywhere) + are(everywhere) + " correct.");
+  }
+
+  private static String are(List<String> names) {
+    return names.size() == 1 ? " is" : " are";
+  }
+
+  private static List<String> names(List<Assessment> assessments, ReplicaState state) {
+    return assessments.stream()
+        .flatMap(each -> each.replicas(state).stream())
+        .map(AssessedReplica::name)
+        .distinct()
+        .sorted()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private List<Assessment> assessments() {
+    return findings.stream()
+        .map(PlacedFinding::assessment)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isLeaderKnown(PlacedFinding placed) {
+    return placed.replica().filter(own -> own.broker().nodeId() != null).isPresent()
+        && placed.assessment().placement().isKnown();
+  }
+
+  /** Whether it is happening now. */
+  private Optional<String> leadership(boolean isFirst) {
+    List<Assessment> assessments = assessments();
+    if (assessments.isEmpty()) {
+      return Optional.empty();
+    }
+    if (findings.stream().noneMatch(MissedRecords::isLeaderKnown)) {
+      return isFirst
+          ? Optional.of("The files do not show the leader; kafka-topics.sh --describe does.")
+          : Optional.empty();
+    }
+    int led = count(PlacedFinding::isOnLeader);
+    int preferred = count(placed -> !placed.isOnLeader() && placed.isOnPreferredLeader());
+    String asOf =
+        assessments.stream()
+            .map(each -> each.placement().asOfMs())
+            .filter(Objects::nonNull)
+            .max(Comparator.naturalOrder())
+            .map(ms -> " (as of " + Times.readable(ms) + ")")
+            .orElse("");
+    if (assessments.stream()
+        .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
+      return Optional.of(
+          "The files show no leader"
+              + asOf
+              + ": the brokers were stopped."
+              + (preferred == 0
+                  ? ""
+                  : " "
+                      + broker
+                      + " is the preferred leader"
+                      + (partitions.size() == 1 ? "." : " of " + preferred + " of them.")));
+    }
+    String present =
+        partitions.size() == 1
+            ? led == 1 ? " is the leader" : " is not the leader"
+            : " is the leader of "
+                + (led == 0 ? "none" : led == partitions.size() ? "all" : led)
+                + " of these "
+                + partitions.size();
+    return Optional.of(
+        broker
+            + present
+            + asOf
+            + (preferred == 0
+                ? "."
+                : partitions.size() == 1
+                    ? ", but as the preferred leader it can take over at any time."
+                    : ". As the preferred leader it can take over "
+                        + preferred
+                        + (led == 0 ? "" : " more")
+                        + " at any time."));
+  }
+
+  private int count(Predicate<PlacedFinding> which) {
+    return PlacedFinding.partitions(findings.stream().filter(which).toList()).size();
+  }
+
+  /** By symptom, the gravest first. */
+  private static Map<Symptom, List<PlacedFinding>> symptoms(List<PlacedFinding> some) {
+    Map<Symptom, List<PlacedFinding>> bySymptom = new EnumMap<>(Symptom.class);
+    for (PlacedFinding placed : some) {
+      bySymptom.computeIfAbsent(Symptom.of(placed), any -> new ArrayList<>()).add(placed);
+    }
+    bySymptom.remove(Symptom.NONE_SEEN);
+    return bySymptom;
+  }
+
+  /** A line for each symptom in the partitions that the broker is the leader of. */
+  private void symptomsNow(List<String> points) {
+    symptoms(findings.stream().filter(PlacedFinding::isOnLeader).toList())
+        .forEach(
+            (symptom, alike) ->
+                points.add(
+                    "Happening now"
+                        + (partitions.size() == 1
+                            ? ""
+                            : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
+                        + ": "
+                        + symptom.words()
+                        + place(symptom, alike)
+                        + "."));
+  }
+
+  /** One line for all other partitions. */
+  private Optional<String> symptomsLater() {
+    List<PlacedFinding> others = findings.stream().filter(placed -> !placed.isOnLeader()).toList();
+    List<String> clauses = new ArrayList<>();
+    symptoms(others)
+        .forEach(
+            (symptom, alike) ->
+                clauses.add(
+                    (isLeaderKnown(others.get(0)) ? symptom.future() : symptom.words())
+                        + place(symptom, alike)));
+    if (clauses.isEmpty()) {
+      return partitions.size() == 1 || others.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "No effect on consumers was found in "
+                  + Phrases.partitions(PlacedFinding.partitions(others))
+                  + ".");
+    }
+    String names = Phrases.partitions(PlacedFinding.partitions(others));
+    String effects = Words.and(clauses.subList(0, Math.min(clauses.size(), SYMPTOMS_SHOWN))) + ".";
+    if (!isLeaderKnown(others.get(0))) {
+      return Optional.of(
+          (partitions.size() == 1 ? "" : "Affected: " + names + ". ")
+              + "If "
+              + broker
+              + " is the leader, "
+              + effects);
+    }
+    return Optional.of(
+        (partitions.size() == 1 ? "If " : "Latent in " + names + ": if ")
+            + broker
+            + " becomes the leader, "
+            + effects);
+  }
+
+  private String place(Symptom symptom, List<PlacedFinding> alike) {
+    return symptom == Symptom.STUCK && partitions.size() == 1
+        ? " at offset " + Symptom.stuckAt(alike.get(0).finding()).orElseThrow()
+        : "";
+  }
+}

@@ -1,0 +1,139 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+
+/**
+ * What was not examined, in few lines: items with one reason are one line. Those that leave the
+ * verdict open are apart, since no form of a report may hide them.
+ */
+public final class NotExaminedLines {
+  /** The reason of the note that counts the known findings of {@code check} and {@code start}. */
+  public static final String KNOWN = "left out by --known";
+
+  private static final int NAMES_SHOWN = 2;
+
+  /** Items with one reason. */
+  private static final class Alike {
+    final Set<String> partitions = new LinkedHashSet<>();
+    final Set<String> replicas = new TreeSet<>();
+    final Set<String> items = new LinkedHashSet<>();
+
+    String subject() {
+      String where =
+          Phrases.partitions(partitions)
+              + (partitions.isEmpty() || replicas.isEmpty() ? "" : " on ")
+              + Words.some(List.copyOf(replicas), NAMES_SHOWN);
+      return Words.some(List.copyOf(items), NAMES_SHOWN)
+          + (where.isEmpty() ? "" : " (" + where + ")");
+    }
+  }
+
+  private final Map<String, Alike> open = new LinkedHashMap<>();
+  private final Map<String, Alike> skipped = new LinkedHashMap<>();
+  private final Map<String, Alike> remarks = new LinkedHashMap<>();
+
+  public NotExaminedLines() {}
+
+  /** Of a run that has no partitions to tell apart. */
+  public NotExaminedLines(List<NotExamined> gaps) {
+    add(gaps);
+  }
+
+  /** Whether a report with these notes lacks findings, so that its verdict must not say "safe". */
+  public static boolean countKnown(List<NotExamined> notes) {
+    return notes.stream().anyMatch(note -> note.why().equals(KNOWN));
+  }
+
+  /** Adds what concerns a whole run. */
+  public NotExaminedLines add(List<NotExamined> gaps) {
+    return add(null, gaps);
+  }
+
+  /**
+   * Adds what concerns one partition.
+   *
+   * @param partition null if it need not be named
+   */
+  public NotExaminedLines add(String partition, List<NotExamined> gaps) {
+    for (NotExamined gap : gaps) {
+      Alike alike =
+          (gap.leavesVerdictOpen() ? open : gap.isRemark() ? remarks : skipped)
+              .computeIfAbsent(gap.why(), why -> new Alike());
+      alike.items.add(gap.what());
+      if (partition != null) {
+        alike.partitions.add(partition);
+      }
+      if (gap.replica() != null) {
+        alike.replicas.add(gap.replica());
+      }
+    }
+    return this;
+  }
+
+  /** What the user asked for with --bootstrap-controller and did not get, as sentences. */
+  List<String> controllerRefusals() {
+    return skipped.keySet().stream()
+        .filter(this::isControllerRefusal)
+        .map(
+            why ->
+                "--bootstrap-controller gave no metadata log, so less can be decided: " + why + ".")
+        .limit(1)
+        .toList();
+  }
+
+  /** The same without those. */
+  NotExaminedLines withoutControllerRefusals() {
+    NotExaminedLines others = new NotExaminedLines();
+    others.open.putAll(open);
+    others.skipped.putAll(skipped);
+    others.remarks.putAll(remarks);
+    others.skipped.keySet().removeIf(this::isControllerRefusal);
+    return others;
+  }
+
+  /** As {@code ClusterFetch} notes it, also in the manifests of stored copies. */
+  private boolean isControllerRefusal(String why) {
+    return why.startsWith("the controller ")
+        && skipped.get(why).items.contains("__cluster_metadata");
+  }
+
+  /** What a fault could hide behind. */
+  public List<String> open() {
+    return lines("", open);
+  }
+
+  /** All others, each with its reason. */
+  public List<String> others() {
+    return Stream.concat(
+            lines("Not examined: ", skipped).stream(), lines("Note on ", remarks).stream())
+        .toList();
+  }
+
+  /** The same in one sentence, without the reasons. */
+  public String othersInShort() {
+    List<String> parts = new ArrayList<>();
+    int items = skipped.values().stream().mapToInt(alike -> alike.items.size()).sum();
+    if (items > 0) {
+      parts.add(Phrases.count(items, "minor item", "minor items") + " not examined");
+    }
+    if (!remarks.isEmpty()) {
+      parts.add(Phrases.count(remarks.size(), "note", "notes") + " on how the input was read");
+    }
+    return Words.and(parts) + ": see --verbose.";
+  }
+
+  private static List<String> lines(String lead, Map<String, Alike> byReason) {
+    return byReason.entrySet().stream()
+        .map(each -> lead + each.getValue().subject() + ": " + each.getKey())
+        .toList();
+  }
+}

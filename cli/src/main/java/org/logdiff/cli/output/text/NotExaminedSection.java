@@ -1,0 +1,102 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+
+/** What was not examined: silence never reads as health. */
+public final class NotExaminedSection {
+  /** Reasons that leave the verdict open; any more are counted. */
+  private static final int MOST_OPEN = 8;
+
+  private static final int USUAL_LINES = 5;
+
+  private final Page page;
+  private final String consequence;
+
+  public NotExaminedSection(Page page) {
+    this(page, "a fault may hide there");
+  }
+
+  /**
+   * @param consequence of what a fault could hide behind
+   */
+  public NotExaminedSection(Page page, String consequence) {
+    this.page = page;
+    this.consequence = consequence;
+  }
+
+  /** As much as was asked for. */
+  public void render(List<NotExamined> gaps, Detail detail) throws IOException {
+    if (detail == Detail.VERBOSE) {
+      render(gaps);
+    } else {
+      page.blank();
+      render(new NotExaminedLines().add(gaps), detail, USUAL_LINES);
+    }
+  }
+
+  /**
+   * For one screen.
+   *
+   * @param room lines for what does not affect the verdict
+   */
+  public void render(NotExaminedLines gaps, Detail detail, int room) throws IOException {
+    List<String> open = gaps.open();
+    if (!open.isEmpty()) {
+      page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
+    }
+    for (String line : open.subList(0, Math.min(open.size(), MOST_OPEN))) {
+      page.item(2, "- ", line);
+    }
+    if (open.size() > MOST_OPEN) {
+      page.item(2, "- ", "and " + (open.size() - MOST_OPEN) + " more: see --verbose");
+    }
+    if (detail == Detail.QUIET || gaps.others().isEmpty()) {
+      return;
+    }
+    boolean fits = gaps.others().stream().mapToInt(line -> page.lines(2, line)).sum() <= room;
+    for (String line : fits ? gaps.others() : List.of(gaps.othersInShort())) {
+      page.paragraph(2, line);
+    }
+  }
+
+  /** As a section of its own; nothing if everything was examined as it was given. */
+  public void render(List<NotExamined> gaps) throws IOException {
+    section(
+        "Notes on how the input was read", gaps.stream().filter(NotExamined::isRemark).toList());
+    section("Not examined", gaps.stream().filter(gap -> !gap.isRemark()).toList());
+  }
+
+  private void section(String heading, List<NotExamined> gaps) throws IOException {
+    if (!gaps.isEmpty()) {
+      page.blank();
+      page.heading(0, Style.STRONG, heading);
+      items(2, "- ", gaps);
+    }
+  }
+
+  /** Under a line about something that is otherwise well. */
+  public void renderBelow(List<NotExamined> gaps) throws IOException {
+    for (NotExamined gap : gaps) {
+      items(2, lead(gap), List.of(gap));
+    }
+  }
+
+  private void items(int indent, String lead, List<NotExamined> gaps) throws IOException {
+    for (NotExamined gap : gaps) {
+      page.item(
+          indent, lead, line(gap) + (gap.leavesVerdictOpen() ? " [" + consequence + "]" : ""));
+    }
+  }
+
+  public static String lead(NotExamined gap) {
+    return gap.isRemark() ? "note: " : "not examined: ";
+  }
+
+  public static String line(NotExamined gap) {
+    return (gap.replica() == null ? "" : gap.replica() + ": ") + gap.what() + ": " + gap.why();
+  }
+}

@@ -1,0 +1,139 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+
+/**
+ * Lines as wide as the reader wants them. All text passes through here on its way out and is made
+ * printable, so nothing from the evidence can command a terminal.
+ */
+public final class Page {
+  /** A part of a line in one style. */
+  public record Piece(Style style, String text) {
+    public static Piece plain(String text) {
+      return new Piece(Style.PLAIN, text);
+    }
+  }
+
+  private final Appendable out;
+  private final Paint paint;
+  private final Printable printable;
+  private final BrokerMentions brokers = new BrokerMentions();
+  private int linesOnTerminal;
+  private boolean begun;
+  private boolean blankDue;
+
+  public Page(Appendable out, Paint paint, Printable printable) {
+    this.out = out;
+    this.paint = paint;
+    this.printable = printable;
+  }
+
+  /** As it will be shown, for those who must know its width. */
+  public String shown(String raw) {
+    return printable.text(raw);
+  }
+
+  /** A blank line between what came before and what follows. */
+  public void blank() {
+    blankDue = begun;
+  }
+
+  /** Wrapped text; its lines all begin in one column. */
+  public void paragraph(int indent, String text) throws IOException {
+    item(indent, "", text);
+  }
+
+  /** Wrapped text behind a lead, as {@code 1. }; later lines begin where the text began. */
+  public void item(int indent, String lead, String text) throws IOException {
+    String shownLead = printable.text(lead);
+    String before = " ".repeat(indent) + shownLead;
+    int from = Printable.columns(before);
+    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - from)) {
+      emit(before + line);
+      before = " ".repeat(from);
+    }
+  }
+
+  /** Wrapped text in one style. */
+  public void heading(int indent, Style style, String text) throws IOException {
+    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - indent)) {
+      emit(" ".repeat(indent) + paint.apply(style, line));
+    }
+  }
+
+  /** A path, or other text whose spaces count: broken only where it does not fit. */
+  public void path(int indent, String lead, String text) throws IOException {
+    String before = " ".repeat(indent) + printable.text(lead);
+    int from = Printable.columns(before);
+    for (String line : Wrapping.ofOneWord(printable.text(text), width() - from)) {
+      emit(before + line);
+      before = " ".repeat(from);
+    }
+  }
+
+  /** Text whose spaces count, broken after them where it can be. */
+  public void spaced(int indent, String lead, String text) throws IOException {
+    String before = " ".repeat(indent) + printable.text(lead);
+    int from = Printable.columns(before);
+    for (String line : Wrapping.keepingSpaces(printable.text(text), width() - from)) {
+      emit(before + line);
+      before = " ".repeat(from);
+    }
+  }
+
+  /** A command to be pasted into a shell: each line but the last ends with a backslash. */
+  public void command(int indent, Command command) throws IOException {
+    for (String line : command.lines(width() - indent)) {
+      emit(" ".repeat(indent) + printable.text(line));
+    }
+  }
+
+  /** A line that has been laid out to fit. */
+  public void row(List<Piece> pieces) throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (Piece piece : pieces) {
+      line.append(paint.apply(piece.style(), printable.text(piece.text())));
+    }
+    emit(line.toString());
+  }
+
+  private void emit(String line) throws IOException {
+    if (blankDue) {
+      out.append('\n');
+      blankDue = false;
+    }
+    linesOnTerminal += wraps() ? 1 : lines(0, line);
+    out.append(line.stripTrailing()).append('\n');
+    begun = true;
+  }
+
+  /** How many lines a paragraph takes on a usual terminal, so that a pipe gets the same words. */
+  int lines(int indent, String text) {
+    return Wrapping.of(printable.text(text), Printable.USUAL_LINE_COLUMNS - indent).size();
+  }
+
+  /** About how many lines a usual terminal shows so far. */
+  public int linesOnTerminal() {
+    return linesOnTerminal;
+  }
+
+  /** Whether long lines are broken. */
+  boolean wraps() {
+    return printable.wraps();
+  }
+
+  /** After which text is wrapped. */
+  public int width() {
+    return printable.lineColumns();
+  }
+
+  /** Tables may use a wider terminal; prose reads better in short lines. */
+  public int tableWidth() {
+    return Math.max(width(), printable.screenColumns());
+  }
+}

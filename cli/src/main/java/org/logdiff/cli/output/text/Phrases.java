@@ -1,0 +1,173 @@
+package org.logdiff.cli.output.text;
+
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Picture;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.format.TopicPartition;
+
+/** Words for values, the same wherever they appear. */
+public final class Phrases {
+  /** More ranges than that help nobody; the JSON has them all. */
+  private static final int RANGES_SHOWN = 6;
+
+  private static final int PARTITIONS_SHOWN = 3;
+
+  private static final DateTimeFormatter MILLISECONDS =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+
+  private Phrases() {}
+
+  public static String count(long number, String one, String many) {
+    return number + " " + (number == 1 ? one : many);
+  }
+
+  public static String offsets(OffsetRange range) {
+    return range.first() == range.last()
+        ? "offset " + range.first()
+        : "offsets " + range.first() + " to " + range.last();
+  }
+
+  /** As in {@code offsets 3, 5 to 7}. */
+  public static String offsets(List<OffsetRange> ranges) {
+    if (ranges.size() == 1) {
+      return offsets(ranges.get(0));
+    }
+    String shown =
+        ranges.stream().limit(RANGES_SHOWN).map(Phrases::bare).collect(Collectors.joining(", "));
+    int hidden = ranges.size() - RANGES_SHOWN;
+    return "offsets "
+        + shown
+        + (hidden > 0 ? " and " + count(hidden, "more range", "more ranges") : "");
+  }
+
+  private static String bare(OffsetRange range) {
+    return range.first() == range.last()
+        ? Long.toString(range.first())
+        : range.first() + " to " + range.last();
+  }
+
+  /** As in {@code kafka1, kafka2 and kafka3}. */
+  public static String joined(List<String> names) {
+    int last = names.size() - 1;
+    return last < 1
+        ? String.join("", names)
+        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+  }
+
+  /**
+   * A few by name; many by topic, as in {@code orders (120 partitions), users-3 and 7 more
+   * partitions}.
+   */
+  public static String partitions(Collection<String> names) {
+    if (names.size() <= PARTITIONS_SHOWN) {
+      return Words.and(new TreeSet<>(names));
+    }
+    Map<String, List<String>> byTopic = new LinkedHashMap<>();
+    for (String name : names) {
+      String topic = TopicPartition.parse(name).map(TopicPartition::topic).orElse(name);
+      byTopic.computeIfAbsent(topic, key -> new ArrayList<>()).add(name);
+    }
+    List<String> shown = new ArrayList<>();
+    int left = names.size();
+    for (Map.Entry<String, List<String>> topic : byTopic.entrySet()) {
+      if (shown.size() < PARTITIONS_SHOWN) {
+        List<String> own = topic.getValue();
+        shown.add(
+            own.size() == 1 ? own.get(0) : topic.getKey() + " (" + own.size() + " partitions)");
+        left -= own.size();
+      }
+    }
+    if (left > 0) {
+      shown.add(count(left, "more partition", "more partitions"));
+    }
+    return Words.and(shown);
+  }
+
+  /** With a capital first letter. */
+  public static String capital(String words) {
+    return words.isEmpty()
+        ? words
+        : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+  }
+
+  /** With a full stop, unless it has an end. */
+  static String ended(String words) {
+    return words.endsWith(".") || words.endsWith("?") ? words : words + ".";
+  }
+
+  /** What a replica has at an offset of a picture. */
+  public static String cell(Picture.Cell cell) {
+    return switch (cell) {
+      case PRESENT -> "present";
+      case ABSENT -> "absent";
+      case DIFFERENT -> "differs";
+      case DAMAGED -> "damaged";
+      case OUTSIDE -> "n/a";
+    };
+  }
+
+  /** The same in one character. */
+  public static String mark(Picture.Cell cell) {
+    return switch (cell) {
+      case PRESENT -> "#";
+      case ABSENT -> "-";
+      case DIFFERENT, DAMAGED -> "X";
+      case OUTSIDE -> ".";
+    };
+  }
+
+  public static String name(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** As in {@code 2026-11-30T21:54:31.055Z}, always with milliseconds. */
+  public static String time(long epochMs) {
+    return MILLISECONDS.format(Instant.ofEpochMilli(epochMs));
+  }
+
+  /** As in {@code 1 error, 2 warnings}; empty if there are no findings. */
+  public static String tally(List<Finding> findings) {
+    return Arrays.stream(Severity.values())
+        .map(severity -> tally(findings, severity))
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String tally(List<Finding> findings, Severity severity) {
+    long number = findings.stream().filter(f -> f.severity() == severity).count();
+    String one = name(severity);
+    return number == 0 ? "" : count(number, one, one + "s");
+  }
+
+  public static Style style(Verdict verdict) {
+    return switch (verdict) {
+      case CONSISTENT -> Style.GOOD;
+      case INCONSISTENT -> Style.BAD;
+      case UNDETERMINED -> Style.WARNING;
+    };
+  }
+
+  public static Style style(Severity severity) {
+    return switch (severity) {
+      case ERROR -> Style.BAD;
+      case WARNING -> Style.WARNING;
+      case INFO -> Style.STRONG;
+    };
+  }
+}

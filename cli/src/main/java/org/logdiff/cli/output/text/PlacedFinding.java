@@ -1,0 +1,78 @@
+package org.logdiff.cli.output.text;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Finding;
+
+/**
+ * A finding, and where it was made.
+ *
+ * @param partition null if it is about a log dir, or its summary names the place
+ * @param assessment of that partition; null if its replicas were not compared
+ */
+public record PlacedFinding(String partition, Finding finding, Assessment assessment) {
+  /** Those of one partition. */
+  public static List<PlacedFinding> of(
+      String partition, List<Finding> findings, Assessment assessment) {
+    return findings.stream()
+        .map(finding -> new PlacedFinding(partition, finding, assessment))
+        .toList();
+  }
+
+  /** Each is named once. */
+  public static List<String> partitions(List<PlacedFinding> findings) {
+    return findings.stream()
+        .map(PlacedFinding::partition)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  /** Each is named once. */
+  public static List<String> replicas(List<PlacedFinding> findings) {
+    return findings.stream()
+        .map(placed -> placed.finding.replica())
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  /** The finding's own replica; empty if it has none, or that was not assessed. */
+  Optional<AssessedReplica> replica() {
+    return assessment == null ? Optional.empty() : assessment.replica(finding.replica());
+  }
+
+  /** False if that is not known. */
+  boolean isOnLeader() {
+    return replica().filter(own -> assessment.placement().isLeader(own.broker())).isPresent();
+  }
+
+  /** False if that is not known. */
+  boolean isOnPreferredLeader() {
+    return replica()
+        .filter(own -> assessment.placement().isPreferredLeader(own.broker()))
+        .isPresent();
+  }
+
+  /** Whether another replica may be at fault instead. */
+  boolean isOnlyProbable() {
+    return replica().filter(own -> own.is(ReplicaState.WRONG)).isEmpty()
+        && finding.readings().stream()
+            .anyMatch(
+                cause -> cause.replica() != null && !cause.replica().equals(finding.replica()));
+  }
+
+  /** The finding's summary as a sentence. A broker's name keeps its case. */
+  String sentence() {
+    String text = Times.readableIn(finding.summary());
+    String word = text.split(" ", 2)[0];
+    boolean isName =
+        word.equals(finding.replica())
+            || (assessment != null && assessment.replica(word).isPresent());
+    return Phrases.ended(isName || !word.matches("[a-z]+") ? text : Phrases.capital(text));
+  }
+}

@@ -1,0 +1,180 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.QuestionWords;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+
+/** What to do: a line for each step, or all its checks and commands. */
+public final class PlanSection {
+  private static final int INDENT = 2;
+  private static final int MOST_COMMANDS = 2;
+
+  private final Page page;
+
+  public PlanSection(Page page) {
+    this.page = page;
+  }
+
+  /** Nothing if there is nothing to do. */
+  public void render(Plan plan, Detail detail) throws IOException {
+    boolean isFull = detail != Detail.SUMMARY;
+    List<Plan.Step> steps = isFull ? plan.steps() : onScreen(plan);
+    if (steps.isEmpty() || detail == Detail.QUIET) {
+      return;
+    }
+    page.blank();
+    page.heading(
+        INDENT,
+        Style.STRONG,
+        isFull ? "What to do" : "What to do, in order (--plan adds names, checks and commands)");
+    if (isFull) {
+      if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
+        page.paragraph(
+            INDENT,
+            "The comparison's --plan-script FILE writes these steps as a script that checks the cluster before each one.");
+      }
+      variables(PlanWords.variables(plan));
+    }
+    int number = 1;
+    for (Plan.Step step : steps) {
+      String lead = number++ + ". ";
+      if (isFull) {
+        page.blank();
+      }
+      page.item(INDENT, lead, PlanWords.title(step) + ".");
+      if (isFull) {
+        inFull(step, INDENT + lead.length());
+      } else if (step.phase() == Phase.QUESTION) {
+        answer(step.actions().get(0), INDENT + lead.length());
+      }
+    }
+    if (steps.size() < plan.steps().size()) {
+      int more = plan.steps().size() - steps.size();
+      page.heading(
+          INDENT,
+          Style.FAINT,
+          "--plan also has " + Phrases.count(more, "minor step.", "minor steps."));
+    }
+    if (!isFull) {
+      pauseInForce(plan);
+    }
+    page.blank();
+  }
+
+  /** The question is of no use without the command that takes its answer. */
+  private void answer(Action question, int indent) throws IOException {
+    for (Advice.Instruction instruction : QuestionWords.inShort(question)) {
+      page.paragraph(indent, instruction.text());
+      for (Command command : instruction.commands()) {
+        page.command(indent + INDENT, command);
+      }
+    }
+  }
+
+  private void pauseInForce(Plan plan) throws IOException {
+    Optional<Advice.Instruction> pause = PlanWords.pauseInForce(plan);
+    if (pause.isEmpty()) {
+      return;
+    }
+    List<Command> commands = pause.get().commands();
+    page.blank();
+    page.paragraph(INDENT, pause.get().text());
+    for (Command command : commands.subList(0, Math.min(MOST_COMMANDS, commands.size()))) {
+      page.command(2 * INDENT, command);
+    }
+    if (commands.size() > MOST_COMMANDS) {
+      page.heading(INDENT, Style.FAINT, "--plan has the commands for the other topics.");
+    }
+  }
+
+  /** Steps that belong to no plan, in full. */
+  public void render(List<Advice> steps) throws IOException {
+    render("What to do", steps);
+  }
+
+  public void render(String heading, List<Advice> steps) throws IOException {
+    if (steps.isEmpty()) {
+      return;
+    }
+    page.blank();
+    page.heading(INDENT, Style.STRONG, heading);
+    variables(PlanWords.variables(steps));
+    int number = 1;
+    for (Advice step : steps) {
+      String lead = number++ + ". ";
+      page.blank();
+      page.item(INDENT, lead, step.title() + ".");
+      instructions(step, INDENT + lead.length());
+    }
+  }
+
+  private static boolean isRebuild(Action action) {
+    return action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+        || action.type() == ClusterAction.REBUILD_ON_DISK;
+  }
+
+  /** Minor steps come last. They are shown only for warnings that have no others. */
+  private static List<Plan.Step> onScreen(Plan plan) {
+    List<Plan.Step> main =
+        plan.steps().stream().filter(step -> step.phase() != Phase.REMARKS).toList();
+    return !main.isEmpty()
+        ? main
+        : plan.steps().stream()
+            .filter(
+                step ->
+                    step.actions().stream()
+                        .flatMap(action -> action.targets().stream())
+                        .flatMap(target -> target.findings().stream())
+                        .anyMatch(finding -> finding.severity() != Severity.INFO))
+            .toList();
+  }
+
+  private void variables(Map<String, String> variables) throws IOException {
+    if (!variables.isEmpty()) {
+      page.paragraph(INDENT, "The commands use these shell variables:");
+    }
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      page.item(2 * INDENT, variable.getKey() + ": ", variable.getValue());
+    }
+  }
+
+  private void inFull(Plan.Step step, int indent) throws IOException {
+    for (Action action : step.actions()) {
+      Advice advice = PlanWords.of(action);
+      if (step.actions().size() > 1) {
+        page.heading(indent, Style.STRONG, advice.title() + ":");
+      }
+      instructions(advice, indent);
+    }
+    for (Action action : step.alternatives()) {
+      Advice advice = PlanWords.of(action);
+      page.blank();
+      page.heading(indent, Style.STRONG, "Or instead, " + PlanWords.asClause(advice.title()) + ":");
+      instructions(advice, indent);
+    }
+  }
+
+  private void instructions(Advice advice, int indent) throws IOException {
+    for (Advice.Instruction instruction : advice.instructions()) {
+      page.item(indent, "- ", instruction.text());
+      for (Command command : instruction.commands()) {
+        page.command(indent + INDENT, command);
+      }
+    }
+    if (advice.risk() != null) {
+      page.item(indent, "Risk: ", advice.risk());
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Function;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.rescue.Hole;
+import org.logdiff.analysis.rescue.Omission;
+import org.logdiff.analysis.rescue.UnendedTransaction;
+
+/** The lines that the reports of {@code export} and {@code salvage} have in common. */
+public final class RescueLines {
+  public static final int INDENT = 2;
+  public static final int LISTED = 8;
+
+  private final Page page;
+
+  public RescueLines(Page page) {
+    this.page = page;
+  }
+
+  public void holes(List<Hole> holes, String verb) throws IOException {
+    for (Hole hole : holes.subList(0, Math.min(holes.size(), LISTED))) {
+      String what =
+          hole.offsetCount() > 0
+              ? verb
+                  + " "
+                  + offsets(List.of(new OffsetRange(hole.firstOffset(), hole.lastOffset())))
+                  + (hole.isEndKnown() ? "" : " and perhaps more")
+              : hole.isEndKnown()
+                  ? "Left out " + hole.lengthBytes() + " bytes that hold no offset"
+                  : verb + " whatever there was from offset " + hole.firstOffset() + " on";
+      boolean isBeforeLog = hole.kind() == Hole.Kind.MISSING && hole.position() == 0;
+      String where = " (%s, position %d)".formatted(hole.file().getFileName(), hole.position());
+      say(true, what + ": " + hole.why() + (isBeforeLog ? "" : where) + ".");
+    }
+    more(holes.size());
+  }
+
+  public void transactions(List<UnendedTransaction> all, String lead) throws IOException {
+    for (UnendedTransaction each : all.subList(0, Math.min(all.size(), LISTED))) {
+      say(
+          true,
+          "%s at %s, producer %d: %s."
+              .formatted(
+                  lead,
+                  offsets(List.of(new OffsetRange(each.firstOffset(), each.lastOffset()))),
+                  each.producerId(),
+                  each.why()));
+    }
+    more(all.size());
+  }
+
+  private void more(int count) throws IOException {
+    say(count > LISTED, "And " + (count - LISTED) + " more; --json lists all.");
+  }
+
+  /**
+   * @param advice how to get the offsets of an entry; empty if there is nothing to say
+   */
+  public void omissions(List<Omission> omissions, Function<Entry, String> advice)
+      throws IOException {
+    for (Omission omission : omissions.subList(0, Math.min(omissions.size(), LISTED))) {
+      Entry entry = omission.entry();
+      say(
+          true,
+          ((omission.isIntended() ? "Left out: " : "LEFT OUT: ")
+                  + entry
+                  + ". "
+                  + advice.apply(entry))
+              .strip());
+    }
+    more(omissions.size());
+  }
+
+  public void notes(List<NotExamined> notes) throws IOException {
+    new NotExaminedSection(page, "records may be missing").renderBelow(notes);
+  }
+
+  public void say(boolean applies, String text) throws IOException {
+    if (applies) {
+      page.paragraph(INDENT, text);
+    }
+  }
+
+  public static String records(long count) {
+    return Phrases.count(count, "record", "records");
+  }
+
+  public static String offsets(List<OffsetRange> ranges) {
+    List<String> words =
+        ranges.stream()
+            .map(r -> r.count() == 1 ? Long.toString(r.first()) : r.first() + "-" + r.last())
+            .toList();
+    return (ranges.size() == 1 && ranges.get(0).count() == 1 ? "offset " : "offsets ")
+        + Words.some(words, LISTED);
+  }
+}

@@ -1,0 +1,111 @@
+package org.logdiff.cli.output.text;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.message.InternalTopic;
+
+/** What consumers notice of a lost tombstone or marker, the gravest first. */
+public enum Symptom {
+  ABORTED_READ("consumers get aborted records", "consumers will get aborted records"),
+  COMMITTED_HIDDEN("consumers miss committed records", "consumers will miss committed records"),
+  STUCK("read_committed consumers are stuck", "read_committed consumers will get stuck"),
+  OFFSETS_PENDING(
+      "an unfinished offset commit blocks consumer groups",
+      "an unfinished offset commit will block consumer groups"),
+  OFFSETS_WRONG("committed offsets may be wrong", "committed offsets may be wrong"),
+  WRONG_OUTCOME(
+      "a transaction may have the wrong outcome", "a transaction may get the wrong outcome"),
+  KEYS_BACK("consumers see deleted keys again", "consumers will see deleted keys again"),
+  GROUPS_BACK("deleted groups or offsets are back", "deleted groups or offsets will be back"),
+  TRANSACTIONAL_IDS_BACK(
+      "expired transactional ids are back", "expired transactional ids will be back"),
+  OTHER_VALUES(
+      "consumers get wrong values for some keys", "consumers will get wrong values for some keys"),
+  /** The marker that decides in place of the lost one has the same outcome, or no data is left. */
+  NONE_SEEN("", "");
+
+  private final String words;
+  private final String future;
+
+  Symptom(String words, String future) {
+    this.words = words;
+    this.future = future;
+  }
+
+  /** A clause. */
+  public String words() {
+    return words;
+  }
+
+  /** The same of a broker that is not the leader yet. */
+  String future() {
+    return future;
+  }
+
+  /** The gravest that the finding has while its replica is the leader. */
+  static Symptom of(PlacedFinding placed) {
+    return in(placed.partition(), of(placed.finding()));
+  }
+
+  /** What a symptom of ordinary topics is in this partition. */
+  public static Symptom in(String name, Symptom symptom) {
+    InternalTopic topic =
+        TopicPartition.parse(name)
+            .flatMap(partition -> InternalTopic.of(partition.topic()))
+            .orElse(null);
+    // No consumer reads these: a coordinator does.
+    if (topic == InternalTopic.CONSUMER_OFFSETS) {
+      return switch (symptom) {
+        case STUCK -> OFFSETS_PENDING;
+        case KEYS_BACK -> GROUPS_BACK;
+        case NONE_SEEN -> NONE_SEEN;
+        default -> OFFSETS_WRONG;
+      };
+    }
+    return topic == InternalTopic.TRANSACTION_STATE && symptom == KEYS_BACK
+        ? TRANSACTIONAL_IDS_BACK
+        : symptom;
+  }
+
+  private static Symptom of(Finding finding) {
+    if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
+      return KEYS_BACK;
+    }
+    return seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);
+  }
+
+  /** Where the last stable offset of the finding's replica is stuck. */
+  static Optional<Long> stuckAt(Finding finding) {
+    return seen(finding)
+        .filter(seen -> seen.kind() == Effect.Kind.STUCK)
+        .map(Effect.Seen::offset)
+        .findFirst();
+  }
+
+  private static Stream<Effect.Seen> seen(Finding finding) {
+    return finding.effects().stream()
+        .filter(effect -> effect.seen() != null && effect.replicas().contains(finding.replica()))
+        .map(Effect::seen);
+  }
+
+  private static Symptom of(Effect.Seen seen) {
+    return switch (seen.kind()) {
+      case STUCK -> STUCK;
+      case RECORD_HIDDEN -> COMMITTED_HIDDEN;
+      case DATA_SERVED ->
+          seen.isCommitted() == null
+              ? WRONG_OUTCOME
+              : seen.isCommitted() ? NONE_SEEN : ABORTED_READ;
+      case DATA_HIDDEN ->
+          seen.isCommitted() == null
+              ? WRONG_OUTCOME
+              : seen.isCommitted() ? COMMITTED_HIDDEN : NONE_SEEN;
+      case NOTHING, VALUE, TOMBSTONE -> OTHER_VALUES;
+    };
+  }
+}

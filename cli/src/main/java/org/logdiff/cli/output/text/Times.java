@@ -1,0 +1,90 @@
+package org.logdiff.cli.output.text;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.regex.Pattern;
+
+/** Times for people: UTC, with milliseconds. */
+public final class Times {
+  private static final DateTimeFormatter FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  /** Of a moment as it is shown. */
+  public static final int COLUMNS = 24;
+
+  private static final long LAST_SHOWN_MS =
+      Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
+
+  private static final Pattern EXACT =
+      Pattern.compile("(?<![\\w=./-])(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?Z");
+
+  private static final Pattern ONE_DAY =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d) UTC to \\1 ");
+
+  private Times() {}
+
+  /** As in {@code 2026-11-30T21:41:21.425Z}; the number itself for -1 and what no year has. */
+  public static String of(long ms) {
+    try {
+      return ms < 0 || ms > LAST_SHOWN_MS
+          ? Long.toString(ms)
+          : FORMAT.format(Instant.ofEpochMilli(ms));
+    } catch (DateTimeException e) {
+      return Long.toString(ms);
+    }
+  }
+
+  /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */
+  public static String readable(long ms) {
+    String exact = of(ms);
+    return exact.length() == COLUMNS ? day(exact) + " " + clock(exact) + " UTC" : exact;
+  }
+
+  /** As in {@code 2026-11-30 21:41:21 to 21:41:27 UTC}: a day is named once. */
+  public static String readable(long fromMs, long untilMs) {
+    String from = of(fromMs);
+    String until = of(untilMs);
+    if (from.length() != COLUMNS || until.length() != COLUMNS) {
+      return readable(fromMs) + " to " + readable(untilMs);
+    }
+    return day(from)
+        + " "
+        + clock(from)
+        + " to "
+        + (day(from).equals(day(until)) ? clock(until) + " UTC" : readable(untilMs));
+  }
+
+  /** A sentence with the exact times in it made readable. */
+  public static String readableIn(String sentence) {
+    return ONE_DAY.matcher(EXACT.matcher(sentence).replaceAll("$1 $2 UTC")).replaceAll("$1 $2 to ");
+  }
+
+  private static String day(String exact) {
+    return exact.substring(0, exact.indexOf('T'));
+  }
+
+  private static String clock(String exact) {
+    return exact.substring(exact.indexOf('T') + 1, exact.indexOf('.'));
+  }
+
+  /** As in {@code 23 h 59 min left} or {@code passed 3 min 2 s ago}. */
+  public static String until(long ms, long nowMs) {
+    long left = ms - nowMs;
+    return left >= 0 ? span(left) + " left" : "passed " + span(-left) + " ago";
+  }
+
+  public static String span(long ms) {
+    Duration time = Duration.ofMillis(ms);
+    if (time.toDays() > 0) {
+      return time.toDays() + " d " + time.toHoursPart() + " h";
+    } else if (time.toHours() > 0) {
+      return time.toHours() + " h " + time.toMinutesPart() + " min";
+    } else if (time.toMinutes() > 0) {
+      return time.toMinutes() + " min " + time.toSecondsPart() + " s";
+    }
+    return time.toSeconds() + " s";
+  }
+}

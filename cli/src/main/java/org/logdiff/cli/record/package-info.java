@@ -1,2 +1,0 @@
-/** The forms in which records are written for other programs. */
-package org.logdiff.cli.record;

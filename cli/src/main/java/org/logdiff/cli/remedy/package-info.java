@@ -1,2 +1,0 @@
-/** Files that carry out a plan: the two shell scripts, and the list of disputed keys. */
-package org.logdiff.cli.remedy;

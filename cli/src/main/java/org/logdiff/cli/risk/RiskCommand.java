@@ -1,0 +1,221 @@
+package org.logdiff.cli.risk;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.RiskAssessment;
+import org.logdiff.analysis.RiskRequest;
+import org.logdiff.analysis.advice.PlannedStarts;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.OutputOptions;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.redact.Redaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What is about to be lost. */
+@Command(
+    name = "risk",
+    sortOptions = false,
+    description = {
+      "Shows what compaction is about to remove too early, and the time left.",
+      "These are tombstones and transaction markers that one replica still has and another"
+          + " one needs."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = "logdiff risk DIR DIR... [OPTION...]",
+    parameterListHeading = "%nDirectories:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:Nothing is at risk.",
+      "1:Something is at risk, or the comparison finds an error.",
+      "2:Something that was asked for could not be done.",
+      "3:Nothing was found at risk, but not everything could be examined."
+    })
+public final class RiskCommand extends ConsoleCommand {
+  /** Of one partition: more than anyone reads. */
+  private static final int LISTED = 100;
+
+  @Parameters(
+      paramLabel = "DIR",
+      arity = "0..*",
+      description = {
+        "A broker's log dir, several of one broker joined by commas, or a partition"
+            + " directory. Give all replicas, or the answer is undetermined."
+      })
+  private List<String> directories = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description =
+          "Assess the risk at this time, such as 2026-11-30T21:47:00Z or epoch milliseconds."
+              + " Default: now.")
+  private Instant at;
+
+  @Option(
+      names = "--ignore-ids",
+      description =
+          "Compare partitions of the same name even if their cluster ids or topic ids differ.")
+  private boolean ignoresIds;
+
+  @Mixin private ConfigOption config;
+
+  @Mixin private StatementOptions statement;
+
+  @Mixin private DetailOptions details;
+
+  @Mixin private OutputOptions output;
+
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
+  @Mixin private ReadingOptions reading;
+
+  @Mixin private CapacityOptions capacity;
+
+  private final BiFunction<RiskRequest, Progress, RiskReport> assessment;
+
+  public RiskCommand(Console console) {
+    this(console, RiskAssessment::run);
+  }
+
+  RiskCommand(Console console, BiFunction<RiskRequest, Progress, RiskReport> assessment) {
+    super(console);
+    this.assessment = assessment;
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    RiskRequest request = request();
+    String objection = output.objection(request.comparison().directories());
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return assess(request, privacy, detail);
+    }
+    ComparisonRequest given = request.comparison();
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.plan(
+                cluster, partitions.given(spec.commandLine()), given.directories()))) {
+      fetched.confirm(given);
+      return assess(
+          new RiskRequest(
+              fetched.fetch().addedTo(given),
+              at == null ? System.currentTimeMillis() : request.atMs(),
+              request.config(),
+              request.known()),
+          privacy,
+          detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int assess(RiskRequest request, RedactOptions.Privacy privacy, Detail detail) {
+    RiskReport report;
+    try (ProgressLine progress = console.progress()) {
+      report = assessment.apply(request, progress);
+    }
+    report.failures().forEach(console::complain);
+    ComparisonRequest given = request.comparison();
+    report =
+        PlannedStarts.addedTo(
+            report,
+            new PlannedStarts.Given(given.directories(), request.config(), given.namesNodes()),
+            request.known());
+    Redaction redaction =
+        privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
+    KeyDisclosure keys = new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt());
+    return ExitStatus.of(report)
+        .and(write(redaction.of(report, RiskReport.class), keys, tool(redaction), detail))
+        .code();
+  }
+
+  private ExitStatus write(RiskReport report, KeyDisclosure keys, ToolJson tool, Detail detail) {
+    boolean written =
+        output.write(
+            console,
+            json -> RiskJson.of(report, tool, keys).write(json),
+            text ->
+                new RiskRenderer(output.paint(console), console.printable(), keys, detail)
+                    .render(report, text));
+    written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
+    return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+  }
+
+  private RiskRequest request() {
+    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+      throw problem(
+          "name at least two brokers' log dirs, one for each broker, or --bootstrap-server HOST:PORT");
+    }
+    int threads = capacity.threads(spec.commandLine());
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    GivenConfig given = config.given(spec.commandLine());
+    ComparisonRequest comparison =
+        new ComparisonRequest(
+            brokers(directories),
+            selection.partitions(),
+            selection.topicGlobs(),
+            threads,
+            capacity.memoryBytes(),
+            LISTED,
+            false,
+            false,
+            false,
+            redact.redacts(),
+            given,
+            ignoresIds);
+    long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
+    return new RiskRequest(
+        comparison.withStatement(statement.given(spec.commandLine())),
+        atMs,
+        given,
+        known.given(spec.commandLine(), console::complain));
+  }
+}

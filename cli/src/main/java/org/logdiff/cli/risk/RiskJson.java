@@ -1,0 +1,281 @@
+package org.logdiff.cli.risk;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.report.OverallRemedy.Step;
+import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.RecordAtRisk;
+import org.logdiff.analysis.report.ReplicaBounds;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.cli.output.json.FindingJson;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.KeyJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/**
+ * What is about to be lost, as data for programs.
+ *
+ * @param atMs milliseconds since 1970
+ */
+@JsonPropertyOrder({
+  "schema",
+  "tool",
+  "atMs",
+  "answer",
+  "partitions",
+  "plan",
+  "failures",
+  "notExamined"
+})
+public record RiskJson(
+    String schema,
+    ToolJson tool,
+    long atMs,
+    String answer,
+    List<PartitionRiskJson> partitions,
+    PlanJson plan,
+    List<String> failures,
+    List<NotExaminedJson> notExamined) {
+  /** Changes when a reader of the old shape would misunderstand the new one. */
+  private static final String SCHEMA = "logdiff-risk/1";
+
+  public static RiskJson of(RiskReport report, ToolJson tool, KeyDisclosure keys) {
+    return new RiskJson(
+        SCHEMA,
+        tool,
+        report.atMs(),
+        answer(report.answer()),
+        report.partitions().stream()
+            .map(partition -> PartitionRiskJson.of(partition, report.atMs(), keys))
+            .toList(),
+        PlanJson.of(Plans.of(report), keys),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList());
+  }
+
+  public void write(Writer out) throws IOException {
+    JsonDocument.write(this, out);
+  }
+
+  /** A time; null for never. */
+  private static Long orNever(long ms) {
+    return ms == Long.MAX_VALUE ? null : ms;
+  }
+
+  /** As in {@code not-at-risk}. */
+  private static String answer(PartitionRisk.Answer answer) {
+    return answer.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** One partition. */
+  @JsonPropertyOrder({
+    "partition",
+    "topicId",
+    "answer",
+    "replicasAssigned",
+    "maxTombstoneRemovalOffset",
+    "maxTransactionRemovalOffset",
+    "replicas",
+    "settings",
+    "atRisk",
+    "atRiskNotListed",
+    "kept",
+    "keptNotListed",
+    "held",
+    "findings",
+    "remedy",
+    "commands",
+    "errorsElsewhere",
+    "errors",
+    "absent",
+    "notExamined"
+  })
+  record PartitionRiskJson(
+      String partition,
+      String topicId,
+      String answer,
+      Integer replicasAssigned,
+      long maxTombstoneRemovalOffset,
+      long maxTransactionRemovalOffset,
+      List<BoundsJson> replicas,
+      List<SettingJson> settings,
+      List<RecordJson> atRisk,
+      long atRiskNotListed,
+      List<RecordJson> kept,
+      long keptNotListed,
+      long held,
+      List<FindingJson> findings,
+      List<String> remedy,
+      List<String> commands,
+      long errorsElsewhere,
+      List<FindingJson> errors,
+      List<AbsentJson> absent,
+      List<NotExaminedJson> notExamined) {
+    static PartitionRiskJson of(PartitionRisk risk, long atMs, KeyDisclosure keys) {
+      return new PartitionRiskJson(
+          risk.partition(),
+          risk.topicId(),
+          RiskJson.answer(risk.answer()),
+          risk.replicasAssigned(),
+          risk.maxTombstoneRemovalOffset(),
+          risk.maxTransactionRemovalOffset(),
+          risk.replicas().stream().map(BoundsJson::of).toList(),
+          risk.settings().stream().map(SettingJson::of).toList(),
+          risk.atRisk().stream().map(r -> RecordJson.of(r, atMs, keys)).toList(),
+          risk.atRiskNotListed(),
+          risk.kept().stream().map(r -> RecordJson.of(r, atMs, keys)).toList(),
+          risk.keptNotListed(),
+          risk.held(),
+          risk.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
+          risk.remedy().stream().map(PartitionRiskJson::sentence).toList(),
+          risk.remedy().stream().map(Step::command).filter(Objects::nonNull).toList(),
+          risk.errorsElsewhere(),
+          risk.errors().stream().map(f -> FindingJson.of(f, keys)).toList(),
+          risk.absent().stream()
+              .map(
+                  each ->
+                      new AbsentJson(
+                          each.name(),
+                          each.isOutOfIsr(),
+                          orNever(each.losesFromMs()),
+                          each.assumes(),
+                          each.mayBeTooLate(atMs)))
+              .toList(),
+          risk.notExamined().stream().map(NotExaminedJson::of).toList());
+    }
+
+    private static String sentence(Step step) {
+      return step.text() + (step.command() == null ? "" : " " + step.command());
+    }
+  }
+
+  /** A replica that does not get what is written now. */
+  record AbsentJson(
+      String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate) {}
+
+  /** One replica and its bounds. */
+  @JsonPropertyOrder({
+    "name",
+    "directory",
+    "nodeId",
+    "logStartOffset",
+    "logEndOffset",
+    "lastStableOffset",
+    "cleanedTo",
+    "maxCleanlyCompactedOffset",
+    "maxTransactionFreeOffset",
+    "isHidden"
+  })
+  record BoundsJson(
+      String name,
+      String directory,
+      Integer nodeId,
+      Long logStartOffset,
+      Long logEndOffset,
+      Long lastStableOffset,
+      Long cleanedTo,
+      long maxCleanlyCompactedOffset,
+      long maxTransactionFreeOffset,
+      @JsonProperty("isHidden") boolean isHidden) {
+    static BoundsJson of(ReplicaBounds bounds) {
+      ReplicaSummary replica = bounds.replica();
+      return new BoundsJson(
+          replica.name(),
+          replica.directory().toString(),
+          replica.nodeId(),
+          replica.logStartOffset(),
+          replica.logEndOffset(),
+          replica.lastStableOffset(),
+          replica.cleanedTo(),
+          bounds.maxCleanlyCompactedOffset(),
+          bounds.maxTransactionFreeOffset(),
+          bounds.isHidden());
+    }
+  }
+
+  /** A configuration. */
+  @JsonPropertyOrder({"replicas", "name", "value", "from"})
+  record SettingJson(List<String> replicas, String name, String value, String from) {
+    static SettingJson of(PartitionRisk.Setting setting) {
+      return new SettingJson(setting.replicas(), setting.name(), setting.value(), setting.from());
+    }
+  }
+
+  /** A tombstone or marker. */
+  @JsonPropertyOrder({
+    "id",
+    "kind",
+    "offset",
+    "key",
+    "producerId",
+    "isLastCopy",
+    "earliestRemovalMs",
+    "timeLeftMs",
+    "copies",
+    "needs",
+    "goneFrom",
+    "isOutcomeProven"
+  })
+  record RecordJson(
+      String id,
+      String kind,
+      long offset,
+      KeyJson key,
+      Long producerId,
+      @JsonProperty("isLastCopy") boolean isLastCopy,
+      Long earliestRemovalMs,
+      Long timeLeftMs,
+      List<CopyJson> copies,
+      List<NeedJson> needs,
+      List<String> goneFrom,
+      @JsonProperty("isOutcomeProven") boolean isOutcomeProven) {
+    static RecordJson of(RecordAtRisk record, long atMs, KeyDisclosure keys) {
+      return new RecordJson(
+          record.findingKind().id(),
+          Names.of(record.kind()),
+          record.offset(),
+          KeyJson.of(record.key(), keys),
+          record.producerId(),
+          record.isLastCopy(),
+          orNever(record.earliestRemovalMs()),
+          record.earliestRemovalMs() == Long.MAX_VALUE
+              ? null
+              : Math.max(0, record.earliestRemovalMs() - atMs),
+          record.copies().stream().map(CopyJson::of).toList(),
+          record.needs().stream().map(NeedJson::of).toList(),
+          record.goneFrom(),
+          record.isOutcomeProven());
+    }
+  }
+
+  /** A replica that has it. */
+  @JsonPropertyOrder({"replica", "deleteHorizonMs", "earliestRemovalMs", "heldByOffset"})
+  record CopyJson(String replica, Long deleteHorizonMs, Long earliestRemovalMs, Long heldByOffset) {
+    static CopyJson of(RecordAtRisk.Copy copy) {
+      return new CopyJson(
+          copy.replica(),
+          copy.deleteHorizonMs(),
+          orNever(copy.earliestRemovalMs()),
+          copy.heldByOffset());
+    }
+  }
+
+  /** A replica that needs it. */
+  @JsonPropertyOrder({"replica", "reason", "orphanOffset"})
+  record NeedJson(String replica, String reason, long orphanOffset) {
+    static NeedJson of(RecordAtRisk.Need need) {
+      return new NeedJson(need.replica(), Names.of(need.reason()), need.orphanOffset());
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package org.logdiff.cli.risk;
+
+import java.io.IOException;
+import java.util.Comparator;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.RecordAtRisk;
+import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.SummaryText;
+
+/** What is about to be lost, for people: one screen, or that and each partition. */
+public final class RiskRenderer {
+  private static final Comparator<PartitionRisk> WORST_FIRST =
+      Comparator.comparing((PartitionRisk risk) -> risk.errorsElsewhere() == 0)
+          .thenComparing(PartitionRisk::answer)
+          .thenComparingLong(
+              risk ->
+                  risk.atRisk().stream()
+                      .mapToLong(RecordAtRisk::earliestRemovalMs)
+                      .min()
+                      .orElse(Long.MAX_VALUE));
+
+  private final Paint paint;
+  private final Printable printable;
+  private final KeyDisclosure keys;
+  private final Detail detail;
+
+  public RiskRenderer(Paint paint, Printable printable, KeyDisclosure keys, Detail detail) {
+    this.paint = paint;
+    this.printable = printable;
+    this.keys = keys;
+    this.detail = detail;
+  }
+
+  public void render(RiskReport report, Appendable out) throws IOException {
+    Page page = new Page(out, paint, printable);
+    SummaryText screen = new SummaryText(page, detail);
+    screen.render(RiskSummary.of(report), Plans.of(report), false);
+    if (detail != Detail.VERBOSE) {
+      return;
+    }
+    page.blank();
+    RiskSection sections = new RiskSection(page, new KeyLine(printable, keys), report.atMs());
+    boolean several = report.partitions().size() > 1;
+    for (PartitionRisk partition : report.partitions().stream().sorted(WORST_FIRST).toList()) {
+      if (several && hasNothingToTell(partition)) {
+        sections.renderInShort(partition);
+      } else {
+        sections.renderInFull(partition);
+      }
+    }
+    new NotExaminedSection(page).render(report.notExamined());
+    screen.failures(report.failures());
+  }
+
+  private static boolean hasNothingToTell(PartitionRisk partition) {
+    return partition.answer() == PartitionRisk.Answer.NOT_AT_RISK
+        && partition.errorsElsewhere() == 0
+        && partition.kept().isEmpty()
+        && partition.findings().isEmpty();
+  }
+}

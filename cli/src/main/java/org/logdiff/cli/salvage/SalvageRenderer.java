@@ -1,0 +1,147 @@
+package org.logdiff.cli.salvage;
+
+import static org.logdiff.cli.output.text.RescueLines.INDENT;
+import static org.logdiff.cli.output.text.RescueLines.offsets;
+import static org.logdiff.cli.output.text.RescueLines.records;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.rescue.RestoredMarker;
+import org.logdiff.analysis.rescue.SalvageReport;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.RescueLines;
+
+/** What {@code salvage} reports, for people. */
+public final class SalvageRenderer {
+  private final Page page;
+  private final RescueLines lines;
+
+  public SalvageRenderer(Appendable out, Paint paint, Printable printable) {
+    page = new Page(out, paint, printable);
+    lines = new RescueLines(page);
+  }
+
+  public void render(SalvageReport report, List<Advice> withoutDowntime, List<Advice> steps)
+      throws IOException {
+    page.heading(
+        0,
+        Paint.Style.STRONG,
+        "%s: %s salvaged. %s."
+            .formatted(
+                report.replacement().partition(),
+                records(report.keptRecords() + report.filledRecords()),
+                report.hasLoss()
+                    ? "Some offsets are LOST"
+                    : report.isOpen() ? "Other records may be MISSING" : "No records were lost"));
+    Optional<OffsetRange> expired = report.start().expired();
+    if (expired.isPresent()) {
+      lines.say(
+          true,
+          "RETENTION would delete "
+              + offsets(List.of(expired.get()))
+              + " at once"
+              + report.start().retentionAssumes().map(words -> ", assuming " + words).orElse("")
+              + ".");
+    }
+    page.path(INDENT, "Written to ", report.replacement().directory().toString());
+    lines.say(
+        !report.kept().isEmpty(),
+        "Kept "
+            + offsets(report.kept())
+            + ". The log end offset is "
+            + report.logEndOffset()
+            + ".");
+    for (Map.Entry<String, List<OffsetRange>> filled : report.filled().entrySet()) {
+      lines.say(true, "Filled " + offsets(filled.getValue()) + " from " + filled.getKey() + ".");
+    }
+    losses(report);
+    changes(report);
+    lines.transactions(report.open(), "Still open is the transaction");
+    lines.say(report.errors().isEmpty(), "check and start find no error in the new directory.");
+    for (String error : report.errors()) {
+      lines.say(true, "Error in the new directory, by " + error);
+    }
+    lines.notes(report.notExamined());
+    PlanSection plan = new PlanSection(page);
+    if (withoutDowntime.isEmpty()) {
+      plan.render(steps);
+    } else {
+      plan.render("What to do without downtime", withoutDowntime);
+      plan.render("Or, to keep offsets and timestamps: put the new directory in place", steps);
+    }
+  }
+
+  private static String howToKeep(Entry entry) {
+    return switch (entry.location()) {
+      case DELETED_SEGMENTS ->
+          "The broker erases these files when it starts. "
+              + (entry.reason() == Reason.TRUNCATED
+                  ? "logdiff export --with-deleted reads them."
+                  : "To keep the records, add --with-deleted.");
+      case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
+          "To get them, give that directory to salvage or export.";
+      case TIERED_STORAGE ->
+          "Salvage does not change them, and only the same topic can read them there.";
+      case LIVE_SEGMENTS, OTHER_REPLICA, NOWHERE -> "";
+    };
+  }
+
+  private void losses(SalvageReport report) throws IOException {
+    lines.holes(report.holes(), "Lost");
+    lines.omissions(report.omissions(), SalvageRenderer::howToKeep);
+    for (Map.Entry<String, String> unused : report.unusedReplicas().entrySet()) {
+      lines.say(true, "Nothing is filled from " + unused.getKey() + ": " + unused.getValue() + ".");
+    }
+    lines.say(
+        report.holes().stream().anyMatch(hole -> !hole.isEndKnown()),
+        "The log end may be LOWER than it was: offsets from "
+            + report.logEndOffset()
+            + " on may be given out a second time.");
+    lines.say(
+        report.hasLoss() && report.mayBeCompacted(),
+        "If the topic is compacted, a key whose tombstone is lost has its earlier value again, and one whose latest value is lost has an older value or none.");
+    lines.say(
+        report.hasLoss() && report.hasTransactions(),
+        "A committed transaction that had records there is served without them.");
+  }
+
+  private void changes(SalvageReport report) throws IOException {
+    for (RestoredMarker marker : report.restoredMarkers()) {
+      lines.say(
+          true,
+          "Wrote the %s marker of producer %d at offset %d: %s."
+              .formatted(
+                  marker.isCommit() ? "COMMIT" : "ABORT",
+                  marker.producerId(),
+                  marker.offset(),
+                  marker.proof()));
+    }
+    for (long offset : report.repairedMarkers()) {
+      lines.say(true, "Restored the transaction marker at offset " + offset + " by its checksum.");
+    }
+    for (long offset : report.repairedEpochs()) {
+      lines.say(true, "Corrected the damaged leader epoch of the batch at offset " + offset + ".");
+    }
+    lines.say(
+        report.replacement().topic() == Replacement.Topic.CREATED_AGAIN,
+        "It has the id of the topic that was created again, "
+            + report.topicId().map(Object::toString).orElse("")
+            + ".");
+    lines.say(
+        report.resetEpochs() > 0,
+        "Set the leader epoch of "
+            + Phrases.count(report.resetEpochs(), "batch", "batches")
+            + " to 0, where that of the new topic begins.");
+  }
+}

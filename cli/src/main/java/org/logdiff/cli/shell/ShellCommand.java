@@ -1,0 +1,117 @@
+package org.logdiff.cli.shell;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.console.ColorMode;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.option.ColorWord;
+import org.logdiff.cli.option.Moment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Takes one command after another. */
+@Command(
+    name = "shell",
+    sortOptions = false,
+    description = {
+      "Starts an interactive shell.",
+      "It has the commands of logdiff, with these directories as their default, and more"
+          + " to go from a finding to the records and bytes around it."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff shell DIR... [-c COMMANDS]... [--place PLACE] [--show-keys]",
+      "                     [--show-values] [--at TIME] [--echo] [--color WHEN]"
+    },
+    parameterListHeading = "%nDirectories:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:You left the shell, or all commands of a script ended with 0.",
+      "1:A command found an error.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but a verdict is undetermined."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  logdiff shell /mnt/kafka1 /mnt/kafka2 /mnt/kafka3",
+      "  logdiff shell /mnt/kafka1 /mnt/kafka2 -c 'diff; finding 1; around'",
+      "",
+      "In it, 'help' lists the commands. History is kept in",
+      "$XDG_STATE_HOME/logdiff/history, else ~/.local/state/logdiff/history."
+    })
+public final class ShellCommand extends ConsoleCommand {
+  @Parameters(
+      paramLabel = "DIR",
+      arity = "1..*",
+      description =
+          "A broker's log dir, several of one broker joined by commas, or a partition"
+              + " directory. One broker is enough.")
+  private List<String> directories = new ArrayList<>();
+
+  @Option(
+      names = {"-c", "--command"},
+      paramLabel = "COMMANDS",
+      description =
+          "Run these commands, separated by ';', and exit. May be repeated. Default: read"
+              + " commands from the terminal or standard input.")
+  private List<String> commands = new ArrayList<>();
+
+  @Option(
+      names = "--place",
+      paramLabel = "PLACE",
+      description = "Start at this place, such as kafka2/foo-0.")
+  private String place;
+
+  @Option(
+      names = {"-k", "--show-keys"},
+      description = "Show record keys, in all commands.")
+  private boolean showKeys;
+
+  @Option(names = "--show-values", description = "Show values, in all commands.")
+  private boolean showValues;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description = "The time that all commands take as the present. Default: now.")
+  private Instant at;
+
+  @Option(names = "--echo", description = "Print each command before its output.")
+  private boolean echo;
+
+  @Option(
+      names = "--color",
+      paramLabel = "WHEN",
+      defaultValue = "auto",
+      converter = ColorWord.class,
+      description = "Colour text: auto, always or never. Default: on a terminal.")
+  private ColorMode color;
+
+  private final Function<CommandSpec, CommandLineCommands> programCommands;
+
+  /**
+   * @param programCommands gives the commands of the command line, which the shell runs too
+   */
+  public ShellCommand(Console console, Function<CommandSpec, CommandLineCommands> programCommands) {
+    super(console);
+    this.programCommands = programCommands;
+  }
+
+  @Override
+  public Integer call() {
+    return new ShellStart(
+            console,
+            programCommands.apply(spec),
+            new Settings(showKeys, showValues, color, Optional.ofNullable(at)),
+            echo)
+        .run(directories, brokers(directories), place, commands);
+  }
+}

@@ -1,0 +1,50 @@
+package org.logdiff.cli.shell;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.cleaner.CleaningReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.clean.ExplanationSection;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.FindingSection;
+import org.logdiff.cli.output.text.Page;
+
+/** Why an offset is there or is gone, replica by replica. */
+public final class WhyText {
+  private final Page page;
+
+  public WhyText(Appendable out, Paint paint, Printable printable) {
+    this.page = new Page(out, paint, printable);
+  }
+
+  /** A finding and the number that it has in the shell. */
+  public record Numbered(int number, Finding finding) {}
+
+  /** What the rules of the cleaner say. */
+  public void replica(String name, CleaningReport report) throws IOException {
+    if (report.explanation().isPresent()) {
+      new ExplanationSection(page).render(report, name);
+    } else {
+      page.blank();
+      page.heading(0, Style.STRONG, name);
+      page.paragraph(2, "Unknown: the log could not be read.");
+    }
+  }
+
+  /** What the comparison found about it. */
+  public void findings(long offset, List<Numbered> findings) throws IOException {
+    page.blank();
+    page.heading(0, Style.STRONG, "The comparison");
+    if (findings.isEmpty()) {
+      page.paragraph(2, "found nothing about offset " + offset + ".");
+    }
+    for (Numbered numbered : findings) {
+      page.item(
+          2,
+          "finding " + numbered.number() + ": ",
+          FindingSection.title(numbered.finding()) + ": " + numbered.finding().summary());
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package org.logdiff.cli.start;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.check.start.MetadataVersions;
+import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.check.start.StartRequest;
+import org.logdiff.analysis.check.start.Starts;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.option.KnownOption;
+import org.logdiff.cli.option.MemoryBudget;
+import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.redact.Redaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Replays a broker's start. */
+@Command(
+    name = "start",
+    sortOptions = false,
+    description = {
+      "Shows what a broker would do with its log dirs if it were started.",
+      "Whether it starts, and what it truncates, deletes or renames. Nothing is started or"
+          + " written."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = "logdiff start DIR... [--beside DIR...] [OPTION...]",
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:It is safe to start: every record is served, or drops out as intended.",
+      "1:Records or metadata would be lost, the broker or a log dir would fail, or the comparison has found an error.",
+      "2:Something that was asked for could not be done.",
+      "3:No error was found, but records are not accounted for, or part of the startup could not be simulated."
+    })
+public final class StartCommand extends ConsoleCommand {
+  private static final int LISTED_FINDINGS = 100;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "A broker's log dir, or all of its log dirs joined by commas.")
+  private List<String> directories = new ArrayList<>();
+
+  @Option(
+      names = "--beside",
+      arity = "1..*",
+      paramLabel = "DIR",
+      description =
+          "The log dirs of the other brokers and the controllers. With them, logdiff also"
+              + " checks what the broker would lose as a follower or as the leader.")
+  private List<String> beside = new ArrayList<>();
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description = "The time of the start, which matters for retention. Default: now.")
+  private Instant at = Instant.now();
+
+  @Option(
+      names = "--release",
+      paramLabel = "VERSION",
+      description =
+          "The Kafka version to be started, 3.9 to 4.4, to check that it supports the"
+              + " cluster's metadata.version.")
+  private String release;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Mixin private ConfigOption config;
+  @Mixin private StatementOptions statement;
+  @Mixin private DetailOptions details;
+
+  @Mixin private FormOptions form;
+  @Mixin private MonitoringOptions monitoring;
+
+  @Mixin private KnownOption known;
+
+  @Mixin private RedactOptions redact;
+
+  @Mixin private ReadingOptions reading;
+
+  public StartCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    Optional<MetadataVersions> readable =
+        release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
+    if (readable.isEmpty()) {
+      return refuse(
+          "--release: '" + release + "' is not a version from 3.9 to 4.4, such as 4.2 or 4.2.1");
+    }
+    StartRequest request =
+        new StartRequest(
+            brokers(directories),
+            brokers(beside),
+            config.given(spec.commandLine()),
+            at.toEpochMilli(),
+            readable.get(),
+            redact.redacts());
+    List<List<Path>> all =
+        Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
+    String objection = form.objection(all);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    if (!cluster.isGiven(spec.commandLine())) {
+      return replay(request, comparison(all, request.config()), privacy, detail);
+    }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console, spec.commandLine(), cluster, FetchedEvidence.planBeside(cluster, all))) {
+      ComparisonRequest given = comparison(all, request.config());
+      fetched.confirm(given);
+      ComparisonRequest whole = fetched.fetch().addedTo(given);
+      return replay(
+          new StartRequest(
+              request.brokers(),
+              whole.directories().subList(request.brokers().size(), whole.directories().size()),
+              request.config(),
+              request.atMs(),
+              readable.get()),
+          whole,
+          privacy,
+          detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int replay(
+      StartRequest request,
+      ComparisonRequest comparison,
+      RedactOptions.Privacy privacy,
+      Detail detail) {
+    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    StartReport found = new Starts(request).replay(() -> compare(comparison));
+    found.failures().forEach(console::complain);
+    Redaction redaction =
+        privacy.redaction(
+            comparison.directories(),
+            new PartitionSelection(
+                found.brokers().stream()
+                    .flatMap(broker -> broker.absent().stream())
+                    .map(Object::toString)
+                    .toList(),
+                List.of()));
+    StartReport redacted =
+        redaction.of(new KnownInReport(fingerprints).without(found), StartReport.class);
+    // A redacted report has fingerprints of its own.
+    StartReport report = new KnownInReport(fingerprints).without(redacted);
+    ToolJson tool = tool(redaction);
+    boolean isWritten =
+        form.write(
+            console,
+            json -> JsonDocument.write(StartJson.of(report, tool), json),
+            text ->
+                new StartRenderer(form.paint(console), console.printable(), detail)
+                    .render(report, text));
+    isWritten &=
+        monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
+    return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private ComparisonRequest comparison(List<List<Path>> brokers, GivenConfig given) {
+    return new ComparisonRequest(
+            brokers,
+            List.of(),
+            List.of(),
+            Runtime.getRuntime().availableProcessors(),
+            new MemoryBudget().convert(MemoryBudget.AUTO),
+            LISTED_FINDINGS,
+            false,
+            false,
+            false,
+            redact.redacts(),
+            given,
+            false)
+        .withStatement(statement.given(spec.commandLine()));
+  }
+
+  private ComparisonReport compare(ComparisonRequest request) {
+    try (ProgressLine progress = console.progress()) {
+      return Comparison.run(request, progress);
+    }
+  }
+}

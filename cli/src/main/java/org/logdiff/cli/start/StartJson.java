@@ -1,0 +1,179 @@
+package org.logdiff.cli.start;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.check.start.Dropout;
+import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.check.start.Recovery;
+import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.json.FindingJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/** A replayed start as data for programs. */
+public record StartJson(
+    String schema,
+    ToolJson tool,
+    long atMs,
+    String answer,
+    List<BrokerJson> brokers,
+    List<MetadataCopyJson> quorum,
+    List<FindingJson> otherErrors,
+    PlanJson plan,
+    List<String> failures,
+    List<NotExaminedJson> notExamined) {
+  /** Changes when a reader of the old shape would misunderstand the new one. */
+  private static final String SCHEMA = "logdiff-start/1";
+
+  public static StartJson of(StartReport report, ToolJson tool) {
+    return new StartJson(
+        SCHEMA,
+        tool,
+        report.atMs(),
+        word(report.answer()),
+        report.brokers().stream().map(BrokerJson::of).toList(),
+        report.quorum().stream().map(MetadataCopyJson::of).toList(),
+        findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
+        PlanJson.of(Plans.of(report)),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList());
+  }
+
+  private static String word(Enum<?> constant) {
+    return Names.of(constant).replace('_', '-');
+  }
+
+  private static List<FindingJson> findings(Stream<Finding> findings) {
+    return findings.map(finding -> FindingJson.of(finding, KeyDisclosure.of(false))).toList();
+  }
+
+  public record MetadataCopyJson(
+      String name,
+      int nodeId,
+      Boolean voter,
+      int lastEpoch,
+      long logStartOffset,
+      long logEndOffset,
+      boolean latest,
+      Boolean electable,
+      String joining) {
+    public static MetadataCopyJson of(MetadataCopy copy) {
+      return new MetadataCopyJson(
+          copy.name(),
+          copy.nodeId(),
+          copy.isVoter(),
+          copy.lastEpoch(),
+          copy.logStartOffset(),
+          copy.logEndOffset(),
+          copy.isLatest(),
+          copy.canBeElected(),
+          word(copy.joining()));
+    }
+  }
+
+  record RecoveryJson(int partitions, int segments, long bytes, long estimatedMs, long cachedMs) {
+    public static RecoveryJson of(Recovery recovery) {
+      return new RecoveryJson(
+          recovery.partitions(),
+          recovery.segments(),
+          recovery.bytes(),
+          recovery.estimatedMs(),
+          recovery.cachedMs());
+    }
+  }
+
+  record BrokerJson(
+      String name,
+      boolean processStarts,
+      List<LogDirJson> logDirs,
+      List<LogJson> partitions,
+      List<DropoutJson> dropouts,
+      List<String> absentPartitions,
+      RecoveryJson recovery,
+      List<FindingJson> findings) {
+    public static BrokerJson of(StartReport.StartedBroker broker) {
+      return new BrokerJson(
+          broker.name(),
+          broker.processStarts(),
+          broker.logDirs().stream()
+              .map(
+                  logDir ->
+                      new LogDirJson(
+                          logDir.path().toString(),
+                          logDir.wasCleanShutdown(),
+                          logDir.goesOffline()))
+              .toList(),
+          broker.logs().stream().map(LogJson::of).toList(),
+          broker.dropouts().stream().map(DropoutJson::of).toList(),
+          broker.absent().stream().map(Object::toString).toList(),
+          RecoveryJson.of(Recovery.of(broker.logs())),
+          StartJson.findings(
+              Stream.concat(
+                      broker.findings().stream(),
+                      broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
+                  .sorted(PartitionReport.ORDER)));
+    }
+  }
+
+  record DropoutJson(
+      String partition,
+      String directory,
+      long firstOffset,
+      long lastOffset,
+      String location,
+      boolean intended,
+      String why) {
+    public static DropoutJson of(Dropout dropout) {
+      return new DropoutJson(
+          dropout.partition().toString(),
+          dropout.directory().toString(),
+          dropout.offsets().first(),
+          dropout.offsets().last(),
+          word(dropout.location()),
+          dropout.isIntended(),
+          dropout.why());
+    }
+  }
+
+  record LogDirJson(String path, boolean cleanShutdown, boolean offline) {}
+
+  record LogJson(
+      String partition,
+      String directory,
+      String use,
+      Long logStartOffset,
+      Long logEndOffset,
+      List<SegmentJson> segments,
+      String retentionAssumes) {
+    public static LogJson of(LoadedLog log) {
+      boolean isLoaded = log.logEndOffset() >= 0;
+      return new LogJson(
+          log.partition().toString(),
+          log.directory().toString(),
+          word(log.use()),
+          isLoaded ? log.logStartOffset() : null,
+          isLoaded ? log.logEndOffset() : null,
+          log.segments().stream()
+              .map(
+                  segment ->
+                      new SegmentJson(
+                          segment.baseOffset(),
+                          word(segment.fate()),
+                          segment.keptBytes(),
+                          segment.isRecovered(),
+                          segment.isExpired()))
+              .toList(),
+          log.retentionAssumes());
+    }
+  }
+
+  record SegmentJson(
+      long baseOffset, String fate, long keptBytes, boolean recovered, boolean expired) {}
+}

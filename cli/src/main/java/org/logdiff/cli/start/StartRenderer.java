@@ -1,0 +1,505 @@
+package org.logdiff.cli.start;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.check.account.Location;
+import org.logdiff.analysis.check.start.Dropout;
+import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.check.start.Recovery;
+import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.Causes;
+import org.logdiff.cli.output.text.EffectLines;
+import org.logdiff.cli.output.text.FindingSection;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.NotExaminedLines;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.QuorumLines;
+import org.logdiff.cli.output.text.Summary;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+import org.logdiff.cli.output.text.SummaryText;
+
+/** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
+public final class StartRenderer {
+  private static final String METADATA = "__cluster_metadata-0";
+  private static final int IN_FULL = 5;
+  private static final int NOT_EXAMINED_LINES = 8;
+  private static final int LISTED = 30;
+  private static final long NOTICED_MS = 1000;
+
+  private final Paint paint;
+  private final Printable printable;
+  private final Detail detail;
+
+  public StartRenderer(Paint paint, Printable printable, Detail detail) {
+    this.paint = paint;
+    this.printable = printable;
+    this.detail = detail;
+  }
+
+  public void render(StartReport report, Appendable out) throws IOException {
+    Page page = new Page(out, paint, printable);
+    SummaryText screen = new SummaryText(page, detail);
+    NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    if (detail != Detail.VERBOSE && isAllSafe(report, gaps)) {
+      Summary summary = allSafe(report, gaps);
+      screen.head(summary);
+      new PlanSection(page).render(Plans.of(report), detail);
+      screen.foot(summary, NOT_EXAMINED_LINES, Optional.empty());
+      return;
+    }
+    List<PlacedFinding> all = new ArrayList<>();
+    Style style = Style.GOOD;
+    for (StartReport.StartedBroker broker : report.brokers()) {
+      List<PlacedFinding> own = new ArrayList<>(PlacedFinding.of(null, broker.findings(), null));
+      own.addAll(placed(broker.replicaErrors()));
+      all.addAll(own);
+      Summary summary = summary(broker, new Causes(own), report, gaps);
+      style = summary.style() == Style.GOOD ? style : summary.style();
+      if (detail != Detail.QUIET) {
+        page.blank();
+      }
+      screen.head(summary);
+    }
+    // Among brokers alone, the latest copy matters only if one must be restored.
+    boolean matters =
+        QuorumLines.hasVoter(report.quorum())
+            || report.assessments().stream().anyMatch(Assessment::isMetadataLog);
+    Optional<String> quorum = QuorumLines.inSentences(report.quorum()).filter(any -> matters);
+    if (quorum.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
+      if (!all.isEmpty()) {
+        page.blank();
+      }
+      page.paragraph(2, quorum.get());
+    }
+    if (!report.otherErrors().isEmpty() && detail != Detail.QUIET) {
+      page.blank();
+      page.paragraph(2, onOtherBrokers(placed(report.otherErrors())));
+    }
+    Plan plan = Plans.of(report);
+    new PlanSection(page).render(plan, detail);
+    if (detail == Detail.VERBOSE) {
+      proof(report, page);
+      screen.failures(report.failures());
+    } else {
+      screen.foot(
+          new Summary(style, "", List.of(), List.of(), new Causes(all), report.failures(), gaps),
+          NOT_EXAMINED_LINES,
+          Optional.empty());
+    }
+  }
+
+  private static boolean isAllSafe(StartReport report, NotExaminedLines gaps) {
+    return report.failures().isEmpty()
+        && gaps.open().isEmpty()
+        && report.otherErrors().isEmpty()
+        && !report.brokers().isEmpty()
+        && report.assessments().stream().noneMatch(Assessment::isMetadataLog)
+        && QuorumLines.isUneventful(report.quorum())
+        && !NotExaminedLines.countKnown(report.notExamined())
+        && report.brokers().stream()
+            .allMatch(
+                broker ->
+                    !broker.mustNotStart()
+                        && broker.replicaErrors().isEmpty()
+                        && broker.findings().stream()
+                            .allMatch(finding -> finding.severity() == Severity.INFO));
+  }
+
+  /** One paragraph for all brokers, of which each sentence fits a line. */
+  private Summary allSafe(StartReport report, NotExaminedLines gaps) {
+    List<StartReport.StartedBroker> brokers = report.brokers();
+    List<LoadedLog> logs = brokers.stream().flatMap(broker -> broker.logs().stream()).toList();
+    Recovery longest =
+        brokers.stream()
+            .map(broker -> Recovery.of(broker.logs()))
+            .max(Comparator.comparingLong(Recovery::estimatedMs))
+            .orElseThrow();
+    boolean isUnclean =
+        brokers.stream().anyMatch(broker -> shutdown(broker).equals(Optional.of("unclean")));
+    String startup =
+        longest.estimatedMs() < NOTICED_MS
+            ? Phrases.count(logs.size(), "log", "logs")
+                + " would be loaded"
+                + (isUnclean ? ", after an unclean shutdown." : ".")
+            : "Recovery can take "
+                + Figures.duration(longest.estimatedMs() / 1000 * 1000)
+                + "; allow for it in startup probes.";
+    return new Summary(
+        Style.GOOD,
+        Words.some(brokers.stream().map(StartReport.StartedBroker::name).toList(), FindingGroup.FEW)
+            + ": safe to start.",
+        List.of("Only simulated.", startup),
+        Stream.concat(
+                intended(brokers).stream(), QuorumLines.latestAmongVoters(report.quorum()).stream())
+            .map(Paragraph::new)
+            .toList(),
+        new Causes(
+            brokers.stream()
+                .flatMap(broker -> PlacedFinding.of(null, broker.findings(), null).stream())
+                .toList()),
+        List.of(),
+        gaps);
+  }
+
+  /** Empty for a controller, which leaves no clean shutdown marker. */
+  private static Optional<String> shutdown(StartReport.StartedBroker broker) {
+    return broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
+        ? Optional.empty()
+        : Optional.of(
+            broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
+                ? "clean"
+                : "unclean");
+  }
+
+  private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
+    return errors.stream()
+        .map(error -> new PlacedFinding(error.partition(), error.finding(), null))
+        .toList();
+  }
+
+  private static String onOtherBrokers(List<PlacedFinding> errors) {
+    List<String> brokers = PlacedFinding.replicas(errors);
+    return "The other brokers have "
+        + Phrases.count(errors.size(), "error", "errors")
+        + " in "
+        + Phrases.partitions(PlacedFinding.partitions(errors))
+        + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
+        + ". They may affect consumers now: run logdiff DIR... on all these directories.";
+  }
+
+  private Summary summary(
+      StartReport.StartedBroker broker, Causes causes, StartReport report, NotExaminedLines gaps) {
+    boolean isOpen =
+        broker.hasUnaccountedRecords() || !report.failures().isEmpty() || !gaps.open().isEmpty();
+    String tally = broker.findings().isEmpty() ? "" : ", with " + Phrases.tally(broker.findings());
+    Style style = Style.BAD;
+    String verdict;
+    if (broker.mustNotStart()) {
+      verdict = "DO NOT START." + causes.consequence();
+    } else if (!broker.replicaErrors().isEmpty()) {
+      verdict =
+          "NOT SAFE TO START as it is: it has errors in "
+              + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
+              + "."
+              + causes.consequence();
+    } else {
+      int others = report.otherErrors().size();
+      style = isOpen || others > 0 ? Style.WARNING : Style.GOOD;
+      verdict =
+          (isOpen
+                  ? "undetermined"
+                  : NotExaminedLines.countKnown(report.notExamined())
+                      ? "no new errors"
+                      : "safe to start")
+              + tally
+              + (others == 0
+                  ? ""
+                  : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
+              + "."
+              + (isOpen ? causes.consequence() : "");
+    }
+    List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, false));
+    List<String> preferred =
+        PlacedFinding.partitions(
+            placed(
+                broker.replicaErrors().stream()
+                    .filter(StartReport.ReplicaError::isOfPreferredLeader)
+                    .toList()));
+    if (!preferred.isEmpty()) {
+      paragraphs.add(
+          new Paragraph(
+              broker.name()
+                  + " is the preferred leader of "
+                  + Phrases.partitions(preferred)
+                  + ", so it can take over soon after it starts."));
+    }
+    if (!broker.mustNotStart()) {
+      intended(List.of(broker)).map(Paragraph::new).ifPresent(paragraphs::add);
+    }
+    return new Summary(
+        style,
+        broker.name() + ": " + verdict,
+        startup(broker),
+        paragraphs,
+        causes,
+        report.failures(),
+        gaps);
+  }
+
+  /** The first thing that the start changes or drops on purpose, and how many more there are. */
+  private static Optional<String> intended(List<StartReport.StartedBroker> brokers) {
+    List<String> all = new ArrayList<>();
+    for (StartReport.StartedBroker broker : brokers) {
+      Set<Path> served =
+          broker.logs().stream()
+              .filter(log -> log.use() == LoadedLog.Use.SERVED)
+              .map(LoadedLog::directory)
+              .collect(Collectors.toSet());
+      Set<Path> named = new HashSet<>();
+      for (Dropout dropout : broker.dropouts()) {
+        named.add(dropout.directory());
+        if (dropout.isIntended() && dropout.isCausedByStart()) {
+          all.add(inShort(dropout, served.contains(dropout.directory())));
+        }
+      }
+      changes(broker.logs().stream().filter(log -> !named.contains(log.directory())).toList())
+          .forEach(change -> all.add("The start would change " + change));
+      if (broker.findings().isEmpty() && !broker.absent().isEmpty()) {
+        all.add(
+            "The start creates "
+                + Phrases.partitions(broker.absent().stream().map(Object::toString).toList())
+                + " empty, to be fetched from the leader");
+      }
+    }
+    return all.stream()
+        .findFirst()
+        .map(
+            first ->
+                first
+                    + (all.size() == 1 ? "" : ", and " + (all.size() - 1) + " more")
+                    + ": see --verbose.");
+  }
+
+  private static String inShort(Dropout intended, boolean isOfServedLog) {
+    String records = offsets(intended) + " of " + intended.partition();
+    if (intended.location() == Location.DELETE_DIRECTORY) {
+      return "The start erases " + intended.partition() + " (marked for deletion)";
+    }
+    if (intended.location() == Location.DELETED_SEGMENTS) {
+      return "The start erases expired " + records;
+    }
+    return isOfServedLog
+        ? "Retention could delete " + records
+        : "The start sets " + intended.partition() + " aside (no longer assigned)";
+  }
+
+  private static String offsets(Dropout dropout) {
+    OffsetRange offsets = dropout.offsets();
+    return offsets.count() == 1
+        ? "offset " + offsets.first()
+        : "offsets " + offsets.first() + " to " + offsets.last();
+  }
+
+  private static String line(Dropout dropout) {
+    return offsets(dropout) + " of " + dropout.directory().getFileName() + ": " + dropout.why();
+  }
+
+  private List<String> startup(StartReport.StartedBroker broker) {
+    if (!broker.processStarts()) {
+      return List.of("Only simulated; nothing was started. The broker would exit with an error.");
+    }
+    List<String> sentences = new ArrayList<>();
+    sentences.add("Only simulated; nothing was started.");
+    shutdown(broker).ifPresent(kind -> sentences.add("Its last shutdown was " + kind + "."));
+    if (!broker.mustNotStart()) {
+      sentences.add("It would load " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
+    }
+    recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
+    return sentences;
+  }
+
+  private void proof(StartReport report, Page page) throws IOException {
+    FindingSection findings =
+        new FindingSection(page, new KeyLine(printable, KeyDisclosure.of(false)));
+    for (StartReport.StartedBroker broker : report.brokers()) {
+      list(
+          "Log dirs of " + broker.name(),
+          broker.logDirs().stream()
+              .map(
+                  logDir ->
+                      logDir.path()
+                          + (logDir.wasCleanShutdown()
+                              ? ": clean shutdown"
+                              : ": unclean shutdown, so its logs are recovered")
+                          + (logDir.goesOffline() ? "; it goes offline" : ""))
+              .toList(),
+          page);
+      findings(broker.findings(), findings, page);
+      errors("Errors in its replicas", broker.replicaErrors(), page);
+      List<String> changes = changes(broker.logs());
+      list("What the start changes", changes, changes.size(), page);
+      for (boolean isIntended : List.of(false, true)) {
+        list(
+            "Records that are not served after the start" + (isIntended ? ", as intended" : ""),
+            broker.dropouts().stream()
+                .filter(dropout -> dropout.isIntended() == isIntended)
+                .map(StartRenderer::line)
+                .toList(),
+            page);
+      }
+      list(
+          "Assigned partitions without a directory, which the broker creates empty",
+          broker.absent().stream().map(Object::toString).toList(),
+          page);
+    }
+    errors("Errors on the other brokers", report.otherErrors(), page);
+    quorum(report.quorum(), page);
+    new NotExaminedSection(page).render(report.notExamined());
+  }
+
+  private Optional<String> recovery(Recovery recovery) {
+    if (recovery.largest().stream().allMatch(log -> log.directory().endsWith(METADATA))
+        && recovery.estimatedMs() < NOTICED_MS) {
+      return Optional.empty(); // the metadata log is recovered at every start
+    }
+    String amount =
+        "Recovery reads %s in %s of %s"
+            .formatted(
+                size(recovery.bytes()),
+                Phrases.count(recovery.segments(), "segment", "segments"),
+                Phrases.count(recovery.partitions(), "partition", "partitions"));
+    if (recovery.estimatedMs() < NOTICED_MS) {
+      return detail == Detail.VERBOSE ? Optional.of(amount + ".") : Optional.empty();
+    }
+    return Optional.of(
+        "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %s a second. Startup probes must allow for it."
+            .formatted(
+                amount,
+                Words.and(
+                    recovery.largest().stream()
+                        .map(log -> log.directory().getFileName() + " (" + size(log.bytes()) + ")")
+                        .toList()),
+                Figures.duration(Math.max(1, recovery.cachedMs() / 1000) * 1000),
+                Figures.duration(recovery.estimatedMs() / 1000 * 1000),
+                size(Recovery.DISK_BYTES_PER_SECOND)));
+  }
+
+  private static String size(long bytes) {
+    if (bytes >= 10_000_000_000L) {
+      return bytes / 1_000_000_000 + " GB";
+    }
+    return bytes >= 10_000_000 ? bytes / 1_000_000 + " MB" : bytes + " bytes";
+  }
+
+  /** A failed disk gives the same finding for every partition. */
+  private static void findings(List<Finding> findings, FindingSection section, Page page)
+      throws IOException {
+    Map<FindingKind, Integer> seen = new HashMap<>();
+    List<String> alike = new ArrayList<>();
+    for (Finding finding : findings) {
+      if (seen.merge(finding.kind(), 1, Integer::sum) <= IN_FULL) {
+        section.render(finding);
+      } else {
+        alike.add(finding.kind().id() + ": " + finding.summary());
+      }
+    }
+    list("More findings like those above", alike, page);
+  }
+
+  private static void errors(String title, List<StartReport.ReplicaError> errors, Page page)
+      throws IOException {
+    list(title, errors.stream().map(StartRenderer::line).toList(), page);
+    if (!errors.isEmpty()) {
+      page.paragraph(2, "For the proof, compare the same directories: logdiff DIR... --verbose");
+    }
+  }
+
+  private static String line(StartReport.ReplicaError error) {
+    Finding finding = error.finding();
+    return "%s (%s%s).%s%s"
+        .formatted(
+            finding.summary(),
+            finding.kind().id(),
+            finding.replica() == null ? "" : " on " + finding.replica(),
+            finding.effects().stream()
+                .filter(
+                    effect ->
+                        effect.replica() != null && effect.replica().equals(finding.replica()))
+                .findFirst()
+                .map(effect -> " " + EffectLines.of(finding, effect) + ".")
+                .orElse(""),
+            error.isOfPreferredLeader()
+                ? " " + finding.replica() + " is the preferred leader."
+                : "");
+  }
+
+  private static void quorum(List<MetadataCopy> copies, Page page) throws IOException {
+    if (copies.size() > 1) {
+      list("The metadata logs", copies.stream().map(QuorumLines::line).toList(), page);
+    }
+  }
+
+  private static void list(String title, List<String> lines, Page page) throws IOException {
+    list(title, lines, LISTED, page);
+  }
+
+  private static void list(String title, List<String> lines, int most, Page page)
+      throws IOException {
+    if (!lines.isEmpty()) {
+      page.blank();
+      page.heading(0, Style.STRONG, title);
+    }
+    for (String line : lines.subList(0, Math.min(lines.size(), most))) {
+      page.item(2, "- ", line);
+    }
+    if (lines.size() > most) {
+      page.item(2, "- ", "and " + (lines.size() - most) + " more: --json lists each");
+    }
+  }
+
+  /** A line for each log that is changed. */
+  private static List<String> changes(List<LoadedLog> logs) {
+    return logs.stream()
+        .filter(log -> !changesOf(log).isEmpty())
+        .map(log -> log.directory().getFileName() + ": " + String.join("; ", changesOf(log)))
+        .toList();
+  }
+
+  private static List<String> changesOf(LoadedLog log) {
+    List<String> changes = new ArrayList<>();
+    if (log.use() == LoadedLog.Use.RENAMED_TO_STRAY || log.use() == LoadedLog.Use.DELETED) {
+      changes.add(Phrases.name(log.use()).replace('_', ' '));
+    }
+    if (log.segments().stream().anyMatch(segment -> segment.fate() != LoadedLog.Fate.KEPT)) {
+      changes.add("truncated at offset " + log.logEndOffset());
+    }
+    long expired = expiredSegments(log);
+    if (expired > 0) {
+      changes.add(
+          (log.retentionAssumes() == null
+                  ? "retention deletes "
+                  : "if " + log.retentionAssumes() + ", retention would delete ")
+              + expired
+              + " of "
+              + Phrases.count(log.segments().size(), "segment", "segments")
+              + " at once");
+    }
+    return changes;
+  }
+
+  private static long expiredSegments(LoadedLog log) {
+    return log.use() == LoadedLog.Use.SERVED
+        ? log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count()
+        : 0;
+  }
+}

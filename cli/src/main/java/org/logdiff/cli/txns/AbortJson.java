@@ -1,0 +1,41 @@
+package org.logdiff.cli.txns;
+
+import java.util.List;
+import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.AbortCause;
+import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.cli.output.json.Names;
+
+/** An aborted transaction in one partition. */
+record AbortJson(
+    String partition,
+    long producerId,
+    List<Long> offsets,
+    long records,
+    long markerOffset,
+    long markerMs,
+    CauseJson cause) {
+  static AbortJson of(Abort abort) {
+    AbortedData data = abort.data();
+    return new AbortJson(
+        abort.partition(),
+        data.producerId(),
+        List.of(data.firstOffset(), data.lastOffset()),
+        data.records(),
+        data.marker().offset(),
+        data.marker().timestampMs(),
+        abort.cause() == null ? null : CauseJson.of(abort.cause()));
+  }
+
+  /** Why it was aborted. */
+  record CauseJson(String id, String transactionalId, int timeoutMs, long startMs, long decidedMs) {
+    static CauseJson of(AbortCause cause) {
+      return new CauseJson(
+          Names.hyphenated(cause.kind()),
+          cause.transactionalId(),
+          cause.timeoutMs(),
+          cause.startMs(),
+          cause.decidedMs());
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.cli.output.text.Columns;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+
+/** The figures of transactional health, by topic and by transactional id. */
+final class FiguresSection {
+  private static final int INDENT = 2;
+  private static final String NONE = "-";
+
+  private final Page page;
+
+  FiguresSection(Page page) {
+    this.page = page;
+  }
+
+  /**
+   * @param most how many rows each table has
+   */
+  void render(SurveyReport report, int most) throws IOException {
+    if (report.topics().isEmpty()) {
+      return;
+    }
+    table(
+        "topic",
+        report.topics().stream()
+            .sorted(Comparator.comparing(SurveyReport.OfTopic::figures, Figures.MOST_HOLDING_FIRST))
+            .map(each -> Map.entry(each.topic(), each.figures()))
+            .toList(),
+        most);
+    table(
+        "transactional id",
+        report.producers().stream()
+            .map(
+                each ->
+                    Map.entry(
+                        Objects.requireNonNullElse(
+                            each.transactionalId(), "producer " + each.producerIds().get(0)),
+                        each.figures()))
+            .toList(),
+        most);
+    long untimed = report.topics().stream().mapToLong(each -> each.figures().untimed()).sum();
+    page.blank();
+    page.paragraph(
+        INDENT,
+        "A transaction counts once for each of its partitions. Median, p99 and the share of time for which the last stable offset was held run from the first record's timestamp (the producer's clock, unless the topic has LogAppendTime) to the marker's (the broker's clock)."
+            + (untimed == 0
+                ? ""
+                : " They leave out "
+                    + Phrases.count(untimed, "transaction", "transactions")
+                    + " whose timestamps the application has set.")
+            + " Lag is in offsets.");
+  }
+
+  private void table(String heading, List<Map.Entry<String, Figures>> rows, int most)
+      throws IOException {
+    Columns table =
+        new Columns(
+            "lrrrrrrrr",
+            heading,
+            "ended",
+            "aborted",
+            "median",
+            "p99",
+            "markers/s",
+            "rec/txn",
+            "lag",
+            "held");
+    for (Map.Entry<String, Figures> row : rows.subList(0, Math.min(most, rows.size()))) {
+      Figures figures = row.getValue();
+      table.add(
+          row.getKey(),
+          Long.toString(figures.committed() + figures.aborted()),
+          percent(figures.abortShare()),
+          duration(figures.medianMs()),
+          duration(figures.percentile99Ms()),
+          number(figures.markersPerSecond()),
+          number(figures.recordsPerTransaction()),
+          Long.toString(figures.stableOffsetLag()),
+          percent(figures.heldShare()));
+    }
+    page.blank();
+    table.render(page, INDENT);
+    if (rows.size() > most) {
+      page.paragraph(INDENT, "and " + (rows.size() - most) + " more: see --limit N or --json.");
+    }
+  }
+
+  private static String percent(Double share) {
+    return share == null ? NONE : number(100 * share) + "%";
+  }
+
+  private static String duration(Long ms) {
+    return ms == null ? NONE : ms < 1000 ? ms + " ms" : number(ms / 1000.0) + " s";
+  }
+
+  /** Whole from 10 on, and with two significant digits below. */
+  private static String number(Double value) {
+    if (value == null) {
+      return NONE;
+    }
+    return value >= 10
+        ? Long.toString(Math.round(value))
+        : BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
+  }
+}

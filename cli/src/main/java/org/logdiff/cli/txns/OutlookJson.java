@@ -1,0 +1,38 @@
+package org.logdiff.cli.txns;
+
+import java.util.List;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.cli.output.json.Names;
+
+/** An open transaction, and whether waiting helps. */
+record OutlookJson(
+    long producerId,
+    int producerEpoch,
+    String transactionalId,
+    List<Long> offsets,
+    long records,
+    Long sinceMs,
+    Long asOfMs,
+    String waiting,
+    String reason,
+    Long abortsAtMs,
+    Integer timeoutMs,
+    String outcome) {
+  static OutlookJson of(Outlook outlook) {
+    OpenData data = outlook.data();
+    return new OutlookJson(
+        data.producerId(),
+        data.epoch(),
+        outlook.transactionalId(),
+        List.of(data.firstOffset(), data.lastOffset()),
+        data.records(),
+        outlook.sinceMs(),
+        outlook.asOfMs(),
+        Names.hyphenated(outlook.waiting()),
+        Names.hyphenated(outlook.reason()),
+        outlook.abortsAtMs(),
+        outlook.timeoutMs(),
+        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort");
+  }
+}

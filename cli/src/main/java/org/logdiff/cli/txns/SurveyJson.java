@@ -1,0 +1,135 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.cli.output.json.ToolJson;
+
+/** The transactions of a broker or a cluster. */
+public record SurveyJson(
+    String schema,
+    ToolJson tool,
+    List<BrokerJson> brokers,
+    long partitions,
+    List<BlockedJson> blocked,
+    List<AbortJson> aborts,
+    long abortsNotListed,
+    List<OfTopicJson> topics,
+    List<OfProducerJson> producers,
+    PlanJson plan,
+    List<String> failures,
+    List<NotExaminedJson> notExamined) {
+
+  public static SurveyJson of(SurveyReport report, ToolJson tool) {
+    return new SurveyJson(
+        "logdiff-survey/1",
+        tool,
+        BrokerJson.of(report.brokers()),
+        report.partitions(),
+        report.blocked().stream().map(BlockedJson::of).toList(),
+        report.aborts().stream().map(AbortJson::of).toList(),
+        report.abortsNotListed(),
+        report.topics().stream()
+            .map(each -> new OfTopicJson(each.topic(), FiguresJson.of(each.figures())))
+            .toList(),
+        report.producers().stream()
+            .map(
+                each ->
+                    new OfProducerJson(
+                        each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
+            .toList(),
+        PlanJson.of(Plans.of(report)),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList());
+  }
+
+  public void write(Writer out) throws IOException {
+    JsonDocument.write(this, out);
+  }
+
+  record BrokerJson(String name, Integer nodeId) {
+    static List<BrokerJson> of(List<Broker> brokers) {
+      return brokers.stream().map(each -> new BrokerJson(each.name(), each.nodeId())).toList();
+    }
+  }
+
+  record BlockedJson(
+      String partition,
+      List<BrokerJson> heldOn,
+      List<BrokerJson> notHeldOn,
+      Integer leader,
+      long lastStableOffset,
+      long logEndOffset,
+      long waitingRecords,
+      String waiting,
+      List<OutlookJson> open,
+      List<GroupJson> groups) {
+    static BlockedJson of(BlockedPartition blocked) {
+      return new BlockedJson(
+          blocked.partition(),
+          BrokerJson.of(blocked.heldOn()),
+          BrokerJson.of(blocked.notHeldOn()),
+          blocked.placement().leader() < 0 ? null : blocked.placement().leader(),
+          blocked.lastStableOffset(),
+          blocked.logEndOffset(),
+          blocked.waitingRecords(),
+          Names.hyphenated(blocked.worst().waiting()),
+          blocked.open().stream().map(OutlookJson::of).toList(),
+          blocked.groups() == null
+              ? null
+              : blocked.groups().stream()
+                  .map(
+                      each ->
+                          new GroupJson(
+                              each.group(), each.offset(), each.committedAtMs(), each.isWaiting()))
+                  .toList());
+    }
+  }
+
+  record GroupJson(String group, long offset, long committedAtMs, boolean waits) {}
+
+  record OfTopicJson(String topic, FiguresJson figures) {}
+
+  record OfProducerJson(String transactionalId, List<Long> producerIds, FiguresJson figures) {}
+
+  record FiguresJson(
+      long committed,
+      long aborted,
+      long open,
+      long untimed,
+      Double abortShare,
+      Long medianMs,
+      Long percentile99Ms,
+      Double markersPerSecond,
+      Double recordsPerTransaction,
+      long lastStableOffsetLag,
+      Double heldShare,
+      Long fromMs,
+      Long untilMs) {
+    static FiguresJson of(Figures figures) {
+      return new FiguresJson(
+          figures.committed(),
+          figures.aborted(),
+          figures.open(),
+          figures.untimed(),
+          figures.abortShare(),
+          figures.medianMs(),
+          figures.percentile99Ms(),
+          figures.markersPerSecond(),
+          figures.recordsPerTransaction(),
+          figures.stableOffsetLag(),
+          figures.heldShare(),
+          figures.fromMs(),
+          figures.untilMs());
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.Columns;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.Times;
+
+/**
+ * The transactions of a broker or a cluster, for people.
+ *
+ * @param most how many entries each list has
+ */
+public record SurveyRenderer(Paint paint, Printable printable, Detail detail, int most) {
+  private static final int INDENT = 2;
+  private static final int GROUPS_NAMED = 4;
+
+  public void render(SurveyReport report, TransactionFilter filter, Appendable out)
+      throws IOException {
+    Page page = new Page(out, paint, printable);
+    if (report.partitions() > 0) {
+      title(report, filter, page);
+    }
+    if (report.partitions() > 0 && detail != Detail.QUIET) {
+      if (filter.open() || !filter.aborted()) {
+        blocked(report, page);
+        new PlanSection(page).render(Plans.of(report), detail);
+      }
+      if (filter.aborted()) {
+        aborts(report, page);
+      }
+      new TimeoutSection(page, report.isOfCluster()).render(report.aborts(), most);
+      new FiguresSection(page).render(report, most);
+    }
+    new NotExaminedSection(page, "what is listed may be incomplete")
+        .render(report.notExamined(), detail);
+  }
+
+  private static void title(SurveyReport report, TransactionFilter filter, Page page)
+      throws IOException {
+    String of =
+        filter.producerId().isPresent() ? " of producer " + filter.producerId().getAsLong() : "";
+    String examined =
+        Phrases.count(report.partitions(), "partition", "partitions")
+            + (report.brokers().isEmpty() || report.isOfCluster()
+                ? ""
+                : " on " + brokers(report.brokers()));
+    if (report.blocked().isEmpty()) {
+      page.heading(
+          0,
+          report.isIncomplete() ? Style.WARNING : Style.STRONG,
+          "No transaction"
+              + of
+              + " is open in "
+              + examined
+              + (report.isIncomplete() ? ", but not everything could be examined." : "."));
+      return;
+    }
+    long held = report.blocked().stream().map(BlockedPartition::partition).distinct().count();
+    List<String> clauses = new ArrayList<>();
+    for (Outlook.Waiting waiting : Outlook.Waiting.values()) {
+      long count = report.blockedWhere(waiting);
+      String where = count == held ? "" : " in " + count;
+      if (count > 0) {
+        clauses.add(
+            switch (waiting) {
+                  case DOES_NOT_HELP -> "waiting does not help";
+                  case OVERDUE -> "a transaction is overdue";
+                  case UNKNOWN -> "it is not known whether waiting helps";
+                  case HELPS -> "waiting helps";
+                }
+                + where);
+      }
+    }
+    page.heading(
+        0,
+        report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
+        "Open transactions%s hold back the last stable offset in %d of %s. %s."
+            .formatted(of, held, examined, Phrases.capital(String.join("; ", clauses))));
+  }
+
+  /** As in {@code brokers 1, 2 and 3}. */
+  private static String brokers(List<Broker> brokers) {
+    if (brokers.stream().anyMatch(broker -> broker.nodeId() == null)) {
+      return Phrases.joined(brokers.stream().map(Broker::name).toList());
+    }
+    return (brokers.size() == 1 ? "broker " : "brokers ")
+        + Phrases.joined(
+            brokers.stream().map(Broker::nodeId).sorted().map(String::valueOf).toList());
+  }
+
+  private void blocked(SurveyReport report, Page page) throws IOException {
+    List<BlockedPartition> all = report.blocked();
+    List<BlockedPartition> shown = all.subList(0, Math.min(most, all.size()));
+    for (BlockedPartition blocked : shown) {
+      blocked(blocked, report.brokers().size() > 1 || report.isOfCluster(), page);
+    }
+    page.blank();
+    if (shown.size() < all.size()) {
+      page.paragraph(
+          INDENT,
+          "Also held back: "
+              + Phrases.partitions(
+                  all.stream().skip(most).map(BlockedPartition::partition).distinct().toList())
+              + ". --limit N lists more.");
+    }
+    if (!all.isEmpty() && all.get(0).worst().isStuck()) {
+      page.paragraph(INDENT, OutlookWords.EXPIRY);
+    }
+    if (!all.isEmpty() && all.get(0).groups() == null) {
+      page.paragraph(
+          INDENT, "Which groups wait is not known, since __consumer_offsets was not read.");
+    }
+  }
+
+  private void blocked(BlockedPartition blocked, boolean namesBrokers, Page page)
+      throws IOException {
+    Outlook worst = blocked.worst();
+    page.blank();
+    page.heading(
+        INDENT,
+        worst.isStuck() ? Style.BAD : Style.STRONG,
+        "%s%s: the last stable offset is %d, and %s.%s"
+            .formatted(
+                blocked.partition(),
+                namesBrokers ? " on " + brokers(blocked.heldOn()) : "",
+                blocked.lastStableOffset(),
+                Phrases.count(blocked.waitingRecords(), "record waits", "records wait"),
+                leader(blocked)));
+    List<Outlook> open = detail == Detail.VERBOSE ? blocked.open() : List.of(worst);
+    for (Outlook outlook : open) {
+      page.item(INDENT, "- ", OutlookWords.holder(outlook) + " " + OutlookWords.waiting(outlook));
+    }
+    int others = blocked.open().size() - open.size();
+    if (others > 0) {
+      page.item(
+          INDENT,
+          "- ",
+          Phrases.count(others, "other transaction is", "other transactions are")
+              + " open here: see --verbose.");
+    }
+    if (blocked.groups() != null && !blocked.groups().isEmpty()) {
+      page.item(INDENT, "- ", groups(blocked.groups()));
+    }
+  }
+
+  private static String leader(BlockedPartition blocked) {
+    int leader = blocked.placement().leader();
+    if (!blocked.mayBeOnLeader()) {
+      return " The leader, broker " + leader + ", does not have that transaction open.";
+    }
+    return leader < 0 || blocked.heldOn().stream().anyMatch(blocked.placement()::isLeader)
+        ? ""
+        : " The leader is broker " + leader + ", which was not read.";
+  }
+
+  private String groups(List<BlockedPartition.Group> groups) {
+    List<String> sentences = new ArrayList<>();
+    for (boolean isWaiting : List.of(true, false)) {
+      List<String> names =
+          groups.stream()
+              .filter(group -> group.isWaiting() == isWaiting)
+              .map(BlockedPartition.Group::group)
+              .toList();
+      int named = detail == Detail.VERBOSE ? names.size() : Math.min(GROUPS_NAMED, names.size());
+      if (!names.isEmpty()) {
+        sentences.add(
+            (isWaiting ? "Groups that wait there: " : "Groups that have not got there yet: ")
+                + String.join(", ", names.subList(0, named))
+                + (named < names.size() ? " and " + (names.size() - named) + " more." : "."));
+      }
+    }
+    return String.join(" ", sentences);
+  }
+
+  private void aborts(SurveyReport report, Page page) throws IOException {
+    List<Abort> all = report.aborts();
+    page.blank();
+    if (all.isEmpty() && report.abortsNotListed() == 0) {
+      page.paragraph(INDENT, "No aborted transaction has data in these partitions.");
+      return;
+    }
+    int skipped = Math.max(0, all.size() - most);
+    Columns table =
+        new Columns(
+            "llrlll",
+            "partition",
+            "offsets",
+            "records",
+            "aborted by",
+            "at (UTC)",
+            "transactional id");
+    for (Abort abort : all.subList(skipped, all.size())) {
+      AbortedData data = abort.data();
+      table.add(
+          abort.partition(),
+          data.firstOffset() + "-" + data.lastOffset(),
+          Long.toString(data.records()),
+          abort.cause() == null ? "unknown" : OutlookWords.shortCause(abort.cause()),
+          Times.readable(data.marker().timestampMs()).replace(" UTC", ""),
+          abort.cause() == null
+              ? "producer " + data.producerId()
+              : abort.cause().transactionalId());
+    }
+    table.render(page, INDENT);
+    if (skipped + report.abortsNotListed() > 0) {
+      page.paragraph(
+          INDENT,
+          "Not listed: "
+              + Phrases.count(skipped + report.abortsNotListed(), "earlier abort", "earlier aborts")
+              + ". --limit N lists more.");
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+
+/** The transactions that timed out, and how to get their records back. */
+final class TimeoutSection {
+  private static final int INDENT = 2;
+
+  private static final String CONSEQUENCE =
+      "If a Flink sink wrote such a transaction and its checkpoint had completed, the records are lost to read_committed consumers, because Flink does not write them again.";
+
+  private final Page page;
+  private final boolean isFetched;
+
+  /**
+   * @param isFetched whether the directories are temporary ones, fetched from a cluster
+   */
+  TimeoutSection(Page page, boolean isFetched) {
+    this.isFetched = isFetched;
+    this.page = page;
+  }
+
+  /**
+   * @param aborts of any cause, the latest last
+   * @param most how many are listed
+   */
+  void render(List<Abort> aborts, int most) throws IOException {
+    List<Abort> timedOut = aborts.stream().filter(Abort::isTimeout).toList();
+    if (timedOut.isEmpty()) {
+      return;
+    }
+    page.blank();
+    page.heading(
+        INDENT,
+        Paint.Style.WARNING,
+        Phrases.count(
+                timedOut.stream().map(Abort::cause).distinct().count(),
+                "transaction was",
+                "transactions were")
+            + " aborted by timeout");
+    List<Abort> shown = timedOut.subList(Math.max(0, timedOut.size() - most), timedOut.size());
+    for (Abort abort : shown) {
+      AbortedData data = abort.data();
+      page.item(
+          INDENT,
+          "- ",
+          "%s, %s: %s of %s, aborted at %s (transaction.timeout.ms=%d)."
+              .formatted(
+                  abort.partition(),
+                  Phrases.offsets(new OffsetRange(data.firstOffset(), data.lastOffset())),
+                  Phrases.count(data.records(), "record", "records"),
+                  OutlookWords.producer(abort.cause().transactionalId(), data.producerId()),
+                  Times.readable(abort.cause().decidedMs()),
+                  abort.cause().timeoutMs()));
+    }
+    if (shown.size() < timedOut.size()) {
+      page.item(
+          INDENT,
+          "- ",
+          "and " + (timedOut.size() - shown.size()) + " earlier: see --limit N or --json.");
+    }
+    List<Abort> withRecords = timedOut.stream().filter(each -> each.data().records() > 0).toList();
+    if (withRecords.isEmpty()) {
+      page.paragraph(INDENT, CONSEQUENCE + " Their records are no longer in the log.");
+    } else {
+      Abort last = withRecords.get(withRecords.size() - 1);
+      recovery(
+          isFetched ? "DIR -p " + Shell.word(last.partition()) : Shell.path(last.directory()),
+          new OffsetRange(last.data().firstOffset(), last.data().lastOffset()),
+          last.data().producerId(),
+          withRecords.size() > 1);
+    }
+  }
+
+  /**
+   * @param source the words that select the partition
+   */
+  void recovery(String source, OffsetRange offsets, long producerId, boolean isExample)
+      throws IOException {
+    page.paragraph(
+        INDENT,
+        CONSEQUENCE
+            + " Until retention or compaction removes them, export gets them back"
+            + (isFetched ? " from a copy that logdiff collect --whole has made" : "")
+            + (isExample ? ", for example:" : ":"));
+    page.command(
+        2 * INDENT,
+        Command.of(
+            "logdiff export " + source,
+            "--isolation read_uncommitted",
+            "--offsets " + offsets.first() + ".." + offsets.last(),
+            "--producer " + producerId));
+  }
+}

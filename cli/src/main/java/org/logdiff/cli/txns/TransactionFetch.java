@@ -1,0 +1,123 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.ClusterTransactions;
+import org.logdiff.live.FetchPlan;
+import picocli.CommandLine;
+
+/** Fetches from a running cluster what {@code txns} needs. */
+public final class TransactionFetch implements AutoCloseable {
+  private final ClusterTransactions.Answer answer;
+  private final Optional<FetchedEvidence> evidence;
+
+  private TransactionFetch(ClusterTransactions.Answer answer, Optional<FetchedEvidence> evidence) {
+    this.answer = answer;
+    this.evidence = evidence;
+  }
+
+  /**
+   * @param broker empty for the leaders
+   * @param isOnlyOpen whether only the partitions are fetched that have an open transaction
+   */
+  public static TransactionFetch of(
+      Console console,
+      CommandLine command,
+      ClusterOptions cluster,
+      PartitionSelection selection,
+      OptionalInt broker,
+      boolean isOnlyOpen)
+      throws IOException {
+    ClusterTransactions.Answer answer =
+        ClusterTransactions.ask(
+            cluster.brokers(command), Optional.of(selection).filter(each -> isOnlyOpen), broker);
+    if (isOnlyOpen && answer.held().isEmpty()) {
+      return new TransactionFetch(answer, Optional.empty());
+    }
+    // Without a selection only compacted topics would be fetched.
+    FetchPlan all =
+        FetchedEvidence.planOne(
+            selection.takesAll() ? new PartitionSelection(List.of(), List.of("*")) : selection,
+            broker,
+            cluster.wantsCoordinators());
+    // As a coordinator's log, __transaction_state is fetched from all its replicas.
+    Predicate<TopicPartition> isWanted =
+        isOnlyOpen
+            ? answer.held()::contains
+            : partition ->
+                !partition.topic().equals("__transaction_state")
+                    || selection.partitions().contains(partition.toString());
+    FetchPlan plan =
+        new FetchPlan(
+            all.selection(), isWanted, all.replicas(), all.withCoordinators(), all.pace());
+    return new TransactionFetch(
+        answer, Optional.of(FetchedEvidence.of(console, command, cluster, plan)));
+  }
+
+  /** Empty if nothing had to be fetched. */
+  public Optional<FetchedEvidence> evidence() {
+    return evidence;
+  }
+
+  /** One directory for each broker. */
+  public List<Path> directories() throws IOException {
+    return evidence.isEmpty() ? List.of() : evidence.get().fetch().directories();
+  }
+
+  /** How many partitions {@code __transaction_state} has; empty if the cluster did not say. */
+  public OptionalInt statePartitions() {
+    return answer.statePartitions() == 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(answer.statePartitions());
+  }
+
+  /** A report with the partitions that were only asked, and with those that did not answer. */
+  public SurveyReport completed(SurveyReport report) {
+    List<NotExamined> notes = new ArrayList<>();
+    answer
+        .unanswered()
+        .forEach(
+            (partition, why) -> notes.add(new NotExamined(null, partition.toString(), why, true)));
+    if (evidence.isEmpty()) {
+      answer
+          .unmatched()
+          .forEach(
+              name ->
+                  notes.add(
+                      new NotExamined(
+                          null,
+                          name,
+                          "it does not exist, or this client may not describe it",
+                          true)));
+      if (answer.asked() == 0 && notes.isEmpty()) {
+        notes.add(
+            new NotExamined(
+                null, "the cluster", "no partition was found that this client may describe", true));
+      }
+    }
+    evidence.stream()
+        .flatMap(each -> each.fetch().notes().stream())
+        .forEach(
+            note ->
+                notes.add(
+                    new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
+    return report.ofCluster(answer.asked(), notes);
+  }
+
+  @Override
+  public void close() {
+    evidence.ifPresent(FetchedEvidence::close);
+  }
+}

@@ -1,0 +1,382 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.TransactionListing;
+import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.WholeTransactions;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.ReplicaChoice;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.listing.TransactionsReport;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.analysis.transaction.survey.OtherBrokers;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.option.BrokerOption;
+import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.PartitionOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.redact.Redaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows which transactions block consumers, and the transactions of a replica or a producer. */
+@Command(
+    name = "txns",
+    sortOptions = false,
+    description = {
+      "Shows which transactions block consumers, and whether waiting helps.",
+      "For brokers or a cluster: the blocked partitions, the transactions that timed out, and figures."
+          + " For one partition of one broker: its transactions. For a transactional id or a producer:"
+          + " its transactions across all partitions."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff txns DIR... [--topic GLOB] [--open] [OPTION...]",
+      "       logdiff txns --bootstrap-server HOST:PORT [--open] [OPTION...]",
+      "       logdiff txns DIR --partition T-P [OPTION...]",
+      "       logdiff txns DIR... (--transactional-id ID | --producer N)"
+    },
+    parameterListHeading = "%nDirectory:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:The transactions were listed, even if some are stuck.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  logdiff txns --bootstrap-server HOST:9092 --open",
+      "  logdiff txns /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --topic 'orders*'",
+      "  logdiff txns /mnt/kafka1 --partition foo-0 --open",
+      "  logdiff txns /mnt/kafka1/foo-0 --producer 2000",
+      "",
+      "Outcomes are shown as this replica serves them. If it missed a marker, they are",
+      "wrong; only comparing the replicas can show that."
+    })
+public final class TxnsCommand extends ConsoleCommand {
+  /** Each listed transaction is kept on the heap, some hundred bytes. */
+  private static final int MOST_LISTED = 100_000;
+
+  private static final int ENDED_ON_SCREEN = 5;
+  private static final int WHOLE_ON_SCREEN = 3;
+  private static final int SURVEYED_ON_SCREEN = 3;
+
+  @Parameters(
+      paramLabel = "DIR",
+      arity = "0..*",
+      description = {
+        "A broker's log dir, several of one broker joined by commas, or a partition directory."
+      })
+  private List<String> directories = new ArrayList<>();
+
+  @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Mixin private BrokerOption broker;
+
+  @Option(
+      names = "--open",
+      description =
+          "Only transactions that are open. From a cluster, only their partitions are fetched.")
+  private boolean open;
+
+  @Option(
+      names = "--aborted",
+      description = "Only transactions aborted by a marker or the .txnindex. With --open: both.")
+  private boolean aborted;
+
+  @Option(
+      names = "--producer",
+      paramLabel = "N",
+      description = "Only transactions of this producer id.")
+  private Long producerId;
+
+  @Option(
+      names = "--transactional-id",
+      paramLabel = "ID",
+      description = "The transactions of this id across all partitions.")
+  private String transactionalId;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "100",
+      description =
+          "How many ended transactions, blocked partitions and rows of figures to list. Default: what fits a screen; 100 with --verbose and in JSON.")
+  private int limit;
+
+  @Mixin private DetailOptions details;
+
+  @Mixin private FormOptions output;
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "FILE",
+      description =
+          "Write the blocked partitions and the figures for Prometheus' textfile collector; - is standard output.")
+  private String metrics;
+
+  @Mixin private RedactOptions redact;
+
+  @Mixin private ThreadsOption threads;
+
+  @Mixin private ReadingOptions reading;
+
+  public TxnsCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    Detail detail = details.given(spec.commandLine(), console);
+    OptionalInt nodeId = broker.given(spec.commandLine(), cluster);
+    if (cluster.isGiven(spec.commandLine()) != directories.isEmpty()) {
+      throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
+    }
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    TransactionFilter filter = filter();
+    if (metrics != null && transactionalId != null) {
+      throw problem(
+          "--metrics has all transactional ids, and cannot be combined with --transactional-id");
+    }
+    if (directories.isEmpty()) {
+      return ofCluster(selection, nodeId, detail);
+    }
+    List<List<Path>> brokers = brokers(directories);
+    if (metrics != null) {
+      return survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
+    }
+    if (transactionalId != null) {
+      return acrossPartitions(selection, filter, detail).code();
+    }
+    if (brokers.size() == 1 && isOfOneReplica(brokers.get(0), selection)) {
+      return list(request(brokers.get(0), selection), OtherBrokers.NONE, detail);
+    }
+    return producerId != null && selection.takesAll()
+        ? acrossPartitions(selection, filter, detail).code()
+        : survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
+  }
+
+  private boolean namesOnePartition(PartitionSelection selection) {
+    return selection.partitions().size() == 1 && selection.topicGlobs().isEmpty();
+  }
+
+  /**
+   * Whether one partition of one broker is named, or is all that there is beside internal topics.
+   */
+  private boolean isOfOneReplica(List<Path> paths, PartitionSelection selection) {
+    return (namesOnePartition(selection) || selection.takesAll())
+        && !ReplicaChoice.isAmbiguous(paths, !selection.takesAll());
+  }
+
+  private int ofCluster(PartitionSelection selection, OptionalInt nodeId, Detail detail) {
+    if (transactionalId != null) {
+      throw problem(
+          "--transactional-id needs directories; run logdiff collect and give its directories");
+    }
+    boolean isOfOne = namesOnePartition(selection) && metrics == null;
+    try (TransactionFetch fetch =
+        TransactionFetch.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            selection,
+            nodeId,
+            open && !aborted && !isOfOne)) {
+      if (isOfOne) {
+        Path logDir = fetch.evidence().orElseThrow().oneReplicaOfEach().get(0).getParent();
+        return list(
+            request(List.of(logDir), selection),
+            new OtherBrokers(fetch.directories(), fetch.statePartitions()),
+            detail);
+      }
+      return survey(
+          fetch.directories().stream().map(List::of).toList(),
+          PartitionSelection.ALL,
+          fetch.statePartitions(),
+          fetch::completed,
+          detail);
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  /**
+   * @param brokers none if a running cluster has no open transaction
+   */
+  private int survey(
+      List<List<Path>> brokers,
+      PartitionSelection selection,
+      OptionalInt statePartitions,
+      UnaryOperator<SurveyReport> completion,
+      Detail detail) {
+    SurveyRequest request =
+        new SurveyRequest(
+            brokers,
+            selection,
+            filter(),
+            limit,
+            threads.threads(spec.commandLine()),
+            statePartitions);
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    SurveyReport found;
+    try (ProgressLine progress = console.progress()) {
+      found =
+          completion.apply(
+              brokers.isEmpty()
+                  ? SurveyReport.EMPTY
+                  : TransactionSurvey.run(request, progress::advanced));
+    }
+    found.failures().forEach(console::complain);
+    if (found.failures().isEmpty() && found.isIncomplete()) {
+      console.complain("not everything could be examined; what is listed may be incomplete");
+    }
+    Redaction redaction = privacy.redaction(brokers, partitions.given(spec.commandLine()), found);
+    SurveyReport report = redaction.of(found, SurveyReport.class);
+    ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
+    boolean written =
+        FormOptions.writeTo(
+            metrics,
+            console,
+            out ->
+                SurveyMetrics.write(
+                    report,
+                    MonitoringOptions.runNameOf(metrics),
+                    status.code(),
+                    Instant.now(),
+                    out));
+    console.log().monitored(status.code());
+    written &=
+        output.write(
+            console,
+            json -> SurveyJson.of(report, tool(redaction)).write(json),
+            text ->
+                new SurveyRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, SURVEYED_ON_SCREEN))
+                    .render(report, request.filter(), text));
+    return (written ? status : ExitStatus.NOT_DONE).code();
+  }
+
+  private int list(TransactionsRequest request, OtherBrokers others, Detail detail) {
+    String objection = output.objection(List.of(request.directories()));
+    if (objection != null) {
+      return refuse(objection);
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    TransactionsReport report;
+    try (ProgressLine progress = console.progress()) {
+      report = TransactionListing.run(request, others, progress);
+    }
+    report.failures().forEach(console::complain);
+    if (report.failures().isEmpty() && report.isIncomplete()) {
+      console.complain("part of the log was unreadable; what is listed may be wrong");
+    }
+    Redaction redaction = privacy.redaction(request, report);
+    return ExitStatus.of(report)
+        .and(
+            write(redaction.of(report, TransactionsReport.class), request, tool(redaction), detail))
+        .code();
+  }
+
+  private ExitStatus acrossPartitions(
+      PartitionSelection selection, TransactionFilter filter, Detail detail) {
+    if (!selection.takesAll()) {
+      throw problem("--partition and --topic cannot be combined with --transactional-id");
+    }
+    List<List<Path>> brokers = brokers(directories);
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      console.complain(objection);
+      return ExitStatus.NOT_DONE;
+    }
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    WholeTransactionsReport found =
+        WholeTransactions.run(brokers, Optional.ofNullable(transactionalId), filter, limit);
+    found.failures().forEach(console::complain);
+    Redaction redaction = privacy.redaction(brokers, Optional.ofNullable(transactionalId), found);
+    WholeTransactionsReport report = redaction.of(found, WholeTransactionsReport.class);
+    boolean written =
+        output.write(
+            console,
+            json -> WholeTransactionsJson.of(report, tool(redaction)).write(json),
+            text ->
+                new WholeTransactionsRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, WHOLE_ON_SCREEN))
+                    .render(report, text));
+    return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+  }
+
+  private ExitStatus write(
+      TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
+    boolean written =
+        output.write(
+            console,
+            json -> TransactionsJson.of(report, tool).write(json),
+            text ->
+                new TransactionsRenderer(
+                        output.paint(console),
+                        console.printable(),
+                        detail,
+                        listed(detail, ENDED_ON_SCREEN))
+                    .render(report, request.filter(), text));
+    return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+  }
+
+  private int listed(Detail detail, int onScreen) {
+    return detail == Detail.VERBOSE
+            || spec.commandLine().getParseResult().hasMatchedOption("--limit")
+        ? limit
+        : onScreen;
+  }
+
+  private TransactionsRequest request(List<Path> logDirs, PartitionSelection selection) {
+    return new TransactionsRequest(
+        logDirs, selection.partitions().stream().findFirst(), filter(), limit);
+  }
+
+  private TransactionFilter filter() {
+    if (producerId != null && producerId < 0) {
+      throw problem("--producer: " + producerId + " is not a producer id; ids begin at 0");
+    }
+    if (limit < 0 || limit > MOST_LISTED) {
+      throw problem("--limit: " + limit + " is not between 0 and " + MOST_LISTED);
+    }
+    return new TransactionFilter(
+        open, aborted, producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId));
+  }
+}

@@ -1,0 +1,88 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import org.logdiff.analysis.transaction.health.WholeFates;
+import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.ToolJson;
+
+/** Transactions across partitions as data for programs. */
+public record WholeTransactionsJson(
+    String schema,
+    ToolJson tool,
+    List<WholeJson> transactions,
+    long transactionsNotListed,
+    List<String> failures,
+    List<NotExaminedJson> notExamined) {
+  public static WholeTransactionsJson of(WholeTransactionsReport report, ToolJson tool) {
+    return new WholeTransactionsJson(
+        "logdiff-producer/1",
+        tool,
+        report.transactions().stream().map(whole -> WholeJson.of(whole, report.fates())).toList(),
+        report.notListed(),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList());
+  }
+
+  public void write(Writer out) throws IOException {
+    JsonDocument.write(this, out);
+  }
+
+  record WholeJson(
+      long producerId,
+      int producerEpoch,
+      String outcome,
+      Long endedMs,
+      String joinedBy,
+      boolean holdsInPart,
+      AbortJson.CauseJson abortCause,
+      List<PartJson> parts) {
+    static WholeJson of(WholeTransaction whole, WholeFates fates) {
+      return new WholeJson(
+          whole.producerId(),
+          whole.producerEpoch(),
+          Names.of(whole.outcome()),
+          whole.endedMs(),
+          whole.isByEpoch() ? "epoch" : "clocks",
+          whole.holdsInPart(),
+          fates
+              .causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
+              .map(AbortJson.CauseJson::of)
+              .orElse(null),
+          whole.parts().stream()
+              .map(part -> PartJson.of(part, whole.producerId(), fates))
+              .toList());
+    }
+  }
+
+  record PartJson(
+      String partition,
+      String replica,
+      List<Long> data,
+      Long firstTimestampMs,
+      String outcome,
+      Long endOffset,
+      OutlookJson open) {
+    static PartJson of(WholeTransaction.Part part, long producerId, WholeFates fates) {
+      return new PartJson(
+          part.partition(),
+          part.replica(),
+          Names.of(part.data()),
+          part.firstTimestampMs(),
+          Names.of(part.outcome()),
+          part.endOffset(),
+          part.outcome() == Outcome.OPEN && part.data() != null
+              ? fates
+                  .outlookOf(part.partition(), producerId, part.data().last())
+                  .map(OutlookJson::of)
+                  .orElse(null)
+              : null);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.transaction.health.AbortCause;
+import org.logdiff.analysis.transaction.health.WholeFates;
+import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
+import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+
+/** Transactions across partitions, for people. */
+public record WholeTransactionsRenderer(
+    Paint paint, Printable printable, Detail detail, int mostAtomic) {
+
+  /**
+   * Those that are not atomic, are open or timed out are always listed; of the others the last
+   * {@code mostAtomic}.
+   */
+  public void render(WholeTransactionsReport report, Appendable out) throws IOException {
+    Page page = new Page(out, paint, printable);
+    long broken = report.transactions().stream().filter(WholeTransaction::holdsInPart).count();
+    if (report.failures().isEmpty() || !report.transactions().isEmpty()) {
+      page.heading(
+          0,
+          broken == 0 ? Paint.Style.STRONG : Paint.Style.BAD,
+          Phrases.count(
+                  report.transactions().size() + report.notListed(), "transaction", "transactions")
+              + " found; "
+              + (broken == 0
+                  ? "none has different outcomes"
+                  : Phrases.count(broken, "is", "are") + " NOT ATOMIC")
+              + ".");
+    }
+    if (detail != Detail.QUIET) {
+      long skipped =
+          Math.max(
+              0,
+              report.transactions().stream().filter(each -> !standsOut(each, report)).count()
+                  - mostAtomic);
+      long toSkip = skipped;
+      for (WholeTransaction transaction : report.transactions()) {
+        if (standsOut(transaction, report) || toSkip-- <= 0) {
+          render(transaction, report.fates(), page);
+        }
+      }
+      recovery(report, page);
+      page.blank();
+      if (skipped + report.notListed() > 0) {
+        page.paragraph(
+            0,
+            "Not listed: "
+                + Phrases.count(
+                    skipped + report.notListed(), "earlier transaction", "earlier transactions")
+                + ". --limit N lists more.");
+      }
+      if (!report.transactions().stream().allMatch(WholeTransaction::isByEpoch)) {
+        page.paragraph(
+            0,
+            "Parts are matched by timestamp where the logs do not show that this producer raises its epoch with each transaction, as clients before Kafka 4.0 do not. That misleads if the application sets its own timestamps.");
+      }
+    }
+    new NotExaminedSection(page).render(report.notExamined(), detail);
+  }
+
+  private static boolean standsOut(WholeTransaction transaction, WholeTransactionsReport report) {
+    return transaction.holdsInPart()
+        || transaction.outcome() == Outcome.OPEN
+        || isTimeout(transaction, report.fates());
+  }
+
+  private static Optional<AbortCause> causeOf(WholeTransaction transaction, WholeFates fates) {
+    return fates.causeOf(
+        transaction.producerId(), transaction.producerEpoch(), transaction.endedMs());
+  }
+
+  private static boolean isTimeout(WholeTransaction transaction, WholeFates fates) {
+    return causeOf(transaction, fates)
+        .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
+        .isPresent();
+  }
+
+  /** How to get back the records of the latest transaction that timed out. */
+  private static void recovery(WholeTransactionsReport report, Page page) throws IOException {
+    List<WholeTransaction> timedOut =
+        report.transactions().stream()
+            .filter(each -> isTimeout(each, report.fates()))
+            .filter(each -> each.parts().stream().anyMatch(part -> part.data() != null))
+            .toList();
+    if (timedOut.isEmpty()) {
+      return;
+    }
+    WholeTransaction last = timedOut.get(timedOut.size() - 1);
+    Part part = last.parts().stream().filter(each -> each.data() != null).findFirst().orElseThrow();
+    page.blank();
+    new TimeoutSection(page, false)
+        .recovery(
+            "DIR -p " + Shell.word(part.partition()),
+            part.data(),
+            last.producerId(),
+            timedOut.size() > 1
+                || last.parts().stream().map(Part::partition).distinct().count() > 1);
+  }
+
+  private static void render(WholeTransaction transaction, WholeFates fates, Page page)
+      throws IOException {
+    page.blank();
+    page.heading(
+        0,
+        transaction.holdsInPart() ? Paint.Style.BAD : Paint.Style.STRONG,
+        "Producer %d, epoch %d: %s%s"
+            .formatted(
+                transaction.producerId(),
+                transaction.producerEpoch(),
+                transaction.endedMs() == null
+                    ? "no COMMIT or ABORT found"
+                    : Phrases.name(transaction.outcome())
+                        + " at "
+                        + Times.readable(transaction.endedMs())
+                        + causeOf(transaction, fates)
+                            .map(cause -> " " + OutlookWords.cause(cause))
+                            .orElse(""),
+                transaction.isByEpoch() ? "" : " (matched by timestamp)"));
+    if (transaction.holdsInPart()) {
+      page.item(2, "Not atomic: ", inPart(transaction));
+      if (transaction.parts().stream().anyMatch(part -> part.endOffset() == null)) {
+        page.paragraph(
+            2,
+            "A replica on which it is open may just be behind, or may have been copied earlier. Only a comparison of the replicas can tell.");
+      }
+    }
+    for (List<Part> alike :
+        grouped(transaction.parts().stream(), part -> part.partition() + content(part))) {
+      page.item(
+          2,
+          "- ",
+          alike.get(0).partition() + " on " + replicas(alike) + ": " + content(alike.get(0)));
+    }
+    Map<String, Set<String>> partitionsByWords = new LinkedHashMap<>();
+    for (Part part : transaction.parts()) {
+      if (part.outcome() == Outcome.OPEN && part.data() != null) {
+        fates
+            .outlookOf(part.partition(), transaction.producerId(), part.data().last())
+            .ifPresent(
+                outlook ->
+                    partitionsByWords
+                        .computeIfAbsent(OutlookWords.waiting(outlook), words -> new TreeSet<>())
+                        .add(part.partition()));
+      }
+    }
+    for (Map.Entry<String, Set<String>> each : partitionsByWords.entrySet()) {
+      page.paragraph(
+          2,
+          (partitionsByWords.size() > 1 || transaction.holdsInPart()
+                  ? Phrases.partitions(each.getValue()) + ": "
+                  : "")
+              + each.getKey());
+    }
+  }
+
+  private static String inPart(WholeTransaction transaction) {
+    List<String> asDecided =
+        transaction.parts().stream()
+            .filter(part -> part.outcome() == transaction.outcome())
+            .map(Part::partition)
+            .distinct()
+            .toList();
+    List<String> clauses = new ArrayList<>();
+    if (!asDecided.isEmpty()) {
+      clauses.add(Phrases.joined(asDecided) + " " + Phrases.name(transaction.outcome()));
+    }
+    grouped(
+            transaction.parts().stream().filter(part -> part.outcome() != transaction.outcome()),
+            part -> part.partition() + part.outcome())
+        .forEach(
+            alike ->
+                clauses.add(
+                    alike.get(0).partition()
+                        + " "
+                        + Phrases.name(alike.get(0).outcome())
+                        + " on "
+                        + replicas(alike)));
+    return String.join(", ", clauses);
+  }
+
+  private static String content(Part part) {
+    return (part.data() == null
+            ? "no data left"
+            : Phrases.offsets(part.data())
+                + ", written at "
+                + Times.readable(part.firstTimestampMs()))
+        + ", "
+        + Phrases.name(part.outcome())
+        + (part.endOffset() == null ? "" : " by the marker at offset " + part.endOffset());
+  }
+
+  private static String replicas(List<Part> parts) {
+    return Phrases.joined(parts.stream().map(Part::replica).toList());
+  }
+
+  private static Collection<List<Part>> grouped(Stream<Part> parts, Function<Part, String> key) {
+    return parts
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+}

@@ -1,0 +1,182 @@
+package org.logdiff.cli.verify;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.command.ConsoleCommand;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.InputFile;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.json.JsonTree;
+import org.logdiff.cli.output.key.Salt;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks evidence that somebody else has gathered. */
+@Command(
+    name = "verify-evidence",
+    sortOptions = false,
+    description = {
+      "Verifies a report that --json has written.",
+      "Checks it against its schema and the bytes that it contains. Given directories,"
+          + " also checks the files and compares the replicas again."
+    },
+    synopsisHeading = "Usage: ",
+    customSynopsis = {
+      "logdiff verify-evidence FILE [DIR...] [--redact FILE] [--json FILE]",
+      "                               [--io-nice RATE]"
+    },
+    parameterListHeading = "%nArguments:%n",
+    optionListHeading = "%nOptions:%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:All checks passed.",
+      "1:A check failed.",
+      "2:Something could not be checked."
+    })
+public final class VerifyEvidenceCommand extends ConsoleCommand {
+  private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
+  private static final long MEMORY_BYTES = 512L << 20;
+
+  @Parameters(index = "0", paramLabel = "FILE", description = "The JSON report.")
+  private String document;
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "DIR",
+      description = "The directories that were compared, wherever they are now.")
+  private List<String> directories = new ArrayList<>();
+
+  @Option(
+      names = "--redact",
+      paramLabel = "FILE",
+      description = "The secret that a redacted report was made with.")
+  private String salt;
+
+  @Mixin private FormOptions form;
+
+  @Mixin private ReadingOptions reading;
+
+  public VerifyEvidenceCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public Integer call() {
+    List<List<Path>> brokers = brokers(directories);
+    String objection = form.objection(brokers);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    JsonNode read = read();
+    if (read == null) {
+      return ExitStatus.NOT_DONE.code();
+    }
+    Optional<Salt> secret = Optional.empty();
+    if (salt != null) {
+      try {
+        secret = Optional.of(Salt.read(Path.of(salt), console::complain));
+      } catch (IOException e) {
+        console.complain("--redact " + salt + ": " + OutputFile.reason(e));
+        return ExitStatus.NOT_DONE.code();
+      }
+    }
+    Intake intake = Intake.of(brokers);
+    intake.failures().forEach(console::complain);
+    Verification verification =
+        verify(new Verifier(read, secret, tool()), intake.brokers(), statementOf(read));
+    boolean written =
+        form.write(
+            console,
+            json -> VerificationJson.of(verification, tool()).write(json),
+            text ->
+                new VerificationRenderer(form.paint(console), console.printable())
+                    .render(verification, text));
+    return status(verification)
+        .and(intake.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .code();
+  }
+
+  private Verification verify(
+      Verifier verifier, List<List<Path>> brokers, OperatorStatement statement) {
+    Function<List<String>, ComparisonReport> comparison =
+        brokers.size() < 2
+            ? null
+            : partitions -> compare(brokers, partitions, verifier.fingerprints().size(), statement);
+    return verifier.verify(brokers.stream().flatMap(List::stream).toList(), comparison);
+  }
+
+  /** Findings that rest on what the operator has stated come again only with that. */
+  private static OperatorStatement statementOf(JsonNode document) {
+    return StatementOptions.in(
+        document.at("/tool/commandLine").valueStream().map(JsonNode::asText).toList());
+  }
+
+  private ComparisonReport compare(
+      List<List<Path>> brokers,
+      List<String> partitions,
+      int findings,
+      OperatorStatement statement) {
+    try (ProgressLine progress = console.progress()) {
+      return Comparison.run(
+          new ComparisonRequest(
+                  brokers,
+                  partitions,
+                  List.of(),
+                  Runtime.getRuntime().availableProcessors(),
+                  MEMORY_BYTES,
+                  Math.max(findings, ComparisonRequest.DEFAULT_LISTED_FINDINGS))
+              .withStatement(statement),
+          progress);
+    }
+  }
+
+  private JsonNode read() {
+    try {
+      JsonNode read = JsonTree.read(InputFile.readAll(Path.of(document), LONGEST_DOCUMENT_BYTES));
+      if (read.isObject()) {
+        return read;
+      }
+      console.complain(document + " is not a logdiff report: expected a JSON object");
+    } catch (JsonProcessingException e) {
+      console.complain(
+          document + " is not valid JSON: " + place(e.getLocation()) + e.getOriginalMessage());
+    } catch (IOException e) {
+      console.complain("cannot read " + document + ": " + OutputFile.reason(e));
+    }
+    return null;
+  }
+
+  /** Where the parser stopped; nothing if it does not say, as when values nest too deeply. */
+  private static String place(JsonLocation location) {
+    return location == null
+        ? ""
+        : "line %d, column %d: ".formatted(location.getLineNr(), location.getColumnNr());
+  }
+
+  private static ExitStatus status(Verification verification) {
+    ExitStatus holds =
+        verification.problems().isEmpty() ? ExitStatus.CLEAN : ExitStatus.ERROR_FOUND;
+    return holds.and(verification.notChecked().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
+  }
+}

@@ -1,0 +1,233 @@
+package org.logdiff.cli.compare.html;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.cli.Golden;
+import org.logdiff.cli.output.text.EffectLines;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.samples.Samples;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
+import org.w3c.dom.NodeList;
+
+class HtmlReportTest {
+  private static final Set<String> ELEMENTS =
+      Set.of(
+          ("html head meta title style body header main section article figure figcaption h1 h2 h3 h4"
+                  + " h5 p a div span strong code pre ul ol li dl dt dd table caption thead tbody tr th td"
+                  + " time details summary svg defs pattern path rect line circle text")
+              .split(" "));
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "healthy",
+        "lost-tombstone",
+        "lost-abort-marker-tv2-killed",
+        "stuck-lso-gravestone-tv2-killed",
+        "behind",
+        "not-compacted",
+        "unclean-election",
+        "tombstone-gone-before-catch-up"
+      })
+  void everyPageIsWellFormedAndNeedsNothingElse(String sample) throws Exception {
+    ComparisonReport report = Pages.ofSample(sample, true);
+    Document page = Pages.parsed(Pages.of(report, true));
+    assertSelfContained(page);
+    assertEquals(
+        report.partitions().get(0).findings().size(),
+        page.getElementsByTagName("article").getLength());
+    String text = page.getDocumentElement().getTextContent();
+    for (Finding finding : report.partitions().get(0).findings()) {
+      assertTrue(text.contains(finding.summary()), finding.summary());
+      assertTrue(text.contains(finding.fingerprint()));
+      finding.reasoning().forEach(step -> assertTrue(text.contains(step.statement())));
+      EffectLines.of(finding).forEach(effect -> assertTrue(text.contains(effect)));
+      finding.exhibits().forEach(e -> assertTrue(text.contains(e.file().toString())));
+      finding.exhibits().forEach(e -> assertTrue(text.contains(e.content().sha256())));
+      finding
+          .timeline()
+          .forEach(entry -> assertTrue(text.contains(Times.readableIn(entry.statement()))));
+    }
+    for (Action action : Plans.of(report).actionsAndAlternatives()) {
+      for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
+        assertTrue(text.contains(instruction.text()), instruction.text());
+        instruction.commands().forEach(command -> assertTrue(text.contains(command.text())));
+      }
+    }
+    report.partitions().get(0).notExamined().forEach(gap -> assertTrue(text.contains(gap.why())));
+  }
+
+  private static void assertSelfContained(Document page) throws Exception {
+    Set<String> ids = new HashSet<>();
+    List<String> references = new ArrayList<>();
+    NodeList all = page.getElementsByTagName("*");
+    for (int i = 0; i < all.getLength(); i++) {
+      Element element = (Element) all.item(i);
+      assertTrue(ELEMENTS.contains(element.getTagName()), element.getTagName());
+      NamedNodeMap attributes = element.getAttributes();
+      for (int a = 0; a < attributes.getLength(); a++) {
+        String name = attributes.item(a).getNodeName();
+        String value = attributes.item(a).getNodeValue();
+        assertFalse(name.startsWith("on") || name.equals("style") || name.equals("src"), name);
+        if (name.equals("href")) {
+          references.add(value);
+        }
+        if (name.equals("id")) {
+          assertTrue(ids.add(value), "twice: " + value);
+        }
+      }
+    }
+    for (String reference : references) {
+      assertTrue(reference.startsWith("#") && ids.contains(reference.substring(1)), reference);
+    }
+    String sheet = page.getElementsByTagName("style").item(0).getTextContent();
+    Matcher urls = Pattern.compile("url\\(([^)]*)\\)|@import").matcher(sheet);
+    while (urls.find()) {
+      assertTrue(ids.contains(urls.group(1).substring(1)), urls.group());
+    }
+    byte[] digest =
+        MessageDigest.getInstance("SHA-256").digest(sheet.getBytes(StandardCharsets.UTF_8));
+    Element policy = (Element) page.getElementsByTagName("meta").item(1);
+    assertEquals("Content-Security-Policy", policy.getAttribute("http-equiv"));
+    assertEquals(
+        "default-src 'none'; style-src 'sha256-"
+            + Base64.getEncoder().encodeToString(digest)
+            + "'; base-uri 'none'; form-action 'none'",
+        policy.getAttribute("content"));
+  }
+
+  /** All classes that shapes and badges have are told what they look like. */
+  @Test
+  void everyClassHasItsStyle() throws Exception {
+    Set<String> classes = new TreeSet<>();
+    String sheet = "";
+    for (ComparisonReport report :
+        List.of(
+            Pages.ofSample("healthy", false),
+            Pages.ofSample("stuck-lso-tv2-killed", true),
+            Pages.hostile(),
+            Pages.findings(20))) {
+      Document page = Pages.parsed(Pages.of(report, false));
+      sheet = page.getElementsByTagName("style").item(0).getTextContent();
+      NodeList all = page.getElementsByTagName("svg");
+      for (int i = 0; i < all.getLength(); i++) {
+        NodeList shapes = ((Element) all.item(i)).getElementsByTagName("*");
+        for (int s = 0; s < shapes.getLength(); s++) {
+          classes.addAll(List.of(((Element) shapes.item(s)).getAttribute("class").split(" ")));
+        }
+      }
+    }
+    classes.remove("");
+    assertTrue(classes.size() > 12, classes.toString());
+    for (String each : classes) {
+      assertTrue(Pattern.compile("\\." + each + "[ .,]").matcher(sheet).find(), each);
+    }
+  }
+
+  @Test
+  void hostileTextStaysText() throws Exception {
+    String written = Pages.of(Pages.hostile(), true);
+    assertFalse(written.contains("<script"));
+    assertFalse(written.contains("\u202e") || written.contains("\u0007"));
+    Document page = Pages.parsed(written);
+    assertSelfContained(page);
+    String text = page.getDocumentElement().getTextContent();
+    assertTrue(text.contains("</code><script>alert('x')</script>\"'&\\u{202e}\\x07\\u{2028}<!--"));
+    assertTrue(text.contains("\\xff\\xfe<\\x00"));
+  }
+
+  @Test
+  void keysAreShownOnlyIfAskedFor() throws Exception {
+    ComparisonReport report = Pages.ofSample("lost-tombstone", false);
+    assertTrue(Pages.of(report, true).contains("user-17"));
+    assertFalse(Pages.of(report, false).contains("user-17"));
+  }
+
+  @Test
+  void valuesAreShownOnlyIfAskedFor() throws Exception {
+    String with = Pages.of(Pages.ofSample("lost-tombstone", true), false);
+    String without = Pages.of(Pages.ofSample("lost-tombstone", false), false);
+    assertFalse(with.contains("Only the batch header is shown"));
+    assertTrue(without.contains("Only the batch header is shown"));
+    assertTrue(with.length() > without.length());
+  }
+
+  /** A checkout or a copy gives the files times that say nothing of the cluster. */
+  @Test
+  void theTimelineHasNoTimeOfAFile() throws Exception {
+    NodeList times =
+        Pages.parsed(Pages.of(Pages.ofSample("lost-tombstone", false), false))
+            .getElementsByTagName("time");
+    assertTrue(times.getLength() > 1);
+    for (int i = 0; i < times.getLength(); i++) {
+      String time = times.item(i).getTextContent();
+      assertTrue(time.matches("2026-11-30 21:4\\d:\\d\\d UTC"), time);
+    }
+  }
+
+  @Test
+  void sameInputSamePage() throws Exception {
+    assertEquals(
+        Pages.of(Pages.ofSample("stuck-lso-tv0-killed", true), true),
+        Pages.of(Pages.ofSample("stuck-lso-tv0-killed", true), true));
+  }
+
+  @Test
+  void manyPartitionsAreBoundedAndSaySo() throws Exception {
+    String written = Pages.of(Pages.partitions(20_000), false);
+    Document page = Pages.parsed(written);
+    assertSelfContained(page);
+    assertTrue(written.length() < 2_000_000, () -> written.length() + " characters");
+    String text = page.getDocumentElement().getTextContent();
+    assertTrue(text.contains("20000 partitions: 19800 consistent, 200 inconsistent; 200 errors."));
+    assertTrue(text.contains("19000 more partitions are not listed."));
+    assertTrue(text.contains("2300 more topics are not listed."));
+    assertTrue(text.contains("Those without a link have no section on this page."));
+    assertEquals(100, page.getElementsByTagName("article").getLength());
+  }
+
+  @Test
+  void manyFindingsAreBoundedAndSaySo() throws Exception {
+    Document page = Pages.parsed(Pages.of(Pages.findings(500), false));
+    assertSelfContained(page);
+    assertEquals(2 * FindingGroup.FEW, page.getElementsByTagName("article").getLength());
+    String text = page.getDocumentElement().getTextContent();
+    assertTrue(text.contains("The first 3 are shown; the JSON has all."));
+  }
+
+  /** The picture and the timeline of a sample, element by element. */
+  @Test
+  void goldenPieces() throws Exception {
+    String page = Pages.of(Pages.ofSample("lost-abort-marker-tv2-killed", false), false);
+    String figure = page.substring(page.indexOf("<figure>"), page.indexOf("</figure>"));
+    Golden.check("html/lost-abort-marker-figure.html", figure.replace("><", ">\n<") + "\n");
+    String remedy = page.substring(page.indexOf("<h2>What to do"), page.indexOf("</section>"));
+    Golden.check(
+        "html/lost-abort-marker-remedy.html",
+        remedy.replace(Samples.directory() + "/", "").replace("><", ">\n<"));
+  }
+}

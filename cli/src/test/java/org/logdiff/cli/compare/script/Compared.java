@@ -1,0 +1,40 @@
+package org.logdiff.cli.compare.script;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionBackground;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+
+/** Comparisons of a {@link ModelCluster}. */
+final class Compared {
+  static final ToolJson TOOL = ToolJson.of("1.0", null, List.of());
+  static final RunJson RUN = new RunJson("a", "b", "c", null, "17", "Linux");
+
+  private Compared() {}
+
+  static PartitionReport of(String topic, long end, long notListed, List<Finding> findings) {
+    List<ReplicaSummary> replicas = new ArrayList<>();
+    for (int id = 1; id <= 3; id++) {
+      replicas.add(
+          new ReplicaSummary(
+              "kafka" + id, Path.of("copy"), id, 0L, end, end, end, 0L, 1, 3 << 20, 0, null));
+    }
+    return new PartitionReport(
+            topic + "-0",
+            "id-of-" + topic,
+            Verdict.INCONSISTENT,
+            replicas,
+            findings,
+            notListed,
+            new OffsetRange(0, end),
+            List.of())
+        .withBackground(PartitionBackground.NONE.withCluster(ModelCluster.ID, List.of()));
+  }
+}

@@ -1,0 +1,332 @@
+package org.logdiff.cli.compare.script;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.MessageFormatter;
+import org.apache.kafka.tools.LineMessageReader;
+import org.apache.kafka.tools.consumer.ConsoleConsumerOptions;
+
+/**
+ * Brokers 1, 2 and 3 as Kafka's tools show them, with one partition for each topic. Records are
+ * printed and read by the tools' own classes. The other answers have the form of Kafka 4.4.0's,
+ * which the drills check.
+ */
+final class ModelCluster {
+  static final String ID = "O3IgtqWmTB2ivtQPBCpRkw";
+  private static final Answer DENIED =
+      Answer.failed("org.apache.kafka.common.errors.AuthorizationException: denied");
+
+  final Map<String, Topic> topics = new TreeMap<>();
+  final Map<String, String> brokerSettings = new TreeMap<>();
+
+  /** As in "Alter -" and "Read foo". */
+  final Set<String> denied = new HashSet<>();
+
+  /** Each call, and each call that has changed something. */
+  final List<String> calls = new ArrayList<>();
+
+  final List<String> changes = new ArrayList<>();
+
+  /** By the number of changes after which it happens. */
+  final Map<Integer, Runnable> events = new HashMap<>();
+
+  /** By a regular expression that is found in the call. */
+  final Map<String, UnaryOperator<Answer>> edits = new HashMap<>();
+
+  final Map<String, Answer> refusals = new HashMap<>();
+  final Map<String, Answer> refusedOnce = new HashMap<>();
+  Map<?, ?> producerSettings = Map.of();
+  String version = "4.4.0";
+  String annotation = "";
+
+  /** A topic's only partition. A record that is null stands for a transaction marker. */
+  static final class Topic {
+    final Map<String, String> settings =
+        new TreeMap<>(Map.of("cleanup.policy", "compact", "min.insync.replicas", "2"));
+    final List<ProducerRecord<byte[], byte[]>> log = new ArrayList<>();
+    List<Integer> replicas = List.of(2, 1, 3);
+    Set<Integer> isr = new TreeSet<>(replicas);
+    int leader = 2;
+
+    void write(byte[] key, String value) {
+      log.add(new ProducerRecord<>("any", key, value.getBytes(ISO_8859_1)));
+    }
+  }
+
+  /** Standard output has a character for each byte. */
+  record Answer(int status, String out, String err) {
+    static Answer of(String out) {
+      return new Answer(0, out, "");
+    }
+
+    static Answer failed(String err) {
+      return new Answer(1, "", err + "\n");
+    }
+  }
+
+  Topic topic(String name) {
+    return topics.computeIfAbsent(name, any -> new Topic());
+  }
+
+  void edit(String call, String pattern, String other) {
+    edits.put(call, was -> new Answer(was.status, was.out.replaceAll(pattern, other), was.err));
+  }
+
+  /** All that a repair must leave as it was. */
+  String state() {
+    return describe(".*") + brokerSettings + annotation;
+  }
+
+  synchronized Answer answer(List<String> words, byte[] in)
+      throws IOException, ReflectiveOperationException {
+    String call = String.join(" ", words);
+    calls.add(call);
+    Map<String, Answer> all = new HashMap<>(refusals);
+    all.putAll(refusedOnce);
+    for (Map.Entry<String, Answer> refusal : all.entrySet()) {
+      if (Pattern.compile(refusal.getKey()).matcher(call).find()) {
+        refusedOnce.remove(refusal.getKey());
+        return refusal.getValue();
+      }
+    }
+    int before = changes.size();
+    Answer answer = words.contains("--version") ? Answer.of(version + "\n") : run(words, in);
+    for (Map.Entry<String, UnaryOperator<Answer>> edit : edits.entrySet()) {
+      if (Pattern.compile(edit.getKey()).matcher(call).find()) {
+        answer = edit.getValue().apply(answer);
+      }
+    }
+    if (changes.size() > before && events.containsKey(changes.size())) {
+      events.remove(changes.size()).run();
+    }
+    return answer;
+  }
+
+  private Answer run(List<String> words, byte[] in)
+      throws IOException, ReflectiveOperationException {
+    String topic = after(words, "--topic");
+    String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
+    return switch (words.get(0)) {
+      case "kafka-cluster.sh" -> Answer.of("Cluster ID: " + ID + "\n");
+      case "kafka-topics.sh" ->
+          denied.stream().anyMatch(right -> right.matches("DescribeConfigs \\w+"))
+              ? DENIED
+              : Answer.of(describe(topic));
+      case "kafka-configs.sh" -> configs(words);
+      case "kafka-reassign-partitions.sh" -> reassign(words);
+      case "kafka-leader-election.sh" -> elect(words);
+      case "kafka-log-dirs.sh" -> logDirs(Integer.parseInt(after(words, "--broker-list")));
+      case "kafka-get-offsets.sh" -> Answer.of(topic + ":0:" + topics.get(topic).log.size() + "\n");
+      case "kafka-transactions.sh" -> denied.contains("Read " + topic) ? DENIED : Answer.of("");
+      case "kafka-console-consumer.sh" -> consume(topic, new ConsoleConsumerOptions(arguments));
+      case "kafka-console-producer.sh" ->
+          denied.contains("Write " + topic) ? DENIED : produce(arguments, in);
+      case "kubectl" -> kubectl(words);
+      case "logdiff" -> logdiff(words);
+      default -> throw new IllegalArgumentException(words.get(0));
+    };
+  }
+
+  private static String after(List<String> words, String option) {
+    return words.contains(option) ? words.get(words.indexOf(option) + 1) : "";
+  }
+
+  private static String list(Collection<?> items) {
+    return items.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private String describe(String pattern) {
+    StringBuilder out = new StringBuilder();
+    topics.forEach(
+        (name, topic) -> {
+          if (name.matches(pattern) && !denied.contains("Describe " + name)) {
+            out.append(
+                "Topic: %s\tTopicId: id-of-%1$s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
+                    .formatted(name, topic.replicas.size(), list(topic.settings.entrySet())));
+            out.append(
+                "\tTopic: %s\tPartition: 0\tLeader: %d\tReplicas: %s\tIsr: %s\tElr: \tLastKnownElr: \n"
+                    .formatted(name, topic.leader, list(topic.replicas), list(topic.isr)));
+          }
+        });
+    return out.toString();
+  }
+
+  private Answer configs(List<String> words) {
+    String name = after(words, "--entity-name");
+    boolean isTopic = words.contains("topics");
+    Map<String, String> settings = isTopic ? topics.get(name).settings : brokerSettings;
+    String right = words.contains("--alter") ? "AlterConfigs " : "DescribeConfigs ";
+    if (denied.contains(right + (isTopic ? name : "-"))) {
+      return DENIED;
+    }
+    if (words.contains("--describe")) {
+      return Answer.of(
+          "Dynamic configs for %s %s are:\n".formatted(isTopic ? "topic" : "broker", name)
+              + settings.entrySet().stream()
+                  .map(each -> "  " + each + " sensitive=false synonyms={}\n")
+                  .collect(Collectors.joining()));
+    }
+    String added = after(words, "--add-config");
+    if (added.matches(".*\\.ms=\\D.*")) {
+      return Answer.failed("InvalidConfigurationException: Not a number of type LONG");
+    }
+    List<String> deleted = List.of(after(words, "--delete-config").split(","));
+    if (words.contains("--delete-config") && !settings.keySet().containsAll(deleted)) {
+      return Answer.failed("Invalid config(s): " + deleted);
+    }
+    deleted.forEach(settings::remove);
+    Matcher pair = Pattern.compile("([\\w.]+)=(?:\\[(.*?)]|([^,]*))").matcher(added);
+    while (pair.find()) {
+      settings.put(pair.group(1), pair.group(2) != null ? pair.group(2) : pair.group(3));
+    }
+    return change("configure " + name);
+  }
+
+  private Answer change(String what) {
+    changes.add(what);
+    return Answer.of("");
+  }
+
+  private static JsonNode partitionsIn(String file) throws IOException {
+    return new ObjectMapper().readTree(Path.of(file).toFile()).get("partitions");
+  }
+
+  private Answer reassign(List<String> words) throws IOException {
+    if (words.contains("--list")) {
+      return denied.contains("Describe -") ? DENIED : Answer.of("");
+    }
+    List<String> lists = new ArrayList<>();
+    for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
+      Topic topic = topics.get(each.get("topic").asText());
+      List<Integer> replicas = new ArrayList<>();
+      each.get("replicas").forEach(id -> replicas.add(id.asInt()));
+      replicas.stream().filter(id -> !topic.replicas.contains(id)).forEach(topic.isr::add);
+      topic.isr.retainAll(replicas);
+      topic.replicas = replicas;
+      lists.add(list(replicas));
+    }
+    return change("reassign " + String.join(" ", lists));
+  }
+
+  private Answer elect(List<String> words) throws IOException {
+    if (words.contains("--partition")) {
+      return denied.contains("Alter -") ? DENIED : Answer.failed("UnknownTopicOrPartition");
+    }
+    for (JsonNode each : partitionsIn(after(words, "--path-to-json-file"))) {
+      Topic topic = topics.get(each.get("topic").asText());
+      topic.leader = topic.replicas.get(0);
+    }
+    return change("elect");
+  }
+
+  private Answer logDirs(int broker) {
+    return Answer.of(
+        "{\"brokers\":[{\"broker\":%d,\"logDirs\":[{\"partitions\":[%s],\"error\":null,\"logDir\":\"d\"}]}]}\n"
+            .formatted(
+                broker,
+                topics.keySet().stream()
+                    .filter(name -> topics.get(name).replicas.contains(broker))
+                    .map(name -> "{\"partition\":\"" + name + "-0\",\"size\":1}")
+                    .collect(Collectors.joining(","))));
+  }
+
+  private Answer consume(String name, ConsoleConsumerOptions options)
+      throws ReflectiveOperationException {
+    MessageFormatter formatter = (MessageFormatter) option(options, "formatter");
+    int most = (int) option(options, "maxMessages");
+    List<ProducerRecord<byte[], byte[]>> log = topics.get(name).log;
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    int printed = 0;
+    for (int offset = (int) Math.max(0, (long) option(options, "offsetArg"));
+        offset < log.size() && printed != most;
+        offset++) {
+      ProducerRecord<byte[], byte[]> record = log.get(offset);
+      if (record != null) {
+        printed++;
+        formatter.writeTo(
+            new ConsumerRecord<>(name, 0, offset, record.key(), record.value()),
+            new PrintStream(out, true, ISO_8859_1));
+      }
+    }
+    return new Answer(
+        0, out.toString(ISO_8859_1), "org.apache.kafka.common.errors.TimeoutException\n");
+  }
+
+  private static Object option(Object options, String name) throws ReflectiveOperationException {
+    Method getter = options.getClass().getDeclaredMethod(name);
+    getter.setAccessible(true);
+    return getter.invoke(options);
+  }
+
+  private Answer produce(String[] arguments, byte[] in) throws ReflectiveOperationException {
+    // The class of the options is not public.
+    Constructor<?> parser =
+        Class.forName("org.apache.kafka.tools.ConsoleProducer$ConsoleProducerOptions")
+            .getDeclaredConstructor(String[].class);
+    parser.setAccessible(true);
+    Object options = parser.newInstance((Object) arguments);
+    producerSettings = (Map<?, ?>) option(options, "producerProps");
+    Map<String, Object> properties = new HashMap<>();
+    ((Map<?, ?>) option(options, "readerProps"))
+        .forEach((name, value) -> properties.put((String) name, value));
+    try (LineMessageReader reader = new LineMessageReader()) {
+      reader.configure(properties);
+      Iterator<ProducerRecord<byte[], byte[]>> records =
+          reader.readRecords(new ByteArrayInputStream(in));
+      while (records.hasNext()) {
+        ProducerRecord<byte[], byte[]> record = records.next();
+        if (record.key() == null) {
+          return Answer.failed("InvalidRecordException: Compacted topic cannot accept it");
+        }
+        topics.get(record.topic()).log.add(record);
+      }
+    }
+    return change("produce");
+  }
+
+  /** The topic foo has the KafkaTopic "resource", and another cluster has a topic of that name. */
+  private Answer kubectl(List<String> words) {
+    String last = words.get(words.size() - 1);
+    if (words.contains("get")) {
+      return Answer.of("foo||id-of-another|\nresource|foo|id-of-foo|" + annotation + "\n");
+    }
+    if (words.contains("wait")) {
+      return Answer.of("");
+    }
+    annotation = last.endsWith("-") ? "" : last.substring(last.indexOf('=') + 1);
+    return change("annotate " + words.get(words.size() - 2).replaceAll(".*/", ""));
+  }
+
+  private static Answer logdiff(List<String> words) throws IOException {
+    if (words.contains("--plan-script")) {
+      Files.writeString(Path.of(after(words, "--plan-script")), "the next round");
+    }
+    return Answer.of("");
+  }
+}

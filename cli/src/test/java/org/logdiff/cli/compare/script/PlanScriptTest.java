@@ -1,0 +1,381 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.cli.Reports;
+import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.cli.compare.script.StandIns.Run;
+
+/** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
+class PlanScriptTest {
+  private static final String MIN_LAG = CompactionPause.MIN_LAG;
+  private static final String MAX_LAG = CompactionPause.MAX_LAG;
+  private static final String QUESTION = "Type yes";
+  private static final String LOG_DIRS = "kafka-log-dirs";
+  private static final Answer TIMEOUT = Answer.failed("TimeoutException: Timed out");
+  private static final List<String> ALL_CHANGES =
+      List.of(
+          "reassign 1,3,2",
+          "elect",
+          "configure foo",
+          "reassign 1,3",
+          "reassign 1,3,2",
+          "configure foo",
+          "reassign 2,1,3",
+          "elect");
+
+  @TempDir Path directory;
+  private final ModelCluster cluster = new ModelCluster();
+  private final ModelCluster.Topic foo = cluster.topic("foo");
+  private StandIns tools;
+
+  @BeforeEach
+  void writeScript() throws Exception {
+    tools = new StandIns(directory, cluster);
+    write("script", Plans.of(Reports.of(lostTombstone("foo"))));
+  }
+
+  @Test
+  void itActsOnlyWhenToldAndOnlyOnce() throws Exception {
+    String before = cluster.state();
+    tools.run("script", "").ends(0, "about 3.0 MiB to copy", "No cluster was asked");
+    tools.run("script", "", SERVER).ends(0, "replicas for a moment 1,3");
+    assertEquals(List.of(), cluster.changes);
+    assertFalse(Files.exists(tools.file(".local")));
+    execute().ends(0, "Fetching all replicas", "Comparing", "is carried out").never(QUESTION);
+    execute().ends(0, "Done in an earlier run");
+    assertEquals(ALL_CHANGES, cluster.changes);
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void withoutLogdiffItGoesNoFurtherThanWasConfirmed() throws Exception {
+    tools.environment.put("LOGDIFF", "none");
+    tools.run("script", "", "--execute").ends(2, "usage");
+    answering("no\n").ends(1, "not confirmed", "Compaction is still paused");
+    assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
+    answering("yes\n").ends(1, "It must cover foo-0", "not confirmed");
+    assertEquals(ALL_CHANGES.subList(0, 5), cluster.changes);
+  }
+
+  @Test
+  void nothingIsRebuiltAfterABackupThatFailed() throws Exception {
+    cluster.refusals.put("logdiff collect", new Answer(2, "broker 3 is down\n", ""));
+    execute().ends(1, "broker 3 is down", "Are copies of all these replicas saved?");
+    assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
+  }
+
+  /** The number is that of the changes that are made before it stops. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "0 # kafka-cluster # ID:.* # ID: other # is of cluster other",
+        "0 # kafka-topics # Isr: \\S+ # Isr: 2 # has none of the brokers 1,3",
+        "3 # kafka-topics # TopicId: \\S+ # TopicId: other # the id of topic foo is other",
+        "3 # kafka-topics # Leader: 1 # Leader: 2 # the leader of foo-0 is 2",
+        "3 # kafka-topics # Isr: \\S+ # Isr: 1,2 # min.insync.replicas is 2",
+        "3 # kafka-topics # insync.replicas=2 # insync.replicas=3 # min.insync.replicas is 3",
+        "3 # kafka-topics # Replicas: 1,3,2 # Replicas: 1,3,4 # has no replica of foo-0",
+        "3 # kafka-log-dirs # \"error\":null # \"error\":\"Storage\" # is offline",
+        "4 # kafka-log-dirs # \"partitions\":\\[ # $0{\"partition\":\"foo-0\"} # has deleted its directories. Run",
+        "5 # kafka-topics # Leader: 1(.*)Isr: \\S+ # Leader: 4$1Isr: 4 # the leader of foo-0 is 4"
+      })
+  void itStopsBeforeAStepThatIsNotSafe(
+      int changes, String tool, String pattern, String other, String reason) throws Exception {
+    Runnable edit = () -> cluster.edit(tool, pattern, other);
+    if (changes == 0) {
+      edit.run();
+    }
+    cluster.events.put(changes, edit);
+    execute().ends(1, reason);
+    assertEquals(ALL_CHANGES.subList(0, changes), cluster.changes);
+  }
+
+  @Test
+  void noReplicaIsTakenFromABrokerThatIsDown() throws Exception {
+    cluster.refusals.put(LOG_DIRS, TIMEOUT);
+    execute().ends(1, LOG_DIRS + ".sh failed");
+    assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
+  }
+
+  @Test
+  void afterAnInterruptionTheReplicationFactorComesBack() throws Exception {
+    cluster.events.put(4, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
+    execute().ends(1, "a replica too few");
+    cluster.refusals.clear();
+    execute().ends(0, "was interrupted");
+    assertEquals(ALL_CHANGES, cluster.changes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({",", "0,", ",86400000", "60000,86400000", "5,9223372036854775807"})
+  void aLaterRoundRestoresWhatTheFirstHasChanged(String min, String max) throws Exception {
+    Map<String, String> lags = new HashMap<>();
+    lags.compute(MIN_LAG, (name, none) -> min);
+    lags.compute(MAX_LAG, (name, none) -> max);
+    foo.settings.putAll(lags);
+    cluster.topic("bar");
+    String before = cluster.state();
+    failFirstComparison();
+    assertTrue(foo.settings.entrySet().containsAll(CompactionPause.settings(lags).entrySet()));
+
+    // The second plan knows nothing of foo.
+    write("second", Plans.of(Reports.of(lostTombstone("bar"))));
+    tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
+    assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aQuestionEndsTheRoundWithCompactionPaused() throws Exception {
+    ModelCluster.Topic bar = cluster.topic("bar");
+    String before = cluster.state();
+    Finding lost = Reports.lostTombstone().with(List.of());
+    PartitionReport open =
+        Compared.of(
+            "bar",
+            9,
+            0,
+            List.of(
+                lost.with(
+                    List.of(
+                        new Reading(FindingKind.LOST_TOMBSTONE, List.of()),
+                        new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka1", List.of()),
+                        new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka3", List.of())))));
+    Premises asking =
+        new Premises(
+            List.of(),
+            List.of(),
+            new Premises.Question("Who was away?", List.of(), List.of("--away")));
+    write(
+        "first",
+        Planner.of(
+            List.of(
+                Assessment.of(lostTombstone("foo")),
+                Assessment.of(open.withBackground(open.background().withPremises(asking))))));
+    tools.run("first", "", "--execute", SERVER).ends(1, "depends on the answer", "Who was away?");
+    assertTrue(bar.settings.containsKey(MIN_LAG));
+    assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("logdiff compare")));
+
+    write("second", Plans.of(Reports.of(lostTombstone("bar"))));
+    tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aPlanWithoutStepsFinishesEarlierRounds() throws Exception {
+    String before = cluster.state();
+    write("empty", Plan.NONE);
+    tools.run("empty", "", "--execute", SERVER).ends(0, "There is nothing to do");
+    failFirstComparison();
+    tools.run("empty", "", "--execute", SERVER).ends(0, "Undoing the changes of earlier rounds");
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aRepairCanBeGivenUp() throws Exception {
+    String before = cluster.state();
+    failFirstComparison();
+    tools.run("script", "", "--restore", SERVER).ends(1, "not confirmed");
+    tools.run("script", "yes\n", "--restore", SERVER).ends(0, "are undone");
+    assertEquals(before, cluster.state());
+  }
+
+  private void failFirstComparison() throws Exception {
+    cluster.edits.put("logdiff compare", any -> new Answer(1, "", ""));
+    execute().ends(1, "The next round is in script.next.sh", "leaders are still moved: foo-0");
+    assertEquals("the next round", Files.readString(tools.file("script.next.sh")));
+    cluster.edits.clear();
+  }
+
+  @Test
+  void allMissingAclsAreNamedBeforeAnyChange() throws Exception {
+    cluster.denied.addAll(List.of("Alter -", "Describe -", "AlterConfigs foo", "Read foo"));
+    execute()
+        .ends(
+            1,
+            "Alter on the cluster",
+            "Describe on the cluster",
+            "AlterConfigs on topic foo",
+            "--operation Read --topic foo");
+    cluster.denied.clear();
+    cluster.denied.add("AlterConfigs -");
+    execute("--throttle", "1M").ends(1, "AlterConfigs on the cluster").never("still");
+    assertEquals(List.of(), cluster.changes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theThrottleIsSetForTheCopyAndTakenBack(boolean hadOne) throws Exception {
+    String rate = "follower.replication.throttled.rate";
+    String replicas = "follower.replication.throttled.replicas";
+    if (hadOne) {
+      cluster.brokerSettings.put(rate, "7");
+      foo.settings.put(replicas, "4:1,5:1");
+    }
+    String before = cluster.state();
+    // Two changes try the right, and two set the throttle.
+    cluster.events.put(8, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
+    execute("--throttle", "512K").ends(1, "a replica too few", "throttle is still set");
+    assertTrue(cluster.calls.stream().anyMatch(call -> call.endsWith("--io-nice 1048576")));
+    assertEquals("524288", cluster.brokerSettings.get(rate));
+    assertEquals(hadOne ? "4:1,5:1,0:2" : "0:2", foo.settings.get(replicas));
+    cluster.refusals.clear();
+    execute().ends(0);
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aPauseThatIsRevertedStopsTheScript() throws Exception {
+    String before = cluster.state();
+    cluster.events.put(3, this::revertPause);
+    execute().ends(1, "compaction of foo is no longer paused").never("Compaction is still paused");
+    assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
+
+    // While a replica is missing, the script pauses again and goes on.
+    cluster.events.put(5, this::revertPause);
+    execute().ends(0, "It is set again");
+    assertEquals(before, cluster.state());
+  }
+
+  private void revertPause() {
+    foo.settings.keySet().removeAll(List.of(MIN_LAG, MAX_LAG));
+  }
+
+  @Test
+  void strimziIsPausedFirstAndResumedLast() throws Exception {
+    PartitionReport report = lostTombstone("foo");
+    write(
+        "script",
+        Plans.of(
+            Reports.of(
+                report.withBackground(
+                    report.background().withPlacement(Placement.UNKNOWN.underStrimzi())))));
+    execute().ends(1, "pause-reconciliation=true", "Have you done it?");
+    assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("kubectl")));
+    tools.environment.put("TOPIC_NAMESPACE", "kafka");
+    execute().ends(0).never(QUESTION);
+    List<String> expected = new ArrayList<>(ALL_CHANGES);
+    expected.add(0, "annotate resource");
+    expected.add("annotate resource");
+    assertEquals(expected, cluster.changes);
+    assertEquals("", cluster.annotation);
+  }
+
+  /** One cluster refuses each reassignment, the other only one that drops a replica. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void aClusterThatRefusesReassignmentsEndsAsItBegan(int changes) throws Exception {
+    String before = cluster.state();
+    String call = "kafka-reassign.*--execute";
+    Answer refusal = new Answer(1, "Error reassigning partition(s):\nfoo-0: not allowed\n", "");
+    if (changes == 0) {
+      cluster.refusals.put(call, refusal);
+    }
+    cluster.events.put(3, () -> cluster.refusedOnce.put(call, refusal));
+    execute().ends(1, "refuses reassignments", "foo-0: write the lost tombstones").never("still");
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void aStoppedBrokerIsCheckedBeforeItsStart() throws Exception {
+    foo.leader = 1;
+    foo.replicas = List.of(1, 2, 3);
+    foo.isr.remove(2);
+    PartitionReport report = lostTombstone("foo");
+    Placement placement =
+        new Placement(foo.replicas, List.of(1, 3), List.of(), 1, null, null, Set.of(), Map.of());
+    write(
+        "script",
+        Plans.of(Reports.of(report.withBackground(report.background().withPlacement(placement)))));
+    Path logDir = Files.createDirectories(tools.file("data/foo-0")).getParent();
+    Files.writeString(logDir.resolve("meta.properties"), "node.id=2\n");
+    tools.environment.put("BROKER_LOG_DIR", logDir.toString());
+    answering("yes\nyes\n").ends(1, "the directories have left").never("Start broker");
+    Files.delete(logDir.resolve("foo-0"));
+    cluster.refusals.put("logdiff start", Answer.failed("DO NOT START"));
+    answering("yes\nyes\n").ends(1, "DO NOT START", "Do you accept").never("Start broker");
+    cluster.refusals.clear();
+    execute().ends(1, "Start broker 2 now", "until broker 2 is in the ISR").never(QUESTION);
+    foo.isr.add(2);
+    execute().ends(0, "is carried out").never(QUESTION);
+  }
+
+  @Test
+  void itNeverAsksAboutDoingNothing() throws Exception {
+    PartitionReport report = lostTombstone("foo");
+    Plan plan = Planner.of(Assessment.of(report).withStopped(List.of(new Broker("kafka2", 2))));
+    assertEquals(ClusterAction.KEEP_STOPPED, plan.actions().get(0).type());
+    write("script", plan);
+    String said = execute().said();
+    assertFalse(said.substring(0, said.indexOf("Step 2")).contains(QUESTION), said);
+  }
+
+  @Test
+  void bothScriptsPassShellcheck() throws Exception {
+    assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0);
+    StringWriter remedy = new StringWriter();
+    new RemedyScript(Compared.TOOL, Compared.RUN).render(Reports.of(lostTombstone("foo")), remedy);
+    Path file = Files.writeString(tools.file("remedy"), remedy.toString());
+    Process check =
+        new ProcessBuilder("shellcheck", file.toString(), tools.file("script").toString())
+            .redirectErrorStream(true)
+            .start();
+    assertEquals("", new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+  }
+
+  private Run execute(String... options) throws Exception {
+    return tools.run(
+        "script",
+        "",
+        Stream.concat(Stream.of(options), Stream.of("--execute", SERVER)).toArray(String[]::new));
+  }
+
+  private Run answering(String typed) throws Exception {
+    return tools.run("script", typed, "--execute", SERVER);
+  }
+
+  private static PartitionReport lostTombstone(String topic) {
+    return Compared.of(topic, 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+  }
+
+  private void write(String name, Plan plan) throws Exception {
+    StringWriter script = new StringWriter();
+    new PlanScript(Compared.TOOL, Compared.RUN).render(plan, script);
+    Files.writeString(tools.file(name), script.toString());
+  }
+}

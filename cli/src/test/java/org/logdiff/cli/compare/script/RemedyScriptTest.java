@@ -1,0 +1,274 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.cli.Reports;
+import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.format.Bytes;
+
+/** The script that writes tombstones, against a model cluster with Kafka's own formatter. */
+class RemedyScriptTest {
+  private static final String CONSUMER = "kafka-console-consumer";
+  private static final long COMPARED = 3;
+
+  @TempDir Path directory;
+  private final ModelCluster cluster = new ModelCluster();
+  private final ModelCluster.Topic foo = cluster.topic("foo");
+  private StandIns tools;
+
+  @BeforeEach
+  void writeFiveRecords() throws Exception {
+    for (int i = 0; i < 5; i++) {
+      foo.write(Bytes.ofUtf8("load-" + i).toArray(), "value");
+    }
+    tools = new StandIns(directory, cluster);
+    tools.environment.put("LOGDIFF", "none");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4.4.0", "3.9.1", "3.2.3"})
+  void itWritesAndReadsBack(String release) throws Exception {
+    cluster.version = release;
+    prepare(keys("user-17"));
+    String properties = Files.writeString(tools.file("my client.properties"), "").toString();
+    tools.run("script", "", StandIns.SERVER, properties).ends(0, "1 deletion written to foo-0");
+    assertEquals(keys("user-17"), deleted());
+    assertEquals("0", cluster.producerSettings.get("linger.ms"));
+    assertTrue(
+        cluster.calls.stream().skip(1).allMatch(call -> call.contains("config " + properties)));
+  }
+
+  @Test
+  void itBacksUpBeforeAndComparesAfterwards() throws Exception {
+    tools.environment.remove("LOGDIFF");
+    prepare(keys("user-17"));
+    cluster.refusals.put("logdiff compare", Answer.failed("INCONSISTENT"));
+    run().ends(1, "Fetching all replicas", "1 deletion written", "comparison is not clean");
+    cluster.refusals.clear();
+    run().ends(0, "Comparing the replicas");
+  }
+
+  /** Each byte and each character up to U+00FF: alone, and at the start, middle and end. */
+  private static List<Bytes> keysOfAllBytes() {
+    Set<Bytes> keys =
+        new LinkedHashSet<>(keys("", "NULL", "$(x) `y`", "END-OF:ROWS", "\\x5C", "1", "1.0", "01"));
+    keys.addAll(keys("\\u0041", "\u4e2d", "\ud83d\ude00", "long".repeat(3000)));
+    for (int value = 0; value < 256; value++) {
+      for (String form : List.of("%c", "%cz", "a%cz", "a%c")) {
+        String key = form.replace("%c", Character.toString(value));
+        keys.add(Bytes.copyOf(key.getBytes(StandardCharsets.ISO_8859_1)));
+        keys.add(Bytes.ofUtf8(key));
+      }
+    }
+    return List.copyOf(keys);
+  }
+
+  @Test
+  void eachKeyIsDeletedOrListedAsLeftOut() throws Exception {
+    List<Bytes> keys = keysOfAllBytes();
+    prepare(keys);
+    run().ends(1, "that the console producer cannot write", "and read back").never("recognise");
+    Set<Bytes> deleted = Set.copyOf(deleted());
+    assertTrue(deleted.containsAll(keys("a\\", "\u00ff", " ", "", "\ud83d\ude00")));
+    Set<String> lines = Set.copyOf(Files.readAllLines(tools.file("script")));
+    for (Bytes key : keys) {
+      String comment = "#   foo-0 " + Base64.getEncoder().encodeToString(key.toArray());
+      assertNotEquals(deleted.contains(key), lines.contains(comment), key.toString());
+    }
+  }
+
+  @Test
+  void aNewValueOfAnyKeyIsSeen() throws Exception {
+    List<Bytes> keys = keysOfAllBytes();
+    prepare(keys);
+    keys.forEach(key -> foo.write(key.toArray(), "new"));
+    String said = run().ends(1, "No tombstone was written").said();
+    assertEquals(List.of(), deleted());
+    assertEquals(
+        Files.readAllLines(tools.file("script")).stream()
+            .filter(row -> row.startsWith("foo\t"))
+            .count(),
+        said.split(" was written at offset ", -1).length - 1);
+  }
+
+  @Test
+  void aKeyThatIsPrintedDifferentlyIsLeftOut() throws Exception {
+    prepare(keys("back\\", "plain"));
+    foo.write(Bytes.ofUtf8("back\\").toArray(), "good");
+    cluster.edit(CONSUMER, "\\\\", "\\\\x5C");
+    run().ends(1, "Left out: the key \"back\\\" of foo-0", "1 deletion written");
+    assertEquals(keys("plain"), deleted());
+  }
+
+  @Test
+  void anotherKeyCannotPassForRecords() throws Exception {
+    prepare(keys("user-17"));
+    foo.write(Bytes.ofUtf8("x\nPartition:0\tOffset:99\t\0\nOffset:99").toArray(), "Offset:99");
+    foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
+    run().ends(1, "user-17 was written at offset 6");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "--version # 4\\.4\\.0 # 3.1.2 # older than Kafka 3.2",
+        "--version # 4\\.4\\.0 # 7.1.4-ccs # older than Kafka 3.2",
+        "--version # 4\\.4\\.0 # unknown # does not tell a version",
+        "kafka-cluster # ID:.* # ID: other # is of cluster other",
+        "kafka-topics # TopicId: \\S+ # TopicId: other # the id of topic foo is other",
+        "kafka-topics # Topic: foo # Topic: f-o # has no topic foo",
+        "kafka-topics # Isr: \\S+ # Isr: 1,3 # broker 2 is not in the ISR",
+        "kafka-topics # Elr: # Adding Replicas: # is being reassigned",
+        "kafka-get-offsets # :\\d+\\n # :1 # ends at offset 1",
+        "kafka-get-offsets # foo:0 # foo:1 # does not tell where foo-0 ends",
+        "print.key # Partition:.* # '' # could not be read up to",
+        "max-messages # Partition:.* # '' # did not recognise it",
+        "print.key # load-4 # user-17 # user-17 was written at offset 4"
+      })
+  void nothingIsWrittenUnlessAllIsAsItWas(String call, String pattern, String other, String reason)
+      throws Exception {
+    prepare(keys("user-17"));
+    cluster.edit(call, pattern, other);
+    run().ends(1, reason);
+    assertEquals(List.of(), deleted());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Describe", "DescribeConfigs", "Read", "Write"})
+  void aMissingAclIsNamed(String operation) throws Exception {
+    prepare(keys("user-17"));
+    cluster.denied.add(operation + " foo");
+    run().ends(1, operation + " on topic foo");
+    assertEquals(List.of(), deleted());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void unreadOffsetsAreMarkersOnlyIfThereAreProducersForThem(int producers) throws Exception {
+    prepare(keys("user-17"));
+    foo.log.add(null);
+    foo.log.add(null);
+    cluster.edit(
+        "kafka-transactions", "^", "7 0 -1 5 1 None\n" + "8 3 2 0 1 None\n".repeat(producers));
+    run().ends(2 - producers, producers == 1 ? "could not be read" : "read back");
+  }
+
+  @Test
+  void aWriteThatCameBetweenIsReportedAndSaved() throws Exception {
+    prepare(keys("user-17"));
+    cluster.edits.put(
+        "print.key",
+        answer -> {
+          if (foo.log.size() == 5) {
+            foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
+          }
+          return answer;
+        });
+    run().ends(1, "deleted that value");
+    assertEquals("foo-0\t5\tuser-17\tnew\n", Files.readString(tools.file("script.overwritten")));
+  }
+
+  @Test
+  void nothingIsWrittenIfTheTopicCannotBeSeen() throws Exception {
+    prepare(keys("user-17"));
+    cluster.refusals.put("kafka-topics", Answer.failed("TimeoutException: Timed out"));
+    run().ends(1, "Timed out");
+    assertEquals(List.of(), deleted());
+    tools.run("script", "").ends(2, "usage");
+  }
+
+  @Test
+  void aDotInATopicIsNoWildcard() throws Exception {
+    prepare("f.o", 0, keys("user-17"));
+    run().ends(1, "has no topic f.o");
+    assertTrue(cluster.calls.get(2).endsWith("--topic f[.]o"));
+  }
+
+  /** Elsewhere a tombstone would delete nothing, or a good value. */
+  @Test
+  void keysOfAnotherPartitionerAreLeftOut() throws Exception {
+    List<Bytes> keys = IntStream.range(0, 20).mapToObj(i -> Bytes.ofUtf8("key-" + i)).toList();
+    prepare(keys);
+    cluster.edit("kafka-topics", "PartitionCount: 1", "PartitionCount: 3");
+    List<Bytes> own =
+        keys.stream()
+            .filter(key -> BuiltInPartitioner.partitionForKey(key.toArray(), 3) == 0)
+            .toList();
+    run().ends(1, "Left out: " + (20 - own.size()) + " keys of foo-0");
+    assertEquals(own, deleted());
+  }
+
+  @Test
+  void itSaysWhatElseItLeavesOut() throws Exception {
+    prepare("__consumer_offsets", 0, keys("k"));
+    run().ends(1, "only Kafka itself may write");
+    assertEquals(List.of(), cluster.calls);
+    prepare("foo", 5, keys("user-17"));
+    run().ends(1, "beyond --max-keys", "1 deletion written");
+  }
+
+  @Test
+  void hashesAreThoseOfKafka() {
+    Random random = new Random(1);
+    for (int i = 0; i < 2000; i++) {
+      byte[] key = new byte[random.nextInt(20)];
+      random.nextBytes(key);
+      int partitions = 1 + random.nextInt(1000);
+      assertEquals(
+          BuiltInPartitioner.partitionForKey(key, partitions), KeyPartition.hash(key) % partitions);
+    }
+  }
+
+  private static List<Bytes> keys(String... keys) {
+    return Stream.of(keys).map(Bytes::ofUtf8).toList();
+  }
+
+  private StandIns.Run run() throws Exception {
+    return tools.run("script", "", StandIns.SERVER);
+  }
+
+  private List<Bytes> deleted() {
+    return foo.log.stream()
+        .filter(record -> record != null && record.value() == null)
+        .map(record -> Bytes.copyOf(record.key()))
+        .toList();
+  }
+
+  private void prepare(List<Bytes> keys) throws Exception {
+    prepare("foo", 0, keys);
+  }
+
+  private void prepare(String topic, long notListed, List<Bytes> keys) throws Exception {
+    List<Finding> findings =
+        keys.stream()
+            .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key).with(List.of()))
+            .toList();
+    StringWriter script = new StringWriter();
+    new RemedyScript(Compared.TOOL, Compared.RUN)
+        .render(Reports.of(Compared.of(topic, COMPARED, notListed, findings)), script);
+    Files.writeString(tools.file("script"), script.toString());
+  }
+}

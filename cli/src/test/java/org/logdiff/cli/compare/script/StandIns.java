@@ -1,0 +1,117 @@
+package org.logdiff.cli.compare.script;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs scripts with stand-ins on the PATH, which pass each call to a {@link ModelCluster}. */
+final class StandIns {
+  /** Only an argument: the stand-ins connect to nothing but the test. */
+  static final String SERVER = "127.0.0.1:9092";
+
+  final Map<String, String> environment = new HashMap<>(Map.of("WAIT_SECONDS", "0"));
+  private final Path home;
+  private final ModelCluster cluster;
+
+  /** A script that has ended. */
+  record Run(int status, String said) {
+    Run ends(int expected, String... texts) {
+      assertEquals(expected, status, said);
+      for (String text : texts) {
+        assertTrue(said.contains(text), text + " is not in:\n" + said);
+      }
+      return this;
+    }
+
+    Run never(String text) {
+      assertFalse(said.contains(text), said);
+      return this;
+    }
+  }
+
+  StandIns(Path directory, ModelCluster cluster) throws Exception {
+    this.cluster = cluster;
+    home = Files.createTempDirectory(directory, "run");
+    try (InputStream in = StandIns.class.getResourceAsStream("/remedy/stand-in.sh")) {
+      Files.copy(in, home.resolve("stand-in"));
+    }
+    // Another process writes them: were one open here, a process that a test beside this one
+    // starts could still hold it open when it is run, which is refused ("Text file busy").
+    String install =
+        "mkdir bin calls; cp stand-in bin/sleep; chmod +x bin/sleep; for t in cluster configs"
+            + " console-consumer console-producer get-offsets leader-election log-dirs"
+            + " reassign-partitions topics transactions; do ln -s sleep bin/kafka-$t.sh; done;"
+            + " ln -s sleep bin/logdiff; ln -s sleep bin/kubectl";
+    assertEquals(
+        0, new ProcessBuilder("sh", "-ec", install).directory(home.toFile()).start().waitFor());
+  }
+
+  Path file(String name) {
+    return home.resolve(name);
+  }
+
+  /** Runs a script with sh. */
+  Run run(String script, String typed, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("sh", script));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
+    builder.environment().keySet().retainAll(List.of("PATH"));
+    builder.environment().merge("PATH", file("bin").toString(), (old, own) -> own + ":" + old);
+    builder.environment().put("HOME", home.toString());
+    builder.environment().putAll(environment);
+    builder.redirectInput(Files.writeString(file("typed"), typed).toFile());
+    CompletableFuture<Void> serving = new CompletableFuture<>();
+    Run run;
+    try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      builder.environment().put("STAND_IN_PORT", Integer.toString(server.getLocalPort()));
+      new Thread(() -> serve(server, serving)).start();
+      Process process = builder.redirectErrorStream(true).start();
+      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+      run = new Run(process.waitFor(), said);
+    }
+    serving.get();
+    return run;
+  }
+
+  private void serve(ServerSocket server, CompletableFuture<Void> serving) {
+    while (!server.isClosed()) {
+      try (Socket socket = server.accept()) {
+        String call =
+            new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+        socket.getOutputStream().write((answer(call) + "\n").getBytes(UTF_8));
+      } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+        if (!server.isClosed()) {
+          serving.completeExceptionally(e);
+        }
+      }
+    }
+    serving.complete(null);
+  }
+
+  private int answer(String call) throws IOException, ReflectiveOperationException {
+    List<String> words = List.of(Files.readString(Path.of(call + ".arguments")).split("\0"));
+    Path in = Path.of(call + ".in");
+    ModelCluster.Answer answer =
+        cluster.answer(words, Files.exists(in) ? Files.readAllBytes(in) : new byte[0]);
+    Files.writeString(Path.of(call + ".out"), answer.out(), ISO_8859_1);
+    Files.writeString(Path.of(call + ".err"), answer.err());
+    return answer.status();
+  }
+}
