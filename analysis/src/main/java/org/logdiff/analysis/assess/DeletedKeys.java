@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.Bytes;
@@ -39,9 +40,8 @@ final class DeletedKeys {
 
   /** A cause that lays the fault to another replica can have cost that one a value of any key. */
   private static boolean mayHideAnyKey(Finding finding) {
-    return finding.kind() == FindingKind.CONFLICTING_RECORD
-        || finding.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL
-        || finding.kind() == FindingKind.MISSING_SEGMENT
+    return KindTable.of(finding).divergence().mayCostCommittedRecords()
+        || KindTable.of(finding).event() == LifeEvent.INCOMPLETE_COPY
         || (finding.key() == null && blamesAnother(finding));
   }
 
@@ -59,9 +59,8 @@ final class DeletedKeys {
 
   /** The tombstone was lost, is still to come, or was taken for aborted. */
   private static boolean hadTombstone(FindingKind kind) {
-    return kind == FindingKind.LOST_TOMBSTONE
-        || kind == FindingKind.LOST_COMMIT_MARKER
-        || kind == FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP;
+    KindTable row = KindTable.of(kind);
+    return row.isLoss() && (row.lack() == Lack.TOMBSTONE || row.lack() == Lack.COMMIT);
   }
 
   /**

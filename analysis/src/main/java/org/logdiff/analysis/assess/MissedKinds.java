@@ -8,13 +8,6 @@ import org.logdiff.analysis.report.FindingKind;
 
 /** Whether the files leave open which kind of record a finding's replica has missed. */
 public final class MissedKinds {
-  private enum Kind {
-    TOMBSTONE,
-    COMMIT,
-    ABORT,
-    ANY_MARKER
-  }
-
   private MissedKinds() {}
 
   /**
@@ -22,22 +15,22 @@ public final class MissedKinds {
    * A tombstone that went with a missed COMMIT of its own transaction is still a missed tombstone.
    */
   public static Optional<String> choice(Finding finding) {
-    Optional<Kind> own = kind(finding.kind());
+    Optional<Lack> own = kind(finding.kind());
     if (own.isEmpty() || finding.replica() == null) {
       return Optional.empty();
     }
-    Set<Kind> kinds = EnumSet.of(own.get());
+    Set<Lack> kinds = EnumSet.of(own.get());
     finding.readings().stream()
         .filter(cause -> cause.replica() == null || cause.replica().equals(finding.replica()))
         .flatMap(cause -> kind(cause.kind()).stream())
-        .filter(kind -> own.get() != Kind.TOMBSTONE || kind != Kind.COMMIT)
+        .filter(kind -> own.get() != Lack.TOMBSTONE || kind != Lack.COMMIT)
         .forEach(kinds::add);
-    boolean mayBeTombstone = kinds.remove(Kind.TOMBSTONE);
+    boolean mayBeTombstone = kinds.remove(Lack.TOMBSTONE);
     if (kinds.isEmpty()) {
       return Optional.empty();
     }
     if (!mayBeTombstone) {
-      return kinds.equals(EnumSet.of(Kind.COMMIT, Kind.ABORT))
+      return kinds.equals(EnumSet.of(Lack.COMMIT, Lack.ABORT))
           ? Optional.of("COMMIT or ABORT marker")
           : Optional.empty();
     }
@@ -46,18 +39,13 @@ public final class MissedKinds {
       return Optional.empty();
     }
     return Optional.of(
-        kinds.size() == 1 && !kinds.contains(Kind.ANY_MARKER)
+        kinds.size() == 1 && !kinds.contains(Lack.ANY_MARKER)
             ? "tombstone or " + kinds.iterator().next() + " marker"
             : "tombstone or transaction marker");
   }
 
-  private static Optional<Kind> kind(FindingKind kind) {
-    return switch (kind) {
-      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> Optional.of(Kind.TOMBSTONE);
-      case LOST_COMMIT_MARKER -> Optional.of(Kind.COMMIT);
-      case LOST_ABORT_MARKER -> Optional.of(Kind.ABORT);
-      case LOST_END_MARKER, MARKER_GONE_BEFORE_CATCH_UP -> Optional.of(Kind.ANY_MARKER);
-      default -> Optional.empty();
-    };
+  private static Optional<Lack> kind(FindingKind kind) {
+    KindTable row = KindTable.of(kind);
+    return row.isLoss() && row.lack() != Lack.RECORDS ? Optional.of(row.lack()) : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
 
 /**
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an
@@ -40,7 +41,7 @@ public final class FindingBuilder {
     this.fingerprint = fingerprint;
     this.replica = replica;
     this.summary = summary;
-    event = LifeEvent.of(kind);
+    event = KindTable.of(kind).event();
   }
 
   public FindingBuilder confidence(Confidence howSure) {

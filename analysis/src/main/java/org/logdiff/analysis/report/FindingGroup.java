@@ -9,6 +9,9 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MissedKinds;
 
 /**
@@ -82,13 +85,12 @@ public record FindingGroup(List<Finding> findings) {
     if (MissedKinds.choice(first()).isPresent()) {
       return alike;
     }
-    return switch (first().kind()) {
-      case LOST_TOMBSTONE ->
-          first().replica() + " missed " + findings.size() + " tombstones" + written();
-      case TOMBSTONE_GONE_BEFORE_CATCH_UP ->
-          first().replica() + " can no longer fetch " + findings.size() + " tombstones" + written();
-      default -> alike;
-    };
+    KindTable kind = KindTable.of(first());
+    if (kind.lack() != Lack.TOMBSTONE || !kind.isLoss()) {
+      return alike;
+    }
+    String verb = kind.meaning() == KindMeaning.MISSED ? " missed " : " can no longer fetch ";
+    return first().replica() + verb + findings.size() + " tombstones" + written();
   }
 
   private String written() {

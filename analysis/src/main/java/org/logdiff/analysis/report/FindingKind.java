@@ -1,5 +1,7 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.analysis.assess.KindMeaning;
+
 /** The kinds of findings. Their ids are public and never change; each has one severity. */
 public enum FindingKind {
   LOST_TOMBSTONE("lost-tombstone", Severity.ERROR),
@@ -94,10 +96,6 @@ public enum FindingKind {
 
   /** Whether it says that a broker must not be started with its files as they are. */
   public boolean isOfStart() {
-    return this == START_LOSES_RECORDS
-        || this == BROKER_DOES_NOT_START
-        || this == LOG_DIR_GOES_OFFLINE
-        || this == QUORUM_LOSES_METADATA
-        || this == QUORUM_HAS_NO_LEADER;
+    return KindMeaning.of(this) == KindMeaning.UNSAFE_TO_START;
   }
 }

@@ -19,26 +19,5 @@ public enum LifeEvent {
   /** One of the cleaner's old bugs has removed a marker. */
   CLEANER_BUG,
   /** Records are gone, and none of the other events explains it. */
-  UNKNOWN;
-
-  /** What a kind says by itself; null for one that tells of no such event. */
-  static LifeEvent of(FindingKind kind) {
-    return switch (kind) {
-      case LOST_TOMBSTONE,
-          LOST_ABORT_MARKER,
-          LOST_COMMIT_MARKER,
-          LOST_END_MARKER,
-          TOMBSTONE_GONE_BEFORE_CATCH_UP,
-          MARKER_GONE_BEFORE_CATCH_UP,
-          TOMBSTONE_AT_RISK,
-          MARKER_AT_RISK ->
-          AWAY;
-      case CONFLICTING_RECORD, DIVERGED_TAIL, POSSIBLY_COMMITTED_TAIL -> TAIL_CUT_OFF;
-      case ONLY_COPY -> LOG_START_MOVED;
-      case MISSING_SEGMENT -> INCOMPLETE_COPY;
-      case DAMAGED_BATCH, TORN_TAIL -> DAMAGE;
-      case UNEXPLAINED_LOSS -> UNKNOWN;
-      default -> null;
-    };
-  }
+  UNKNOWN
 }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindTable;
 
 /**
  * One of several ways to read the evidence.
@@ -24,7 +25,9 @@ public record Reading(
         kind,
         replica,
         assumptions,
-        Stream.ofNullable(LifeEvent.of(kind)).map(event -> Fault.of(event, List.of())).toList());
+        Stream.ofNullable(KindTable.of(kind).event())
+            .map(event -> Fault.of(event, List.of()))
+            .toList());
   }
 
   /** A reading by which the finding's own replica is at fault. */

@@ -1,21 +1,12 @@
 package org.logdiff.analysis.report;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
 
 /** What findings and gaps in the examination make of a partition. */
 @Deprecated(since = "0.1.0")
 public final class VerdictRule {
-  private static final Set<FindingKind> LEAVES_OPEN =
-      EnumSet.of(
-          FindingKind.DAMAGED_BATCH,
-          FindingKind.DISPUTED_VALUE,
-          FindingKind.MISSING_SEGMENT,
-          FindingKind.UNACCOUNTED_RECORDS,
-          FindingKind.POSSIBLY_COMMITTED_TAIL);
-
   private VerdictRule() {}
 
   /**
@@ -25,11 +16,7 @@ public final class VerdictRule {
   public static Verdict of(List<Finding> findings, List<NotExamined> notes) {
     boolean isInconsistent =
         findings.stream()
-            .anyMatch(
-                f ->
-                    f.severity() == Severity.ERROR
-                        && f.kind() != FindingKind.DAMAGED_BATCH
-                        && !f.kind().isOfStart());
+            .anyMatch(finding -> KindTable.of(finding).verdict() == Verdict.INCONSISTENT);
     if (isInconsistent) {
       return Verdict.INCONSISTENT;
     }
@@ -41,8 +28,7 @@ public final class VerdictRule {
 
   /** Replicas that have all lost one marker agree with each other, but none of them is correct. */
   private static boolean leavesOpen(Finding finding) {
-    return LEAVES_OPEN.contains(finding.kind())
-        || finding.kind().isOfStart()
+    return KindTable.of(finding).verdict() == Verdict.UNDETERMINED
         || finding.detail().has(Detail.Fact.PASSED_BY_CLEANER);
   }
 }

@@ -3,13 +3,12 @@ package org.logdiff.analysis.rescue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -25,15 +24,6 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * cannot contradict it where it has its holes.
  */
 final class DonorComparison {
-  private static final Set<FindingKind> LOSSES =
-      EnumSet.of(
-          FindingKind.LOST_TOMBSTONE,
-          FindingKind.LOST_ABORT_MARKER,
-          FindingKind.LOST_COMMIT_MARKER,
-          FindingKind.LOST_END_MARKER,
-          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
-          FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
-          FindingKind.UNEXPLAINED_LOSS);
   private static final long MEMORY_BYTES = 512 << 20;
   private static final int LISTED_FINDINGS = 1000;
 
@@ -72,7 +62,7 @@ final class DonorComparison {
   /** Why nothing is to be taken from a replica; also if it is open which replica has a loss. */
   Optional<String> objectionTo(GivenReplica donor) throws IOException {
     return findingsOn(donor).stream()
-        .filter(finding -> LOSSES.contains(finding.kind()))
+        .filter(finding -> KindTable.of(finding).isLoss())
         .findFirst()
         .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
   }

@@ -1,17 +1,15 @@
 package org.logdiff.analysis.check.start;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -26,20 +24,10 @@ record ComparedReplicas(
     List<PartitionReport> partitions, ClusterMetadataLog metadata, GivenConfig given) {
   private static final int PARTITIONS_NAMED = 3;
 
-  /** What a broker loses, or never gets, when it returns. */
-  private static final Set<FindingKind> OF_FOLLOWING =
-      EnumSet.of(
-          FindingKind.CONFLICTING_RECORD,
-          FindingKind.DIVERGED_TAIL,
-          FindingKind.POSSIBLY_COMMITTED_TAIL,
-          FindingKind.ONLY_COPY,
-          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
-          FindingKind.MARKER_GONE_BEFORE_CATCH_UP);
-
   List<Finding> asFollower(Optional<Integer> nodeId) {
     return select(
             (partition, finding) ->
-                OF_FOLLOWING.contains(finding.kind()) && concerns(partition, finding, nodeId))
+                KindTable.of(finding).isOfFollowing() && concerns(partition, finding, nodeId))
         .stream()
         .map(StartReport.ReplicaError::finding)
         .toList();
@@ -50,7 +38,7 @@ record ComparedReplicas(
     return select(
         (partition, finding) ->
             finding.severity() == Severity.ERROR
-                && !OF_FOLLOWING.contains(finding.kind())
+                && !KindTable.of(finding).isOfFollowing()
                 && !finding.kind().isOfStart()
                 && concerns(partition, finding, nodeId));
   }

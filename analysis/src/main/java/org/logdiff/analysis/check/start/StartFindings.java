@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -154,8 +155,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
         && finding.producerId() == null
         && !finding.exhibits().isEmpty()
         && finding.exhibits().get(0).file().equals(hazard.path())
-        && finding.kind() != FindingKind.CONFLICTING_RECORD
-        && finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL;
+        && !KindTable.of(finding).divergence().mayCostCommittedRecords();
   }
 
   /**

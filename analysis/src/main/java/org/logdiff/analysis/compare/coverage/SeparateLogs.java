@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BinaryOperator;
+import org.logdiff.analysis.assess.Divergence;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.batch.SegmentCursor;
@@ -27,13 +27,6 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * differs between two such logs is nobody's fault.
  */
 public final class SeparateLogs {
-  private static final Set<FindingKind> OTHER_RECORDS =
-      Set.of(
-          FindingKind.CONFLICTING_RECORD,
-          FindingKind.POSSIBLY_COMMITTED_TAIL,
-          FindingKind.DIVERGED_TAIL,
-          FindingKind.UNCLEAN_ELECTION);
-
   private final Map<Path, String> topicIds = new HashMap<>();
   private final Map<Path, String> clusterIds = new HashMap<>();
 
@@ -64,7 +57,9 @@ public final class SeparateLogs {
     }
     // A mirror's first batches may well be those of its source.
     boolean mayBeMirror =
-        areClusters && report.findings().stream().anyMatch(f -> OTHER_RECORDS.contains(f.kind()));
+        areClusters
+            && report.findings().stream()
+                .anyMatch(f -> KindTable.of(f).divergence() != Divergence.NONE);
     for (Replica other : logs.subList(1, logs.size())) {
       if (mayBeMirror || !shareBatch(logs.get(0), other)) {
         String what = areClusters ? "clusters" : "topics";

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
@@ -50,19 +51,14 @@ public final class OutcomeReadings {
       add(others, List.of(part), others(key, judgement, kind, part));
     }
     if (inDoubt.size() > 1
-        && others.stream().noneMatch(other -> isOfMarker(other.reading().kind()))) {
+        && others.stream()
+            .noneMatch(other -> KindTable.of(other.reading().kind()).lack().isMarker())) {
       List<TransactionPart> together = fewestThatClear(key, judgement, inDoubt);
       add(others, together, ofLostMarkers(judgement.replica(), together));
     }
     return others.stream()
         .map(other -> new Story(judgement.replica(), Story.Support.POSSIBLE, other))
         .toList();
-  }
-
-  private static boolean isOfMarker(FindingKind kind) {
-    return kind == FindingKind.LOST_ABORT_MARKER
-        || kind == FindingKind.LOST_COMMIT_MARKER
-        || kind == FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
   }
 
   private void add(

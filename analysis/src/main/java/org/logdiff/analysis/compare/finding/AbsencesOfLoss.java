@@ -3,11 +3,10 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -16,7 +15,6 @@ import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -39,14 +37,6 @@ public final class AbsencesOfLoss {
 
   /** A record can be this much older than its leader: producers retry for delivery.timeout.ms. */
   private static final long CLOCK_SKEW_MS = 120_000;
-
-  /** What is missing lies beyond the replica's log end, so the replica is still out of the ISR. */
-  private static final Set<FindingKind> NOT_YET_FETCHED =
-      EnumSet.of(
-          FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP,
-          FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
-          FindingKind.TOMBSTONE_AT_RISK,
-          FindingKind.MARKER_AT_RISK);
 
   private final PartitionContext context;
 
@@ -169,7 +159,7 @@ public final class AbsencesOfLoss {
         .filter(
             absence ->
                 absence.isOver()
-                    ? !NOT_YET_FETCHED.contains(finding.kind()) && absence.untilMs() > electedMs
+                    ? !KindMeaning.of(finding).isOfReplicaBehind() && absence.untilMs() > electedMs
                     : context.isBehind(r))
         .toList();
   }

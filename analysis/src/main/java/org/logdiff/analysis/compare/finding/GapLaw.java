@@ -2,10 +2,9 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -24,13 +23,6 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * @param ranges per replica
  */
 record GapLaw(List<Replica> replicas, List<ReplicaRange> ranges) {
-  private static final Set<FindingKind> MISSED =
-      EnumSet.of(
-          FindingKind.LOST_TOMBSTONE,
-          FindingKind.LOST_ABORT_MARKER,
-          FindingKind.LOST_COMMIT_MARKER,
-          FindingKind.LOST_END_MARKER);
-
   /**
    * Takes out the findings that break the law. What has led to such a finding stays unexplained, so
    * a note in its place leaves the verdict open.
@@ -39,7 +31,7 @@ record GapLaw(List<Replica> replicas, List<ReplicaRange> ranges) {
     List<Finding> upheld = new ArrayList<>();
     BatchLocator locator = new BatchLocator();
     for (Finding finding : findings) {
-      if (!MISSED.contains(finding.kind()) || hasGapFor(finding, locator)) {
+      if (KindMeaning.of(finding) != KindMeaning.MISSED || hasGapFor(finding, locator)) {
         upheld.add(finding);
       } else {
         notes.add(note(finding));

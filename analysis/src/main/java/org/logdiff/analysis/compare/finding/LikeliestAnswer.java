@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
@@ -154,9 +155,7 @@ public final class LikeliestAnswer {
   private boolean showsUncleanElection() {
     return reports.stream()
         .flatMap(report -> report.findings().stream())
-        .map(Finding::kind)
-        .anyMatch(
-            kind -> kind == FindingKind.UNCLEAN_ELECTION || kind == FindingKind.CONFLICTING_RECORD);
+        .anyMatch(finding -> KindTable.of(finding).divergence().provesUncleanElection());
   }
 
   private boolean isStated(List<String> away, boolean wasClean) {

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.LostEnds;
 import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
@@ -178,11 +181,8 @@ public final class MarkerFindings {
   }
 
   private static Optional<Boolean> isCommit(FindingKind kind) {
-    return switch (kind) {
-      case LOST_COMMIT_MARKER -> Optional.of(true);
-      case LOST_ABORT_MARKER -> Optional.of(false);
-      default -> Optional.empty();
-    };
+    Lack lack = KindTable.of(kind).lack();
+    return lack.isKnownMarker() ? Optional.of(lack == Lack.COMMIT) : Optional.empty();
   }
 
   private static List<Reading> withSuspicions(
@@ -283,15 +283,15 @@ public final class MarkerFindings {
             + ", producer "
             + part.producerId();
     String at = offset == null ? "" : " (offset " + offset + ")";
-    return switch (kind) {
-      case MARKER_AT_RISK ->
+    return switch (KindMeaning.of(kind)) {
+      case AT_RISK ->
           replica
               + " still needs "
               + marker
               + at
               + transaction
               + ", and compaction may remove it before it catches up";
-      case MARKER_GONE_BEFORE_CATCH_UP ->
+      case GONE_BEFORE_CATCH_UP ->
           replica
               + " can no longer fetch "
               + marker

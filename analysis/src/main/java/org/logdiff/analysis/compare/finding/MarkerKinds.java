@@ -10,6 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
@@ -131,11 +133,10 @@ final class MarkerKinds {
 
   /** What a finding of a kind calls the end that is missing. */
   static String marker(FindingKind kind) {
-    return switch (kind) {
-      case LOST_ABORT_MARKER -> "the ABORT marker";
-      case LOST_COMMIT_MARKER -> "the COMMIT marker";
-      default -> "the transaction marker (COMMIT or ABORT)";
-    };
+    Lack lack = KindTable.of(kind).lack();
+    return lack.isKnownMarker()
+        ? "the " + lack + " marker"
+        : "the transaction marker (COMMIT or ABORT)";
   }
 
   static FindingKind lost(boolean isCommit) {

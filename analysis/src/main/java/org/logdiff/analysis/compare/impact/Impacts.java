@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -69,7 +70,7 @@ public final class Impacts {
           report.findings().stream()
               .filter(finding -> replica.name().equals(finding.replica()))
               .filter(finding -> Trust.needsHealing(finding) && !finding.mayBeOfIncompleteCopy())
-              .filter(finding -> finding.kind() != FindingKind.DAMAGED_BATCH)
+              .filter(finding -> KindTable.of(finding).event() != LifeEvent.DAMAGE)
               .toList();
       if (!findings.isEmpty()) {
         losses.add(new Loss(r, replica.nodeId().equals(Optional.of(leader)), findings));

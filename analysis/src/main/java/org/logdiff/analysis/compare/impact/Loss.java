@@ -1,8 +1,9 @@
 package org.logdiff.analysis.compare.impact;
 
 import java.util.List;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.OffsetRange;
@@ -21,7 +22,7 @@ record Loss(int replica, boolean isLeader, List<Finding> findings) {
 
   /** The offsets of the records that a finding makes wrong, or hides. */
   static List<OffsetRange> records(Finding finding) {
-    if (finding.kind() == FindingKind.UNEXPLAINED_LOSS) {
+    if (KindTable.of(finding).lack() == Lack.RECORDS) {
       return finding.candidateOffsets();
     }
     return finding.fault() == null ? List.of() : finding.fault().records();

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
@@ -139,10 +140,10 @@ final class RestoreImpacts {
 
   /** Null if the transaction has the same outcome as elsewhere. */
   private static Fault fault(Finding finding) {
-    return switch (finding.kind()) {
-      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> Fault.DELETED_RETURNS;
-      case UNEXPLAINED_LOSS -> Fault.COMMITTED_MISSING;
-      default -> ofMarker(finding);
+    return switch (KindTable.of(finding).lack()) {
+      case TOMBSTONE -> Fault.DELETED_RETURNS;
+      case RECORDS -> Fault.COMMITTED_MISSING;
+      case COMMIT, ABORT, ANY_MARKER, NONE -> ofMarker(finding);
     };
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
@@ -73,10 +74,7 @@ final class AheadOfLog {
       }
     }
     report.findings().stream()
-        .filter(
-            finding ->
-                finding.kind() == FindingKind.CONFLICTING_RECORD
-                    || finding.kind() == FindingKind.POSSIBLY_COMMITTED_TAIL)
+        .filter(finding -> KindTable.of(finding).divergence().mayCostCommittedRecords())
         .forEach(finding -> truncations.add(finding.offset()));
   }
 

@@ -12,8 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.report.OffsetRange;
@@ -198,13 +201,11 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         : report.findings().stream()
             .filter(
                 finding ->
-                    switch (finding.kind()) {
-                      case OPEN_ON_ALL_REPLICAS -> true;
-                      case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
-                          replica.name().equals(finding.replica())
-                              && WrongRecords.batches(finding, replica).isEmpty();
-                      default -> false;
-                    })
+                    finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
+                        || (KindMeaning.of(finding) == KindMeaning.MISSED
+                            && KindTable.of(finding).lack().isMarker()
+                            && replica.name().equals(finding.replica())
+                            && WrongRecords.batches(finding, replica).isEmpty()))
             .toList();
   }
 

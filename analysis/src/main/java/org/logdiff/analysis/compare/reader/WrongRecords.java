@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -101,12 +103,15 @@ record WrongRecords(
   /** Empty as above. */
   static List<OffsetRange> batches(Finding finding, ReplicaSummary replica) {
     List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
-    return switch (finding.kind()) {
-      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> records;
-      case LOST_ABORT_MARKER, LOST_COMMIT_MARKER, LOST_END_MARKER ->
-          records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList();
-      case UNEXPLAINED_LOSS -> finding.candidateOffsets();
-      default -> List.of();
+    KindTable kind = KindTable.of(finding);
+    return switch (kind.lack()) {
+      case TOMBSTONE -> kind.isLoss() ? records : List.of();
+      case COMMIT, ABORT, ANY_MARKER ->
+          kind.meaning() == KindMeaning.MISSED
+              ? records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList()
+              : List.of();
+      case RECORDS -> finding.candidateOffsets();
+      case NONE -> List.of();
     };
   }
 
@@ -133,12 +138,12 @@ record WrongRecords(
   }
 
   String inWords() {
-    return switch (finding.kind()) {
-          case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP -> "the deleted value at offset ";
-          case LOST_ABORT_MARKER -> "the aborted records from offset ";
-          case LOST_COMMIT_MARKER -> "the committed records from offset ";
-          case UNEXPLAINED_LOSS -> "the missing records from offset ";
-          default -> "the transaction from offset ";
+    return switch (KindTable.of(finding).lack()) {
+          case TOMBSTONE -> "the deleted value at offset ";
+          case ABORT -> "the aborted records from offset ";
+          case COMMIT -> "the committed records from offset ";
+          case RECORDS -> "the missing records from offset ";
+          case ANY_MARKER, NONE -> "the transaction from offset ";
         }
         + firstOffset();
   }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.sibling;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -25,10 +26,7 @@ public record SplitTransactions(
   /** One warning beside each such error. */
   public List<Finding> of(PartitionReport report) {
     return report.findings().stream()
-        .filter(
-            finding ->
-                finding.kind() == FindingKind.LOST_ABORT_MARKER
-                    || finding.kind() == FindingKind.LOST_COMMIT_MARKER)
+        .filter(finding -> KindTable.of(finding).lack().isKnownMarker())
         .filter(finding -> finding.producerId() != null && finding.picture() != null)
         .limit(MOST_ASKED)
         .flatMap(

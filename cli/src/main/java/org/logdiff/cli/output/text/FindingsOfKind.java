@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
@@ -18,6 +18,9 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Findings of one kind, told by the first few. */
 final class FindingsOfKind implements Cause {
+  private static final String SEGMENTS_ARE_MISSING =
+      "Segments are missing: either the copy is incomplete, or the broker has lost them.";
+
   private static final int ERRORS_SHOWN = 2;
 
   private final List<PlacedFinding> findings;
@@ -62,40 +65,38 @@ final class FindingsOfKind implements Cause {
   public Optional<String> consequence() {
     List<String> replicas = PlacedFinding.replicas(findings);
     String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
-    if (first.mayBeOfIncompleteCopy() || first.kind() == FindingKind.MISSING_SEGMENT) {
-      return Optional.of(
-          "Segments are missing: either the copy is incomplete, or the broker has lost them.");
+    if (first.mayBeOfIncompleteCopy()) {
+      return Optional.of(SEGMENTS_ARE_MISSING);
     }
     if (mayLackMetadata()) {
       return Optional.of("If no controller has its topics, starting " + who + " would lose them.");
     }
     return Optional.ofNullable(
-        switch (first.kind()) {
-          case CONFLICTING_RECORD, ONLY_COPY ->
+        switch (KindTable.of(first).consequence()) {
+          case COMMITTED_RECORDS_AT_STAKE ->
               replicas.isEmpty()
                   ? "The replicas hold different records at the same offsets."
                   : "Starting " + who + " would destroy committed records.";
-          case POSSIBLY_COMMITTED_TAIL ->
+          case POSSIBLY_COMMITTED_RECORDS_AT_STAKE ->
               "Starting " + who + " would destroy records that may have been committed.";
           case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
-          case BROKER_DOES_NOT_START -> "The next start of " + who + " would fail.";
+          case START_FAILS -> "The next start of " + who + " would fail.";
           case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";
-          case QUORUM_LOSES_METADATA -> "The cluster's metadata would be lost.";
-          case QUORUM_HAS_NO_LEADER -> "The controllers cannot elect a leader.";
-          case UNEXPLAINED_LOSS ->
+          case METADATA_IS_LOST -> "The cluster's metadata would be lost.";
+          case NO_QUORUM_LEADER -> "The controllers cannot elect a leader.";
+          case RECORDS_ARE_MISSING ->
               "Records are missing on "
                   + Words.and(replicas.isEmpty() ? List.of("a replica") : replicas)
                   + ".";
-          case STRAY_HOLDS_RECORDS -> "Stray directories hold records that may exist nowhere else.";
-          case UNACCOUNTED_RECORDS -> "Some records are not accounted for.";
-          case STALLED_CLEANER -> "Compaction has stalled.";
-          case DAMAGED_BATCH -> "A log segment is corrupt.";
-          case DISPUTED_VALUE -> "The replicas disagree about some keys.";
-          case HANGING_TRANSACTION, LATE_TRANSACTIONAL_DATA, OPEN_ON_ALL_REPLICAS ->
-              "An open transaction blocks read_committed consumers.";
-          case UNCLEAN_ELECTION, GROUP_AHEAD_OF_LOG ->
-              "Committed records were lost on all replicas.";
-          default -> null;
+          case STRAYS_HOLD_RECORDS -> "Stray directories hold records that may exist nowhere else.";
+          case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
+          case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
+          case SEGMENT_IS_CORRUPT -> "A log segment is corrupt.";
+          case KEYS_ARE_DISPUTED -> "The replicas disagree about some keys.";
+          case CONSUMERS_ARE_BLOCKED -> "An open transaction blocks read_committed consumers.";
+          case LOST_ON_ALL_REPLICAS -> "Committed records were lost on all replicas.";
+          case SEGMENTS_ARE_MISSING -> SEGMENTS_ARE_MISSING;
+          case NONE -> null;
         });
   }
 

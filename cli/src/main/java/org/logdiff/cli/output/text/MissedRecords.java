@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
@@ -208,11 +209,11 @@ final class MissedRecords implements Cause {
   }
 
   private static String name(FindingKind kind) {
-    return switch (kind) {
-      case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP, TOMBSTONE_AT_RISK -> "tombstone";
-      case LOST_ABORT_MARKER -> "ABORT marker";
-      case LOST_COMMIT_MARKER -> "COMMIT marker";
-      default -> "transaction marker";
+    return switch (KindTable.of(kind).lack()) {
+      case TOMBSTONE -> "tombstone";
+      case ABORT -> "ABORT marker";
+      case COMMIT -> "COMMIT marker";
+      case ANY_MARKER, RECORDS, NONE -> "transaction marker";
     };
   }
 
