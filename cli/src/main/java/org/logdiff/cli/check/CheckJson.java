@@ -1,6 +1,5 @@
 package org.logdiff.cli.check;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -19,16 +18,6 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** A check as data for programs. */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "level",
-  "logDirs",
-  "partitions",
-  "plan",
-  "failures",
-  "notExamined"
-})
 public record CheckJson(
     String schema,
     ToolJson tool,
@@ -61,7 +50,6 @@ public record CheckJson(
   }
 
   /** The files of a log dir that belong to no partition. */
-  @JsonPropertyOrder({"name", "path", "findings"})
   record LogDirJson(String name, String path, List<FindingJson> findings) {
     static LogDirJson of(CheckedLogDir logDir) {
       return new LogDirJson(
@@ -72,14 +60,6 @@ public record CheckJson(
   }
 
   /** One replica. */
-  @JsonPropertyOrder({
-    "partition",
-    "topicId",
-    "replica",
-    "findings",
-    "findingsNotListed",
-    "notExamined"
-  })
   record CheckedPartitionJson(
       String partition,
       String topicId,

@@ -1,6 +1,5 @@
 package org.logdiff.cli.clean;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -26,22 +25,6 @@ import org.logdiff.cli.output.json.ToolJson;
  *
  * @param failures what was asked for and could not be done
  */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "partition",
-  "replica",
-  "atMs",
-  "profile",
-  "config",
-  "passes",
-  "batches",
-  "recordsNotListed",
-  "explanation",
-  "failures",
-  "notExamined",
-  "obstacles"
-})
 public record CleaningJson(
     String schema,
     ToolJson tool,
@@ -87,18 +70,6 @@ public record CleaningJson(
   record ObstacleJson(String id, long bytes, String why, String outlook) {}
 
   /** The replica. */
-  @JsonPropertyOrder({
-    "name",
-    "directory",
-    "nodeId",
-    "logStartOffset",
-    "logEndOffset",
-    "lastStableOffset",
-    "cleanerCheckpoint",
-    "segments",
-    "bytes",
-    "activeProducers"
-  })
   record CleanedReplicaJson(
       String name,
       String directory,
@@ -126,7 +97,6 @@ public record CleaningJson(
   }
 
   /** A setting. */
-  @JsonPropertyOrder({"name", "value", "origin", "setAs"})
   record ConfigJson(String name, String value, String origin, String setAs) {
     static ConfigJson of(ConfigValue value) {
       return new ConfigJson(
@@ -135,24 +105,6 @@ public record CleaningJson(
   }
 
   /** One pass, or why there is none. */
-  @JsonPropertyOrder({
-    "choice",
-    "firstDirtyOffset",
-    "firstDirtyFrom",
-    "stopOffset",
-    "stop",
-    "firstUncleanableOffset",
-    "cleanBytes",
-    "dirtyBytes",
-    "dirtyRatio",
-    "overdueMs",
-    "keys",
-    "keysPerPass",
-    "mapFull",
-    "cleanedTo",
-    "groups",
-    "obstacle"
-  })
   record PassJson(
       String choice,
       long firstDirtyOffset,
@@ -193,14 +145,6 @@ public record CleaningJson(
   }
 
   /** Segments cleaned into one. */
-  @JsonPropertyOrder({
-    "baseOffset",
-    "bytes",
-    "indexEntries",
-    "timeIndexEntries",
-    "txnIndexEntries",
-    "segments"
-  })
   record GroupJson(
       long baseOffset,
       long bytes,
@@ -220,7 +164,6 @@ public record CleaningJson(
   }
 
   /** One segment before the pass. */
-  @JsonPropertyOrder({"baseOffset", "bytes", "batches", "records", "horizonsSet"})
   record SegmentJson(
       long baseOffset,
       long bytes,
@@ -238,17 +181,6 @@ public record CleaningJson(
   }
 
   /** The decision on a batch. */
-  @JsonPropertyOrder({
-    "segment",
-    "position",
-    "baseOffset",
-    "lastOffset",
-    "rule",
-    "keptFor",
-    "fate",
-    "deleteHorizonMs",
-    "records"
-  })
   record BatchJson(
       long segment,
       long position,
@@ -275,7 +207,6 @@ public record CleaningJson(
   }
 
   /** The decision on a record. */
-  @JsonPropertyOrder({"offset", "rule", "kept", "reason", "latestOffset"})
   record RecordJson(long offset, String rule, boolean kept, String reason, Long latestOffset) {
     static RecordJson of(ListedBatch.ListedRecord record) {
       return new RecordJson(
@@ -288,15 +219,6 @@ public record CleaningJson(
   }
 
   /** Why an offset is there, or is not. */
-  @JsonPropertyOrder({
-    "offset",
-    "byFullPass",
-    "where",
-    "content",
-    "missingFrom",
-    "missingTo",
-    "batch"
-  })
   record ExplanationJson(
       long offset,
       boolean byFullPass,

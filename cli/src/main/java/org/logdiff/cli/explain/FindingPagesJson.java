@@ -1,6 +1,5 @@
 package org.logdiff.cli.explain;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -9,7 +8,6 @@ import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** Pages of findings as data for programs. */
-@JsonPropertyOrder({"schema", "tool", "pages"})
 public record FindingPagesJson(String schema, ToolJson tool, List<PageJson> pages) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-pages/1";
@@ -27,7 +25,6 @@ public record FindingPagesJson(String schema, ToolJson tool, List<PageJson> page
    *
    * @param markdown as it was written
    */
-  @JsonPropertyOrder({"id", "severity", "markdown"})
   record PageJson(String id, String severity, String markdown) {
     static PageJson of(FindingPage page) {
       return new PageJson(page.kind().id(), Names.of(page.kind().severity()), page.markdown());

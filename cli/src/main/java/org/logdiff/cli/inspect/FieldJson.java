@@ -1,12 +1,10 @@
 package org.logdiff.cli.inspect;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.HexFormat;
 import java.util.List;
 import org.logdiff.format.FieldBytes;
 
 /** A field with its bytes. */
-@JsonPropertyOrder({"field", "position", "hex"})
 record FieldJson(String field, int position, String hex) {
 
   /** Null if there are none. */

@@ -2,7 +2,6 @@ package org.logdiff.cli.inspect;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -17,11 +16,9 @@ final class FileItemJson {
   private FileItemJson() {}
 
   /** The first line. */
-  @JsonPropertyOrder({"type", "schema", "tool"})
   record StartJson(String type, String schema, ToolJson tool) {}
 
   /** A directory. */
-  @JsonPropertyOrder({"type", "file", "partition", "state"})
   record DirectoryJson(String type, String file, String partition, String state) {
     static DirectoryJson of(Item.DirectoryStart item) {
       return new DirectoryJson(
@@ -33,7 +30,6 @@ final class FileItemJson {
   }
 
   /** A file. */
-  @JsonPropertyOrder({"type", "file", "kind", "size", "baseOffset", "isRecognisedByContent"})
   record FileJson(
       String type,
       String file,
@@ -58,7 +54,6 @@ final class FileItemJson {
   }
 
   /** A partition of a log dir. */
-  @JsonPropertyOrder({"type", "file", "partition", "segments", "size"})
   record PartitionJson(String type, String file, String partition, int segments, long size) {
     static PartitionJson of(Item.ListedPartition item) {
       return new PartitionJson(
@@ -71,15 +66,6 @@ final class FileItemJson {
   }
 
   /** An entry of an offset index. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "entryPosition",
-    "relativeOffset",
-    "offset",
-    "position",
-    "fields"
-  })
   record OffsetEntryJson(
       String type,
       String file,
@@ -101,15 +87,6 @@ final class FileItemJson {
   }
 
   /** An entry of a time index. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "entryPosition",
-    "timestamp",
-    "relativeOffset",
-    "offset",
-    "fields"
-  })
   record TimeEntryJson(
       String type,
       String file,
@@ -131,16 +108,6 @@ final class FileItemJson {
   }
 
   /** An entry of a transaction index. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "version",
-    "producerId",
-    "firstOffset",
-    "lastOffset",
-    "lastStableOffset",
-    "fields"
-  })
   record AbortedTxnJson(
       String type,
       String file,
@@ -164,7 +131,6 @@ final class FileItemJson {
   }
 
   /** An entry of a transaction index in another version. */
-  @JsonPropertyOrder({"type", "file", "entryPosition", "version", "base64"})
   record UnrecognisedTxnJson(
       String type, String file, long entryPosition, int version, String base64) {
     static UnrecognisedTxnJson of(Item.UnrecognisedTransaction item) {
@@ -178,7 +144,6 @@ final class FileItemJson {
   }
 
   /** A producer snapshot. */
-  @JsonPropertyOrder({"type", "file", "offset", "version", "crc", "producers", "fields"})
   record SnapshotJson(
       String type,
       String file,
@@ -200,20 +165,6 @@ final class FileItemJson {
   }
 
   /** An entry of a producer snapshot. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "producerId",
-    "producerEpoch",
-    "coordinatorEpoch",
-    "currentTxnFirstOffset",
-    "lastTimestamp",
-    "firstSequence",
-    "lastSequence",
-    "lastOffset",
-    "offsetDelta",
-    "fields"
-  })
   record ProducerJson(
       String type,
       String file,
@@ -246,7 +197,6 @@ final class FileItemJson {
   }
 
   /** An entry of a leader epoch checkpoint. */
-  @JsonPropertyOrder({"type", "file", "epoch", "startOffset"})
   record EpochJson(String type, String file, int epoch, long startOffset) {
     static EpochJson of(Item.LeaderEpoch item) {
       return new EpochJson("leaderEpoch", item.file().toString(), item.epoch(), item.startOffset());
@@ -254,7 +204,6 @@ final class FileItemJson {
   }
 
   /** An entry of a log dir's checkpoint. */
-  @JsonPropertyOrder({"type", "file", "topic", "partition", "offset"})
   record CheckpointJson(String type, String file, String topic, int partition, long offset) {
     static CheckpointJson of(Item.Checkpoint item) {
       return new CheckpointJson(
@@ -263,7 +212,6 @@ final class FileItemJson {
   }
 
   /** A name and a value of a small file. */
-  @JsonPropertyOrder({"type", "file", "name", "value"})
   record PropertyJson(String type, String file, String name, String value) {
     static PropertyJson of(Item.Property item) {
       return new PropertyJson("property", item.file().toString(), item.name(), item.value());
@@ -271,17 +219,6 @@ final class FileItemJson {
   }
 
   /** Damage. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "position",
-    "size",
-    "damage",
-    "field",
-    "stored",
-    "expected",
-    "fields"
-  })
   record DamageJson(
       String type,
       String file,
@@ -308,7 +245,6 @@ final class FileItemJson {
   }
 
   /** Something to know of what was shown. */
-  @JsonPropertyOrder({"type", "file", "text"})
   record NoteJson(String type, String file, String text) {
     static NoteJson of(Item.Note item) {
       return new NoteJson("note", item.file().toString(), item.text());
@@ -316,7 +252,6 @@ final class FileItemJson {
   }
 
   /** Something that could not be done. */
-  @JsonPropertyOrder({"type", "text"})
   record FailureJson(String type, @JsonInclude String text) {}
 
   private static Long boxed(OptionalLong value) {

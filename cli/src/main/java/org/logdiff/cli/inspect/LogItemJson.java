@@ -2,7 +2,6 @@ package org.logdiff.cli.inspect;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -20,35 +19,6 @@ final class LogItemJson {
   private LogItemJson() {}
 
   /** A batch. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "position",
-    "size",
-    "baseOffset",
-    "lastOffset",
-    "count",
-    "gapBefore",
-    "partitionLeaderEpoch",
-    "magic",
-    "crc",
-    "isvalid",
-    "attributes",
-    "compresscodec",
-    "timestampType",
-    "isTransactional",
-    "isControl",
-    "baseTimestamp",
-    "maxTimestamp",
-    "deleteHorizonMs",
-    "deleteHorizonLeftMs",
-    "producerId",
-    "producerEpoch",
-    "baseSequence",
-    "lastSequence",
-    "trouble",
-    "fields"
-  })
   record BatchJson(
       String type,
       String file,
@@ -111,7 +81,6 @@ final class LogItemJson {
   }
 
   /** A batch whose payload cannot be read to its end. */
-  @JsonPropertyOrder({"type", "file", "position", "baseOffset", "lastOffset", "trouble"})
   record BatchTroubleJson(
       String type, String file, long position, long baseOffset, long lastOffset, String trouble) {
     static BatchTroubleJson of(Item.BatchTrouble item) {
@@ -126,31 +95,6 @@ final class LogItemJson {
   }
 
   /** A record. */
-  @JsonPropertyOrder({
-    "type",
-    "file",
-    "batchPosition",
-    "offset",
-    "timestamp",
-    "timestampType",
-    "sequence",
-    "kind",
-    "magic",
-    "attributes",
-    "key",
-    "value",
-    "headers",
-    "producerId",
-    "producerEpoch",
-    "partitionLeaderEpoch",
-    "isTransactional",
-    "deleteHorizonMs",
-    "deleteHorizonLeftMs",
-    "control",
-    "transaction",
-    "supersededBy",
-    "fields"
-  })
   record RecordJson(
       String type,
       String file,
@@ -222,7 +166,6 @@ final class LogItemJson {
   }
 
   /** A header of a record. */
-  @JsonPropertyOrder({"key", "value"})
   record HeaderJson(BytesJson key, BytesJson value) {
     static HeaderJson of(org.logdiff.format.batch.RecordHeader header, boolean shown) {
       return new HeaderJson(
@@ -232,7 +175,6 @@ final class LogItemJson {
   }
 
   /** What a control record says. */
-  @JsonPropertyOrder({"type", "typeId", "version", "coordinatorEpoch"})
   record ControlJson(String type, int typeId, int version, Integer coordinatorEpoch) {
     static ControlJson of(ControlRecord control) {
       return new ControlJson(
@@ -244,7 +186,6 @@ final class LogItemJson {
   }
 
   /** The transaction that a record belongs to. */
-  @JsonPropertyOrder({"outcome", "firstOffset", "endOffset"})
   record TransactionJson(String outcome, Long firstOffset, Long endOffset) {
     static TransactionJson of(Explained explained) {
       return new TransactionJson(
@@ -255,7 +196,6 @@ final class LogItemJson {
   }
 
   /** A stretch of a log that is no batch that is known. */
-  @JsonPropertyOrder({"type", "file", "position", "size", "magic", "fields"})
   record StretchJson(
       String type,
       String file,

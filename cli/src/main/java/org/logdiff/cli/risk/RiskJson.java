@@ -1,7 +1,6 @@
 package org.logdiff.cli.risk;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -28,16 +27,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
  *
  * @param atMs milliseconds since 1970
  */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "atMs",
-  "answer",
-  "partitions",
-  "plan",
-  "failures",
-  "notExamined"
-})
 public record RiskJson(
     String schema,
     ToolJson tool,
@@ -79,28 +68,6 @@ public record RiskJson(
   }
 
   /** One partition. */
-  @JsonPropertyOrder({
-    "partition",
-    "topicId",
-    "answer",
-    "replicasAssigned",
-    "maxTombstoneRemovalOffset",
-    "maxTransactionRemovalOffset",
-    "replicas",
-    "settings",
-    "atRisk",
-    "atRiskNotListed",
-    "kept",
-    "keptNotListed",
-    "held",
-    "findings",
-    "remedy",
-    "commands",
-    "errorsElsewhere",
-    "errors",
-    "absent",
-    "notExamined"
-  })
   record PartitionRiskJson(
       String partition,
       String topicId,
@@ -165,18 +132,6 @@ public record RiskJson(
       String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate) {}
 
   /** One replica and its bounds. */
-  @JsonPropertyOrder({
-    "name",
-    "directory",
-    "nodeId",
-    "logStartOffset",
-    "logEndOffset",
-    "lastStableOffset",
-    "cleanedTo",
-    "maxCleanlyCompactedOffset",
-    "maxTransactionFreeOffset",
-    "isHidden"
-  })
   record BoundsJson(
       String name,
       String directory,
@@ -205,7 +160,6 @@ public record RiskJson(
   }
 
   /** A configuration. */
-  @JsonPropertyOrder({"replicas", "name", "value", "from"})
   record SettingJson(List<String> replicas, String name, String value, String from) {
     static SettingJson of(PartitionRisk.Setting setting) {
       return new SettingJson(setting.replicas(), setting.name(), setting.value(), setting.from());
@@ -213,20 +167,6 @@ public record RiskJson(
   }
 
   /** A tombstone or marker. */
-  @JsonPropertyOrder({
-    "id",
-    "kind",
-    "offset",
-    "key",
-    "producerId",
-    "isLastCopy",
-    "earliestRemovalMs",
-    "timeLeftMs",
-    "copies",
-    "needs",
-    "goneFrom",
-    "isOutcomeProven"
-  })
   record RecordJson(
       String id,
       String kind,
@@ -260,7 +200,6 @@ public record RiskJson(
   }
 
   /** A replica that has it. */
-  @JsonPropertyOrder({"replica", "deleteHorizonMs", "earliestRemovalMs", "heldByOffset"})
   record CopyJson(String replica, Long deleteHorizonMs, Long earliestRemovalMs, Long heldByOffset) {
     static CopyJson of(RecordAtRisk.Copy copy) {
       return new CopyJson(
@@ -272,7 +211,6 @@ public record RiskJson(
   }
 
   /** A replica that needs it. */
-  @JsonPropertyOrder({"replica", "reason", "orphanOffset"})
   record NeedJson(String replica, String reason, long orphanOffset) {
     static NeedJson of(RecordAtRisk.Need need) {
       return new NeedJson(need.replica(), Names.of(need.reason()), need.orphanOffset());

@@ -1,6 +1,5 @@
 package org.logdiff.cli.txns;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Protocol;
@@ -8,7 +7,6 @@ import org.logdiff.analysis.transaction.listing.Remark;
 import org.logdiff.cli.output.json.Names;
 
 /** One transaction, or a lone marker. */
-@JsonPropertyOrder({"outcome", "producerId", "protocol", "data", "end", "seen", "remarks"})
 record TransactionJson(
     String outcome,
     long producerId,
@@ -38,17 +36,6 @@ record TransactionJson(
   }
 
   /** Its data. */
-  @JsonPropertyOrder({
-    "offsets",
-    "firstEpoch",
-    "lastEpoch",
-    "batches",
-    "emptyBatches",
-    "records",
-    "bytes",
-    "firstTimestampMs",
-    "lastTimestampMs"
-  })
   record DataJson(
       List<Long> offsets,
       short firstEpoch,
@@ -74,7 +61,6 @@ record TransactionJson(
   }
 
   /** Its end marker. */
-  @JsonPropertyOrder({"offset", "producerEpoch", "coordinatorEpoch", "timestampMs"})
   record EndJson(long offset, short producerEpoch, Integer coordinatorEpoch, Long timestampMs) {
     static EndJson of(ListedTransaction.End end) {
       return new EndJson(
@@ -86,7 +72,6 @@ record TransactionJson(
   }
 
   /** Something to know about it. */
-  @JsonPropertyOrder({"id", "offset"})
   record RemarkJson(String id, long offset) {
     static RemarkJson of(Remark remark) {
       return new RemarkJson(remark.kind().id(), remark.offset());

@@ -1,6 +1,5 @@
 package org.logdiff.cli.txns;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -22,23 +21,6 @@ import org.logdiff.cli.output.json.ToolJson;
  *
  * @param failures what was asked for and could not be done
  */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "partition",
-  "replica",
-  "totals",
-  "transactions",
-  "transactionsNotListed",
-  "standstill",
-  "coordinator",
-  "sibling",
-  "open",
-  "aborts",
-  "plan",
-  "failures",
-  "notExamined"
-})
 public record TransactionsJson(
     String schema,
     ToolJson tool,
@@ -88,18 +70,6 @@ public record TransactionsJson(
   }
 
   /** The replica. */
-  @JsonPropertyOrder({
-    "name",
-    "directory",
-    "nodeId",
-    "logStartOffset",
-    "logEndOffset",
-    "lastStableOffset",
-    "consumersStopAt",
-    "highWatermark",
-    "segments",
-    "bytes"
-  })
   record ReplicaOffsetsJson(
       String name,
       String directory,
@@ -131,7 +101,6 @@ public record TransactionsJson(
   }
 
   /** Records that consumers get. */
-  @JsonPropertyOrder({"readUncommitted", "readCommitted", "waiting"})
   record SeenJson(long readUncommitted, long readCommitted, long waiting) {
     static SeenJson of(Seen seen) {
       return new SeenJson(seen.readUncommitted(), seen.readCommitted(), seen.waiting());
@@ -139,15 +108,6 @@ public record TransactionsJson(
   }
 
   /** Counts over the whole log. */
-  @JsonPropertyOrder({
-    "committed",
-    "aborted",
-    "open",
-    "loneMarkers",
-    "emptyControlBatches",
-    "inTransactions",
-    "outside"
-  })
   record TotalsJson(
       long committed,
       long aborted,
@@ -169,14 +129,6 @@ public record TransactionsJson(
   }
 
   /** What holds the last stable offset. */
-  @JsonPropertyOrder({
-    "transaction",
-    "records",
-    "batches",
-    "bytes",
-    "endedTransactions",
-    "nextStableOffset"
-  })
   record StandstillJson(
       TransactionJson transaction,
       long records,
@@ -196,17 +148,6 @@ public record TransactionsJson(
   }
 
   /** What a transaction coordinator says of a producer id. */
-  @JsonPropertyOrder({
-    "producerId",
-    "transactionalId",
-    "producerEpoch",
-    "state",
-    "lastUpdateMs",
-    "outcome",
-    "decidedMs",
-    "assumptions",
-    "markerBeforeData"
-  })
   record CoordinatorJson(
       long producerId,
       String transactionalId,

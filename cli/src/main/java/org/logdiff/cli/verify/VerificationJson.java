@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -8,21 +7,6 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** What has become of a document when it was checked, as data for programs. */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "holds",
-  "problems",
-  "notChecked",
-  "judgedDifferently",
-  "exhibits",
-  "exhibitsInDocument",
-  "exhibitsInFiles",
-  "files",
-  "filesInManifest",
-  "findings",
-  "findingsReproduced"
-})
 public record VerificationJson(
     String schema,
     ToolJson tool,
@@ -62,7 +46,6 @@ public record VerificationJson(
   }
 
   /** Something that does not hold, or could not be checked. */
-  @JsonPropertyOrder({"where", "what"})
   record ProblemJson(String where, String what) {
     static ProblemJson of(Problem problem) {
       return new ProblemJson(problem.where(), problem.what());

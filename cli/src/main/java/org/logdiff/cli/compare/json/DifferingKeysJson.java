@@ -1,15 +1,12 @@
 package org.logdiff.cli.compare.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** The keys on which consumers of the replicas disagree. */
-@JsonPropertyOrder({"listed", "notListed", "hasUnreadableRecords"})
 record DifferingKeysJson(List<Entry> listed, long notListed, boolean hasUnreadableRecords) {
-  @JsonPropertyOrder({"key", "isolationLevel", "valueOffsets"})
   record Entry(KeyJson key, String isolationLevel, List<Long> valueOffsets) {
     static Entry of(DifferingKeys.Key key, KeyDisclosure disclosure) {
       return new Entry(

@@ -2,7 +2,6 @@ package org.logdiff.cli.compare.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -22,21 +21,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
  * @param failures what was asked for and could not be done
  * @param session what somebody has seen and noted in a shell; else left out
  */
-@JsonPropertyOrder({
-  "schema",
-  "tool",
-  "run",
-  "isRedacted",
-  "verdict",
-  "verdictWithKnown",
-  "replicasNotCompared",
-  "topics",
-  "partitions",
-  "plan",
-  "failures",
-  "notExamined",
-  "session"
-})
 record EvidenceJson(
     String schema,
     ToolJson tool,

@@ -1,7 +1,6 @@
 package org.logdiff.cli.compare.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Impact;
@@ -9,16 +8,6 @@ import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** What a replica's losses do to a coordinator, to Kafka Streams or to Kafka Connect. */
-@JsonPropertyOrder({
-  "kind",
-  "replica",
-  "isLeader",
-  "statement",
-  "names",
-  "offset",
-  "expectedOffset",
-  "fingerprints"
-})
 record ImpactJson(
     String kind,
     String replica,

@@ -1,11 +1,9 @@
 package org.logdiff.cli.compare.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.OverallRemedy;
 
 /** What to do about a partition as a whole. */
-@JsonPropertyOrder({"truthful", "truth", "actions"})
 record OverallRemedyJson(List<String> truthful, String truth, List<ActionJson> actions) {
   /** Null if nothing has to be healed. */
   static OverallRemedyJson of(OverallRemedy remedy) {
@@ -18,7 +16,6 @@ record OverallRemedyJson(List<String> truthful, String truth, List<ActionJson> a
   }
 
   /** One thing to do. */
-  @JsonPropertyOrder({"title", "steps", "risk"})
   record ActionJson(String title, List<StepJson> steps, String risk) {
     static ActionJson of(OverallRemedy.Action action) {
       return new ActionJson(
@@ -29,6 +26,5 @@ record OverallRemedyJson(List<String> truthful, String truth, List<ActionJson> a
   }
 
   /** One step of it. */
-  @JsonPropertyOrder({"text", "command"})
   record StepJson(String text, String command) {}
 }

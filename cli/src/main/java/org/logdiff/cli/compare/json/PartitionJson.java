@@ -1,7 +1,6 @@
 package org.logdiff.cli.compare.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.report.Brief;
@@ -20,35 +19,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.start.StartJson;
 
 /** One partition. */
-@JsonPropertyOrder({
-  "partition",
-  "topicId",
-  "verdict",
-  "compared",
-  "coverage",
-  "replicas",
-  "transactions",
-  "transactionsNotListed",
-  "findings",
-  "findingsNotListed",
-  "findingsKnown",
-  "readers",
-  "remedy",
-  "premises",
-  "notExamined",
-  "clusterId",
-  "topic",
-  "partitionNumber",
-  "wrong",
-  "right",
-  "sinceMs",
-  "since",
-  "now",
-  "groups",
-  "impacts",
-  "differingKeys",
-  "quorum"
-})
 record PartitionJson(
     String partition,
     String topicId,

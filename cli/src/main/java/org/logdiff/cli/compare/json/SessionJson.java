@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.logdiff.cli.output.json.ExhibitJson;
  * @param seen batches, in the order in which they were looked at
  * @param notListed how many more there were
  */
-@JsonPropertyOrder({"seen", "notListed", "marks", "notes"})
 public record SessionJson(
     List<ExhibitJson> seen, long notListed, List<Mark> marks, List<Note> notes) {
   /**
@@ -22,7 +20,6 @@ public record SessionJson(
    *
    * @param place as in {@code kafka2/foo-0@3}
    */
-  @JsonPropertyOrder({"name", "place"})
   public record Mark(String name, String place) {}
 
   /**
@@ -31,7 +28,6 @@ public record SessionJson(
    * @param at UTC
    * @param place as in {@code kafka2/foo-0@3}; empty for none
    */
-  @JsonPropertyOrder({"at", "place", "text"})
   public record Note(String at, String place, String text) {
     public static Note of(Instant at, String place, String text) {
       return new Note(at.truncatedTo(ChronoUnit.MILLIS).toString(), place, text);

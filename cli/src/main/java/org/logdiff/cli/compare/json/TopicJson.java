@@ -1,23 +1,11 @@
 package org.logdiff.cli.compare.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TopicSummary;
 
 /** A topic in numbers. */
-@JsonPropertyOrder({
-  "topic",
-  "partitions",
-  "consistent",
-  "inconsistent",
-  "undetermined",
-  "errors",
-  "warnings",
-  "infos",
-  "findingsKnown"
-})
 record TopicJson(
     String topic,
     int partitions,

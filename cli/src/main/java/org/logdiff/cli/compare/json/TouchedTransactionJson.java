@@ -1,23 +1,11 @@
 package org.logdiff.cli.compare.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.cli.output.json.Names;
 
 /** A transaction that has written to a partition. */
-@JsonPropertyOrder({
-  "producerId",
-  "producerEpoch",
-  "data",
-  "dataOn",
-  "outcome",
-  "proof",
-  "isCertainlyOne",
-  "end",
-  "endLostOn"
-})
 record TouchedTransactionJson(
     long producerId,
     int producerEpoch,
@@ -42,7 +30,6 @@ record TouchedTransactionJson(
   }
 
   /** Its end marker, or what is left of it. */
-  @JsonPropertyOrder({"offset", "kind", "timestampMs", "fullOn", "emptiedOn"})
   record EndJson(
       long offset, String kind, Long timestampMs, List<String> fullOn, List<String> emptiedOn) {
     static EndJson of(TouchedTransaction.End end) {

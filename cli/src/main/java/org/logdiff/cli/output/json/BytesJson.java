@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import java.util.Base64;
 import java.util.Optional;
@@ -20,7 +19,6 @@ import org.logdiff.format.Bytes;
  *     text
  * @param message what it says in an internal topic; else left out
  */
-@JsonPropertyOrder({"size", "hash", "text", "base64", "decoded", "message"})
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BytesJson(
     @JsonInclude(JsonInclude.Include.ALWAYS) int size,

@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import org.logdiff.analysis.report.ExaminedFile;
 
@@ -10,15 +9,6 @@ import org.logdiff.analysis.report.ExaminedFile;
  *
  * @param sha256 null without {@code --manifest}
  */
-@JsonPropertyOrder({
-  "path",
-  "size",
-  "lastModified",
-  "firstOffset",
-  "lastOffset",
-  "hasChanged",
-  "sha256"
-})
 record ExaminedFileJson(
     String path,
     long size,

@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Base64;
 import java.util.Optional;
 import org.logdiff.analysis.report.Exhibit;
@@ -14,18 +13,6 @@ import org.logdiff.analysis.report.ExhibitContent;
  * @param header of the batch there; null if it is none, or damaged
  * @param bytes base64, if values are shown; else left out
  */
-@JsonPropertyOrder({
-  "replica",
-  "file",
-  "position",
-  "length",
-  "offset",
-  "shows",
-  "sha256",
-  "header",
-  "bytes",
-  "dumpCommand"
-})
 public record ExhibitJson(
     String replica,
     String file,

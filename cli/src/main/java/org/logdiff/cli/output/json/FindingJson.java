@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Fault;
@@ -13,27 +12,6 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** One finding. */
-@JsonPropertyOrder({
-  "id",
-  "fingerprint",
-  "severity",
-  "confidence",
-  "replica",
-  "offset",
-  "candidateOffsets",
-  "key",
-  "producerId",
-  "summary",
-  "reasoning",
-  "timeline",
-  "assumptions",
-  "readings",
-  "effects",
-  "remedy",
-  "exhibits",
-  "picture",
-  "fault"
-})
 public record FindingJson(
     String id,
     String fingerprint,
@@ -78,7 +56,6 @@ public record FindingJson(
   }
 
   /** A step of the reasoning. */
-  @JsonPropertyOrder({"confidence", "statement", "rule"})
   record StepJson(String confidence, String statement, String rule) {
     static StepJson of(Step step) {
       return new StepJson(Names.of(step.confidence()), step.statement(), step.rule());
@@ -86,7 +63,6 @@ public record FindingJson(
   }
 
   /** Something that happened. */
-  @JsonPropertyOrder({"confidence", "statement", "rule", "fromMs", "untilMs"})
   record TimelineJson(String confidence, String statement, String rule, long fromMs, Long untilMs) {
     static TimelineJson of(TimelineEntry entry) {
       return new TimelineJson(
@@ -99,7 +75,6 @@ public record FindingJson(
   }
 
   /** One of several ways to read the evidence. */
-  @JsonPropertyOrder({"id", "replica", "assumptions", "faults"})
   record ReadingJson(String id, String replica, List<String> assumptions, List<FaultJson> faults) {
     static ReadingJson of(Reading reading) {
       return new ReadingJson(
@@ -111,7 +86,6 @@ public record FindingJson(
   }
 
   /** What consumers see. */
-  @JsonPropertyOrder({"replica", "isolationLevel", "statement", "replicas"})
   record EffectJson(
       String replica, String isolationLevel, String statement, List<String> replicas) {
     static EffectJson of(Effect effect) {
@@ -121,7 +95,6 @@ public record FindingJson(
   }
 
   /** Who has what around the finding. */
-  @JsonPropertyOrder({"replicas", "rows"})
   record PictureJson(List<String> replicas, List<RowJson> rows) {
     static PictureJson of(Picture picture) {
       return picture == null
@@ -131,7 +104,6 @@ public record FindingJson(
   }
 
   /** One row of the picture, its cells in the order of the replicas. */
-  @JsonPropertyOrder({"offsets", "cells", "what", "isSubject"})
   record RowJson(
       List<Long> offsets,
       List<String> cells,

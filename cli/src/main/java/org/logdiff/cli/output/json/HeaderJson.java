@@ -1,24 +1,8 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** The header of a record batch, in Kafka's words. */
-@JsonPropertyOrder({
-  "baseOffset",
-  "batchLength",
-  "partitionLeaderEpoch",
-  "magic",
-  "crc",
-  "attributes",
-  "lastOffsetDelta",
-  "baseTimestamp",
-  "maxTimestamp",
-  "producerId",
-  "producerEpoch",
-  "baseSequence",
-  "recordsCount"
-})
 public record HeaderJson(
     long baseOffset,
     int batchLength,

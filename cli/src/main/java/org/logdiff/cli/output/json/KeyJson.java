@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,7 +17,6 @@ import org.logdiff.cli.output.key.WellFormedText;
  * @param base64 the key, if shown and not well-formed UTF-8; else left out
  * @param decoded what a key of a coordinator's topic stands for; else left out
  */
-@JsonPropertyOrder({"size", "hash", "text", "base64", "decoded"})
 public record KeyJson(
     int size,
     String hash,

@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,12 +18,10 @@ import org.logdiff.format.message.MessageValue;
  * @param data its fields by Kafka's names; null if it was not read at all
  * @param trouble what could not be read, and why; null if nothing
  */
-@JsonPropertyOrder({"name", "kind", "version", "data", "trouble"})
 public record MessageJson(
     String name, Integer kind, Integer version, Map<String, Object> data, String trouble) {
 
   /** A field that may hold a secret, or data of users, and is not shown. */
-  @JsonPropertyOrder("hidden")
   record Hidden(boolean hidden) {}
 
   /**
@@ -33,13 +30,11 @@ public record MessageJson(
    * @param base64 if shown
    * @param message what they say, if that is known
    */
-  @JsonPropertyOrder({"size", "base64", "message"})
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record RawJson(
       @JsonInclude(JsonInclude.Include.ALWAYS) int size, String base64, MessageJson message) {}
 
   /** A tagged field of a later release. */
-  @JsonPropertyOrder({"tag", "base64"})
   record TaggedJson(long tag, String base64) {
     static TaggedJson of(UnknownTaggedField field) {
       return new TaggedJson(

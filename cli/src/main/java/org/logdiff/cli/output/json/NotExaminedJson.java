@@ -1,11 +1,9 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import org.logdiff.analysis.report.NotExamined;
 
 /** Something that was not examined. */
-@JsonPropertyOrder({"replica", "what", "why", "leavesVerdictOpen", "remark"})
 public record NotExaminedJson(
     String replica,
     String what,

@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.report.BeyondStable;
@@ -8,23 +7,6 @@ import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
 
 /** One replica of a partition. */
-@JsonPropertyOrder({
-  "name",
-  "directory",
-  "nodeId",
-  "logStartOffset",
-  "logEndOffset",
-  "highWatermark",
-  "lastStableOffset",
-  "cleanedTo",
-  "segments",
-  "bytes",
-  "damagedBytes",
-  "beyondStable",
-  "leaderEpochs",
-  "configuration",
-  "files"
-})
 public record ReplicaJson(
     String name,
     String directory,
@@ -67,7 +49,6 @@ public record ReplicaJson(
   }
 
   /** What lies at or above the last stable offset. */
-  @JsonPropertyOrder({"records", "batches", "bytes"})
   record BeyondStableJson(long records, long batches, long bytes) {
     static BeyondStableJson of(BeyondStable beyond) {
       return beyond == null
@@ -77,10 +58,8 @@ public record ReplicaJson(
   }
 
   /** What the broker goes by, and where that is from. */
-  @JsonPropertyOrder({"name", "value", "from"})
   record ConfigurationJson(String name, String value, String from) {}
 
   /** An epoch of the replica's lineage, and the offset from which on it led. */
-  @JsonPropertyOrder({"epoch", "startOffset"})
   record LeaderEpochJson(int epoch, long startOffset) {}
 }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -12,7 +11,6 @@ import java.time.temporal.ChronoUnit;
  * @param user whose rights the program had; null if that is not to be told
  * @param host as the system calls it; null if it does not say, or that is not to be told
  */
-@JsonPropertyOrder({"startedAt", "finishedAt", "user", "host", "java", "system"})
 public record RunJson(
     String startedAt, String finishedAt, String user, String host, String java, String system) {
   /** This process, from a time on until now. */
