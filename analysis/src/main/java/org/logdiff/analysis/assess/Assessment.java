@@ -91,7 +91,19 @@ public final class Assessment {
         partition,
         null,
         new ReplicaSummary(
-            broker.name(), directory, broker.nodeId(), null, null, null, null, null, 0, 0, 0, null),
+            broker.name(),
+            directory,
+            broker.nodeId(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            0,
+            0,
+            0,
+            null,
+            null),
         findings,
         placement);
   }

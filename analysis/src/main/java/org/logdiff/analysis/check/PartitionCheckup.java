@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
@@ -18,6 +17,7 @@ import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
 import org.logdiff.analysis.replica.walk.MissingSegment;
@@ -253,24 +253,7 @@ final class PartitionCheckup {
 
   private static ReplicaSummary summary(
       Replica replica, ProducerReplay producers, long damagedBytes) {
-    long lastStableOffset = producers.lastStableOffset(replica);
-    return new ReplicaSummary(
-        replica.name(),
-        replica.directory(),
-        replica.nodeId().orElse(null),
-        replica.logStartOffset(),
-        replica.logEndOffset(),
-        boxed(replica.highWatermark()),
-        lastStableOffset,
-        boxed(replica.cleanedTo()),
-        replica.segments().size(),
-        replica.sizeBytes(),
-        damagedBytes,
-        null,
-        boxed(replica.remoteStartOffset()));
-  }
 
-  private static Long boxed(OptionalLong value) {
-    return value.isPresent() ? (Long) value.getAsLong() : null;
+    return ReplicaSummaries.of(replica, producers.lastStableOffset(replica), damagedBytes, null);
   }
 }

@@ -11,7 +11,6 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.ReplicaSummary;
 
 /**
  * The check that {@code collect} has run on the broker, as a slim copy carries it. Its paths and
@@ -73,24 +72,11 @@ public record QuotedCheck(
           "it was not checked when the slim copy was made; run logdiff check on the broker");
     }
     String name = target.source().name();
-    ReplicaSummary replica = there.replica();
+
     return new CheckedPartition(
         there.partition(),
         there.topicId(),
-        new ReplicaSummary(
-            name,
-            replica.directory(),
-            replica.nodeId(),
-            replica.logStartOffset(),
-            replica.logEndOffset(),
-            replica.highWatermark(),
-            replica.lastStableOffset(),
-            replica.cleanedTo(),
-            replica.segments(),
-            replica.bytes(),
-            replica.damagedBytes(),
-            replica.beyondStable(),
-            replica.remoteStartOffset()),
+        there.replica().named(name, there.replica().directory()),
         named(there.findings(), name).stream().filter(target::isAsked).toList(),
         there.findingsNotListed(),
         there.notExamined());

@@ -32,7 +32,12 @@ public record ReplicaSummary(
     long damagedBytes,
     BeyondStable beyondStable,
     Long remoteStartOffset) {
-  /** Without tiered storage. */
+  /**
+   * Creates the summary of a replica without tiered storage.
+   *
+   * @deprecated It drops {@code remoteStartOffset}. Use the constructor that takes every component.
+   */
+  @Deprecated(since = "0.1.0")
   public ReplicaSummary(
       String name,
       Path directory,
@@ -60,5 +65,23 @@ public record ReplicaSummary(
         damagedBytes,
         beyondStable,
         null);
+  }
+
+  /** Returns the same summary under another name and directory. */
+  public ReplicaSummary named(String otherName, Path otherDirectory) {
+    return new ReplicaSummary(
+        otherName,
+        otherDirectory,
+        nodeId,
+        logStartOffset,
+        logEndOffset,
+        highWatermark,
+        lastStableOffset,
+        cleanedTo,
+        segments,
+        bytes,
+        damagedBytes,
+        beyondStable,
+        remoteStartOffset);
   }
 }

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 
 /** What seems wrong only while a broker writes is not told. */
+@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class RepeatedCheckupTest {
   private static final CheckContext CONTEXT =
       new CheckContext("kafka1", Optional.of(1), "foo-0", null, null, Set.of());

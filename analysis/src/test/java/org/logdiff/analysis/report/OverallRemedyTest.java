@@ -18,6 +18,7 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
+@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class OverallRemedyTest {
   private static final String REPAIR = "move pause save rebuild compare resume restore";
 

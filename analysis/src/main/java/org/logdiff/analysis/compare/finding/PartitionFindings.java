@@ -25,6 +25,7 @@ import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
@@ -301,21 +302,12 @@ public final class PartitionFindings {
 
   private ReplicaSummary summary(int r) {
     Replica replica = replicas.get(r);
-    return new ReplicaSummary(
-        replica.name(),
-        replica.directory(),
-        replica.nodeId().orElse(null),
-        replica.logStartOffset(),
-        replica.logEndOffset(),
-        replica.highWatermark().isPresent() ? replica.highWatermark().getAsLong() : null,
+    return ReplicaSummaries.of(
+        replica,
         context.lastStableOffsets()[r],
-        replica.cleanedTo().isPresent() ? replica.cleanedTo().getAsLong() : null,
-        replica.segments().size(),
-        replica.originalBytes(),
         survey.damagedBytes[r],
         context.lastStableOffsets()[r] < replica.logEndOffset()
             ? context.beyondStable().get(r)
-            : null,
-        replica.remoteStartOffset().isPresent() ? replica.remoteStartOffset().getAsLong() : null);
+            : null);
   }
 }

@@ -254,20 +254,9 @@ public final class Redaction {
   }
 
   private ReplicaSummary of(ReplicaSummary replica) {
-    return new ReplicaSummary(
+    return replica.named(
         of(replica.name()),
-        replica.directory() == null ? null : names.in(replica.name(), replica.directory()),
-        replica.nodeId(),
-        replica.logStartOffset(),
-        replica.logEndOffset(),
-        replica.highWatermark(),
-        replica.lastStableOffset(),
-        replica.cleanedTo(),
-        replica.segments(),
-        replica.bytes(),
-        replica.damagedBytes(),
-        replica.beyondStable(),
-        replica.remoteStartOffset());
+        replica.directory() == null ? null : names.in(replica.name(), replica.directory()));
   }
 
   private TouchedTransactions of(TouchedTransactions transactions) {

@@ -38,6 +38,7 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 
+@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class TextRendererTest {
   private static final long FAR = 1L << 33;
 
