@@ -154,10 +154,10 @@ final class ReplicaFetch {
       }
       return;
     }
-    int type = batch.controlType(records);
-    boolean isAbort = type == ControlRecord.Type.ABORT.id();
-    if (isAbort || type == ControlRecord.Type.COMMIT.id()) {
-      for (AbortedTxn entry : aborted.marker(header.producerId(), header.baseOffset(), isAbort)) {
+    ControlRecord.Type type = batch.controlType(records);
+    if (type.isEndTransaction()) {
+      for (AbortedTxn entry :
+          aborted.marker(header.producerId(), header.baseOffset(), type.abortsTransaction())) {
         log.add(entry);
       }
     }

@@ -9,7 +9,7 @@ import static org.logdiff.format.batch.RecordBatchHeader.SIZE_BYTES;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.logdiff.format.BigEndian;
+import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
@@ -91,12 +91,12 @@ final class WholeBatches {
         : Optional.empty();
   }
 
-  /** Of a control batch: the id of its record's type; -1 if it is empty. */
-  int controlType(RecordCursor records) {
-    return records.open(bytes.array(), bytes.arrayOffset() + at)
-            && records.next()
-            && records.keyLength() >= 2 * Short.BYTES
-        ? BigEndian.getShort(records.array(), records.keyAt() + Short.BYTES)
-        : -1;
+  /** The type of a control batch's record; unknown if the batch is empty. */
+  ControlRecord.Type controlType(RecordCursor records) {
+    return records.open(bytes.array(), bytes.arrayOffset() + at) && records.next()
+        ? ControlRecord.of(records.record())
+            .map(ControlRecord::type)
+            .orElse(ControlRecord.Type.UNKNOWN)
+        : ControlRecord.Type.UNKNOWN;
   }
 }

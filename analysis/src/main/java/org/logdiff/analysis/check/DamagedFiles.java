@@ -114,14 +114,11 @@ final class DamagedFiles {
             .about(name.hashCode())
             .observed(first + (more > 0 ? "; and " + more + " more" : ""))
             .exhibit(file, first.position(), first.length(), null, first.field());
-    return switch (what.kind()) {
-      case DAMAGED_TRANSACTION_INDEX ->
-          draft.effectOnCommitted("aborted data may be served, or committed data hidden");
-      case DAMAGED_SNAPSHOT -> draft.effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words());
-      case DAMAGED_LEADER_EPOCH_CHECKPOINT ->
-          draft.effect("the broker cannot use it; logdiff start shows what happens at startup");
-      default ->
-          draft.effect("the broker cannot use it; logdiff start shows what happens at startup");
-    };
+    if (what.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX) {
+      return draft.effectOnCommitted("aborted data may be served, or committed data hidden");
+    }
+    return what.kind() == FindingKind.DAMAGED_SNAPSHOT
+        ? draft.effect("none: " + AtStart.DROPS_DAMAGED_SNAPSHOT.words())
+        : draft.effect("the broker cannot use it; logdiff start shows what happens at startup");
   }
 }

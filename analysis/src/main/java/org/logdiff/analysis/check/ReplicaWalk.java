@@ -9,6 +9,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -209,16 +210,6 @@ final class ReplicaWalk {
 
   private static ProducerEvent.Kind kind(
       RecordBatchHeader header, Optional<ControlRecord> control) {
-    if (!header.isControl()) {
-      return ProducerEvent.Kind.DATA;
-    }
-    if (header.isEmpty()) {
-      return ProducerEvent.Kind.GRAVESTONE;
-    }
-    return switch (control.map(ControlRecord::type).orElse(ControlRecord.Type.UNKNOWN)) {
-      case COMMIT -> ProducerEvent.Kind.COMMIT;
-      case ABORT -> ProducerEvent.Kind.ABORT;
-      default -> ProducerEvent.Kind.OTHER_CONTROL;
-    };
+    return ProducerEvents.kindOf(header.isControl(), header.isEmpty(), control);
   }
 }

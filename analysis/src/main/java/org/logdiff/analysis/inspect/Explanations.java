@@ -117,7 +117,7 @@ final class Explanations {
     if (ended == null) {
       return;
     }
-    boolean isCommit = control.get().type() == ControlRecord.Type.COMMIT;
+    boolean isCommit = control.get().type().commitsTransaction();
     Subject marker = subjects.get(record.offset());
     if (marker != null) {
       ended.subjects.add(marker);

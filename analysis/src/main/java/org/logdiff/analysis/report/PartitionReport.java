@@ -36,7 +36,7 @@ public record PartitionReport(
   /** Of findings. */
   public static final Comparator<Finding> ORDER =
       Comparator.comparing(Finding::severity)
-          .thenComparing(f -> f.kind().ordinal())
+          .thenComparing(Finding::kind)
           .thenComparing(Finding::offset, Comparator.nullsLast(Comparator.naturalOrder()))
           .thenComparing(Finding::replica, Comparator.nullsLast(Comparator.naturalOrder()))
           .thenComparing(Finding::fingerprint);

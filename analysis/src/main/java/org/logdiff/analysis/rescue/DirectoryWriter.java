@@ -352,7 +352,7 @@ final class DirectoryWriter {
       return;
     }
     if (openFirstOffsets.remove(old.currentTxnFirstOffset())
-        && marker.get().type() == ControlRecord.Type.ABORT) {
+        && marker.get().type().abortsTransaction()) {
       segment.append(
           new AbortedTxn(
               TransactionIndex.VERSION,

@@ -205,7 +205,7 @@ final class Outcomes {
       return;
     }
     Outcome outcome =
-        marker.get().type() == ControlRecord.Type.COMMIT ? Outcome.COMMITTED : Outcome.ABORTED;
+        marker.get().type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED;
     Producer producer = producers.computeIfAbsent(header.producerId(), id -> new Producer());
     inherited.end(header.producerId(), header.baseOffset());
     if (active.remove(producer)) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.SegmentCursor;
@@ -108,17 +109,28 @@ public final class ProducerEvents {
   }
 
   private static ProducerEvent.Kind kind(SegmentCursor batch, Optional<ControlRecord> marker) {
-    if (!batch.isControl()) {
+    return kindOf(batch.isControl(), batch.recordsCount() == 0, marker);
+  }
+
+  /**
+   * What a batch means for its producer's transaction. Every replay of transactions asks here.
+   *
+   * @param marker the record of a control batch; empty if the record cannot be read
+   */
+  public static ProducerEvent.Kind kindOf(
+      boolean isControl, boolean isEmpty, Optional<ControlRecord> marker) {
+    if (!isControl) {
       return ProducerEvent.Kind.DATA;
     }
-    if (batch.recordsCount() == 0) {
+    if (isEmpty) {
       return ProducerEvent.Kind.GRAVESTONE;
     }
-    return switch (marker.isEmpty() ? ControlRecord.Type.UNKNOWN : marker.get().type()) {
-      case COMMIT -> ProducerEvent.Kind.COMMIT;
-      case ABORT -> ProducerEvent.Kind.ABORT;
-      default -> ProducerEvent.Kind.OTHER_CONTROL;
-    };
+    if (marker.isEmpty() || !marker.get().type().isEndTransaction()) {
+      return ProducerEvent.Kind.OTHER_CONTROL;
+    }
+    return marker.get().type().commitsTransaction()
+        ? ProducerEvent.Kind.COMMIT
+        : ProducerEvent.Kind.ABORT;
   }
 
   /** Empty for other batches. */

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -28,6 +27,7 @@ final class GroupRecords implements RecordVisitor {
   /** {@code RecordState.ACKNOWLEDGED}, Kafka 4.4.0. */
   private static final long ACKNOWLEDGED = 2;
 
+  private final MarkerReader markers = new MarkerReader();
   private final InternalTopic topic;
   private final String broker;
   private final Map<String, Consumer<GroupPosition>> sinks;
@@ -50,7 +50,8 @@ final class GroupRecords implements RecordVisitor {
   @Override
   public void batch(SegmentCursor batch) {
     List<Runnable> sent = batch.isControl() ? pending.remove(batch.producerId()) : null;
-    if (sent != null && ProducerEvents.kindOf(batch) == ProducerEvent.Kind.COMMIT) {
+    if (sent != null
+        && markers.of(batch).filter(marker -> marker.type().commitsTransaction()).isPresent()) {
       sent.forEach(Runnable::run);
     }
   }

@@ -26,21 +26,33 @@ public record ControlRecord(
     Optional<Integer> coordinatorEpoch,
     Optional<Bytes> value) {
 
-  /** What a control record says. */
+  /** The effect of a control record on its producer's open transaction. */
+  private enum Effect {
+    COMMITS,
+    ABORTS,
+    NONE
+  }
+
+  /**
+   * The types of control records. This is the only place that says which of them end a transaction,
+   * and how.
+   */
   public enum Type {
-    ABORT(0),
-    COMMIT(1),
-    LEADER_CHANGE(2),
-    SNAPSHOT_HEADER(3),
-    SNAPSHOT_FOOTER(4),
-    KRAFT_VERSION(5),
-    KRAFT_VOTERS(6),
-    UNKNOWN(-1);
+    ABORT(0, Effect.ABORTS),
+    COMMIT(1, Effect.COMMITS),
+    LEADER_CHANGE(2, Effect.NONE),
+    SNAPSHOT_HEADER(3, Effect.NONE),
+    SNAPSHOT_FOOTER(4, Effect.NONE),
+    KRAFT_VERSION(5, Effect.NONE),
+    KRAFT_VOTERS(6, Effect.NONE),
+    UNKNOWN(-1, Effect.NONE);
 
     private final int id;
+    private final Effect effect;
 
-    Type(int id) {
+    Type(int id, Effect effect) {
       this.id = id;
+      this.effect = effect;
     }
 
     public int id() {
@@ -58,7 +70,19 @@ public record ControlRecord(
 
     /** Whether this ends a transaction. */
     public boolean isEndTransaction() {
-      return this == ABORT || this == COMMIT;
+      return effect != Effect.NONE;
+    }
+
+    /** Whether this ends a transaction so that {@code read_committed} consumers get its records. */
+    public boolean commitsTransaction() {
+      return effect == Effect.COMMITS;
+    }
+
+    /**
+     * Whether this ends a transaction so that {@code read_committed} consumers skip its records.
+     */
+    public boolean abortsTransaction() {
+      return effect == Effect.ABORTS;
     }
   }
 

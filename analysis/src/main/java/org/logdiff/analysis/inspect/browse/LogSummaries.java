@@ -116,13 +116,13 @@ public final class LogSummaries {
       return;
     }
     current.addTime(record.timestamp());
-    current.add(
-        switch (item.control().map(ControlRecord::type).orElse(ControlRecord.Type.UNKNOWN)) {
-          case COMMIT -> Count.COMMITS;
-          case ABORT -> Count.ABORTS;
-          default -> Count.OTHER_CONTROL_RECORDS;
-        },
-        1);
+    ControlRecord.Type type =
+        item.control().map(ControlRecord::type).orElse(ControlRecord.Type.UNKNOWN);
+    if (type.isEndTransaction()) {
+      current.add(type.commitsTransaction() ? Count.COMMITS : Count.ABORTS, 1);
+    } else {
+      current.add(Count.OTHER_CONTROL_RECORDS, 1);
+    }
   }
 
   private void endLog() {

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.transaction;
+package org.logdiff.analysis.replica.walk;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import org.logdiff.format.batch.SegmentCursor;
  * stand in the batch. A log has millions of markers with the same few keys and values, so the
  * latest are decoded once only.
  */
-final class MarkerReader {
+public final class MarkerReader {
   private static final int MOST_KNOWN = 16;
 
   private final RecordCursor records = new RecordCursor();
@@ -42,7 +42,7 @@ final class MarkerReader {
   }
 
   /** Empty if the batch has no record, or none that can be read as a control record. */
-  Optional<ControlRecord> of(SegmentCursor control) {
+  public Optional<ControlRecord> of(SegmentCursor control) {
     if (control.recordsCount() == 0
         || !records.open(control.array(), control.at())
         || !records.next()) {
