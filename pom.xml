@@ -235,10 +235,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- exports, requires-automatic: lz4-java and snappy-java are automatic modules (architecture).
-                   processing: annotation processors that claim nothing are no fault of the code.
-                   deprecation: what was exported by accident is deprecated for others, not for us; NoDeprecatedCallsTest
-                   sees to the rest. -->
-              <arg>-Xlint:all,-deprecation,-exports,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-module,-missing-explicit-ctor</arg>
+                   processing: annotation processors that claim nothing are no fault of the code. -->
+              <arg>-Xlint:all,-exports,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-module,-missing-explicit-ctor</arg>
               <arg>-Werror</arg>
               <!-- Else the JVM makes code for each concatenation when it first meets it: a tenth of a short run. -->
               <arg>-XDstringConcat=inline</arg>

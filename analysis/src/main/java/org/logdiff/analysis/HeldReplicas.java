@@ -1,5 +1,6 @@
 package org.logdiff.analysis;
 
+import org.logdiff.format.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  *
  * @param failures why some or all are missing
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   public HeldReplicas {
     replicas = List.copyOf(replicas);

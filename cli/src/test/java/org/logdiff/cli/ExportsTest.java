@@ -3,6 +3,7 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -66,7 +67,7 @@ class ExportsTest {
   }
 
   @Test
-  void whatThePageDoesNotLeadToIsDeprecated() {
+  void whatThePageDoesNotLeadToIsMarkedInternal() {
     Set<Class<?>> meant = reachedFromThePage();
     assertEquals(
         List.of(),
@@ -74,14 +75,14 @@ class ExportsTest {
             type ->
                 RELEASED.contains(type)
                     && !meant.contains(type)
-                    && !type.isAnnotationPresent(Deprecated.class)));
+                    && !type.isAnnotationPresent(Internal.class)));
   }
 
   @Test
-  void thePageNamesNothingDeprecated() {
+  void thePageNamesNothingInternal() {
     assertEquals(
         List.of(),
-        exported(type -> NAMED.contains(type) && type.isAnnotationPresent(Deprecated.class)));
+        exported(type -> NAMED.contains(type) && type.isAnnotationPresent(Internal.class)));
   }
 
   /** The named types, and all that their public members take or give. */

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.logdiff.analysis.report.NotExamined;
  * @param logDirs the findings by log dir
  * @param partitions by partition directory
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record QuotedCheck(
     Map<String, List<Finding>> logDirs,
     Map<String, CheckedPartition> partitions,

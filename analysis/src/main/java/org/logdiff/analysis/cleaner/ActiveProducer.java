@@ -1,5 +1,7 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
+
 /**
  * What a broker's producer state says to the cleaner of one producer. Source: {@code
  * UnifiedLog.lastRecordsOfActiveProducers}.
@@ -7,5 +9,5 @@ package org.logdiff.analysis.cleaner;
  * @param lastDataOffset last offset of its last data batch; -1 if its state holds none
  * @param epoch its current one
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record ActiveProducer(long lastDataOffset, short epoch) {}

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 
@@ -19,7 +20,7 @@ import org.logdiff.analysis.config.ReplicaConfig;
  *     {@code log.cleaner.threads} (broker)
  * @param dedupeBufferLoadFactor {@code log.cleaner.io.buffer.load.factor} (broker)
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record CleanerConfig(
     boolean compacted,
     long deleteRetentionMs,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.LongConsumer;
  * ({@link CleanedTransactions}), the active producers ({@link LogState}), and one batch, up to the
  * limits of {@code FormatLimits}, before and after.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class CleanerReplay {
   private final CleanerConfig config;
   private final CleanerProfile profile;

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /** Passes one after the other, and the decisions of the first. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class CleaningPasses {
   private final ListingListener listener;
   private final OptionalLong explained;

@@ -1,9 +1,10 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.util.OptionalLong;
 
 /** Where a batch's delete horizon lies at the time of a pass. */
-@Deprecated(since = "0.1.0")
+@Internal
 public enum Horizon {
   /** The batch has none yet. */
   UNSET,

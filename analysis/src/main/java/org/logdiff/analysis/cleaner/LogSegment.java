@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param lastModifiedMs of the {@code .log}
  * @param abortedTransactions its {@code .txnindex}
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record LogSegment(
     long baseOffset,
     ReadOnlyFile log,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -13,7 +14,7 @@ import org.logdiff.format.index.AbortedTxn;
  * @param cleanerCheckpoint first dirty offset as stored; empty without an entry
  * @param producers what the broker knows of each
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record LogState(
     List<LogSegment> segments,
     long logStartOffset,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * Reads what a pass asks of a replica. The high watermark is taken to be the log end, as if the
  * broker led alone or had caught up: the one that is stored lags by seconds.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class LogStateReader {
   private LogStateReader() {}
 

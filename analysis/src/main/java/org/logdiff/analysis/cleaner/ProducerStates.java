@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * <p>Source: {@code UnifiedLog.rebuildProducerState}, {@code ProducerStateManager}, {@code
  * ProducerAppendInfo}, {@code ProducerStateEntry}, Kafka 4.4.0.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class ProducerStates {
   private static final long NONE = -1;
 

@@ -1,10 +1,11 @@
 package org.logdiff.analysis.cleaner;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** What a pass leaves cannot be written. Nothing is wrong with the evidence. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class UnwritableOutputException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.config;
 
+import org.logdiff.format.Internal;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class ReplicaConfig {
   private final Map<ConfigKey, ConfigValue> values;
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.config;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.logdiff.analysis.witness.TopicHistory;
  * the metadata counts from ever on, since nothing says when it was made. What the metadata sets to
  * something impossible is passed over and told in {@link #notes()}.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class TopicConfiguration {
   private static final long AT_THE_END = Long.MAX_VALUE;
   private static final long FROM_EVER = Long.MIN_VALUE;

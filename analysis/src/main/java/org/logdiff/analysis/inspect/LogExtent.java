@@ -1,5 +1,6 @@
 package org.logdiff.analysis.inspect;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * @param startOffset the first offset
  * @param endOffset the offset after the last batch
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record LogExtent(long startOffset, long endOffset) {
   /**
    * Looks at the names of segments and, led by the index, at the end of the last one.

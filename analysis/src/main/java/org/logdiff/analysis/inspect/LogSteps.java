@@ -1,5 +1,6 @@
 package org.logdiff.analysis.inspect;
 
+import org.logdiff.format.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
  * read.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class LogSteps {
   private final Path place;
   private final BooleanSupplier wantsMore;

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.inspect;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.logdiff.analysis.replica.Unreadable;
  * @param damage what cannot be read within the rows
  * @param failures what was asked for and could not be read
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record Neighbourhood(
     long offset,
     List<String> replicas,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import org.logdiff.analysis.plan.words.Remedies;
  * @param since when the first of it happened; null if nothing tells
  * @param now what to do at once, in words
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record Brief(
     List<String> wrong, List<String> right, String who, TimelineEntry since, String now) {
   public Brief {

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
@@ -8,7 +9,7 @@ import org.logdiff.analysis.assess.KindTable;
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an
  * observation unless another confidence is given.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class FindingBuilder {
   private final FindingKind kind;
   private final String fingerprint;

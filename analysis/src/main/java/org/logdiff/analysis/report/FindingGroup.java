@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import org.logdiff.analysis.assess.MissedKinds;
  *
  * @param findings in the report's order; not empty
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record FindingGroup(List<Finding> findings) {
   /** So few are told one by one. */
   public static final int FEW = 3;

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import org.logdiff.analysis.plan.words.KafkaTools;
 import org.logdiff.analysis.plan.words.Shell;
 
 /** Commands of Kafka's own tools, to be pasted; {@code HOST:PORT} is to be filled in. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class KafkaCommands {
   /**
    * A compaction lag of 3,000 years, in milliseconds. The greatest that Kafka takes does no more,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import org.logdiff.analysis.plan.words.Remedies;
  * @param gravestFirst the partitions with a finding or an open verdict
  * @param brokers those with findings, the one with most errors first
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers) {
   /** The first that any error has is told. */
   private static final List<Map.Entry<FindingKind, String>> CONSEQUENCES =

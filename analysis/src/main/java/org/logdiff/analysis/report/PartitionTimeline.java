@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param moments by time
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record PartitionTimeline(List<Moment> moments) {
   public PartitionTimeline {
     moments = List.copyOf(moments);

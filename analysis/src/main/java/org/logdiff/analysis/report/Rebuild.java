@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.format.message.InternalTopic;
 
@@ -8,7 +9,7 @@ import org.logdiff.format.message.InternalTopic;
  * an eligible leader replica (KIP-966): with an empty directory it could lead, and the others would
  * truncate to nothing.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class Rebuild {
   private Rebuild() {}
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
  * @param findings of all of them, without the known ones
  * @param findingsKnown how many were left out because they are known and dealt with
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record TopicSummary(
     String topic,
     int partitions,

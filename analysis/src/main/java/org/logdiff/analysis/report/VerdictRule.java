@@ -1,11 +1,12 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 
 /** What findings and gaps in the examination make of a partition. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class VerdictRule {
   private VerdictRule() {}
 

@@ -1,10 +1,11 @@
 package org.logdiff.analysis.report;
 
+import org.logdiff.format.Internal;
 import java.util.Collection;
 import java.util.List;
 
 /** Names as they stand in sentences. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class Words {
   private Words() {}
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -12,7 +13,7 @@ import java.util.OptionalLong;
  * @param left the change with which it was out
  * @param rejoined the change with which it was back; empty if it still is out
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record Absence(int nodeId, PartitionEvent left, Optional<PartitionEvent> rejoined) {
   /** Milliseconds by the controller's clock. */
   public long leftMs() {

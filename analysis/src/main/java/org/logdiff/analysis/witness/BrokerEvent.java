@@ -1,7 +1,9 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
+
 /** What the controller noted of a broker. */
-@Deprecated(since = "0.1.0")
+@Internal
 public record BrokerEvent(int nodeId, Kind kind, RecordPoint at) {
 
   /** What happened. */

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.logdiff.format.layout.SegmentFiles;
  *
  * <p>All times are by the controller's clock.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class ClusterMetadataLog {
   private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param producerId of the data
  * @param entries in order, at least one
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> entries) {
   public CoordinatorTransaction {
     entries = List.copyOf(entries);

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.logdiff.format.message.InternalTopic;
 /**
  * The partitions of {@code __consumer_offsets} and {@code __share_group_state} in some log dirs.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class GroupLogs {
   private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
@@ -12,7 +13,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param acknowledged of a share group: what it has acknowledged just then
  * @param exhibit the record that says so
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record GroupPosition(
     String group,
     boolean isShareGroup,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.KafkaUuid;
@@ -14,7 +15,7 @@ import org.logdiff.format.KafkaUuid;
  * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
  * @param directories the log dir of each replica, by id; empty before Kafka 3.7
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record PartitionEvent(
     Kind kind,
     RecordPoint at,

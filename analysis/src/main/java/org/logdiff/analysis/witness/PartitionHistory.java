@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param events in order, at least one
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record PartitionHistory(int partition, List<PartitionEvent> events) {
   public PartitionHistory {
     events = List.copyOf(events);

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +9,7 @@ import java.util.Map;
  *
  * <p>Source: {@code org.apache.kafka.server.config.ServerTopicConfigSynonyms}, Kafka 4.4.0.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class TopicConfigSynonyms {
   private static final Map<String, List<String>> BROKER_NAMES =
       Map.ofEntries(

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ import org.logdiff.format.KafkaUuid;
  * @param partitions by number
  * @param configChanges in order
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record TopicHistory(
     String name,
     KafkaUuid topicId,

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * <p>Any log dir may lack any of it. What could not be read is in {@link #notes()}, and nothing is
  * concluded across it.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class TransactionCoordinatorLog {
   public static final String TOPIC = "__transaction_state";
 

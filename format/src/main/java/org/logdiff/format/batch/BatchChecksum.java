@@ -1,5 +1,6 @@
 package org.logdiff.format.batch;
 
+import org.logdiff.format.Internal;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.logdiff.format.BigEndian;
@@ -8,7 +9,7 @@ import org.logdiff.format.BigEndian;
  * The checksum of a batch of magic 2: CRC-32C over what follows the field {@code crc}. Who verifies
  * many keeps one of these, which is not for use by several threads.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class BatchChecksum {
   private final CRC32C crc = new CRC32C();
 

@@ -1,5 +1,6 @@
 package org.logdiff.format.batch;
 
+import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
@@ -19,7 +20,7 @@ import java.util.OptionalLong;
  * DefaultRecordBatch.writeEmptyHeader}, {@code DefaultRecord.writeTo}, Kafka 4.4.0; the same in
  * 3.9.1 and 4.2.1, but for magic 0 and 1.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class BatchRewriter {
   private static final long NO_TIMESTAMP = -1;
   private static final int LARGEST_VARINT_BYTES = 10;

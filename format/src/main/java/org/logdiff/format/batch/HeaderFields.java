@@ -1,12 +1,13 @@
 package org.logdiff.format.batch;
 
+import org.logdiff.format.Internal;
 import org.logdiff.format.BigEndian;
 
 /**
  * What the header of a batch of magic 2 says, read where it lies in an array: for those who look at
  * millions of them. {@link RecordBatchHeader} tells what the fields mean.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class HeaderFields {
   private HeaderFields() {}
 

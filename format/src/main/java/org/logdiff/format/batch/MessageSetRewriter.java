@@ -1,5 +1,6 @@
 package org.logdiff.format.batch;
 
+import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
@@ -16,7 +17,7 @@ import java.util.zip.CRC32;
  * MemoryRecordsBuilder.appendLegacyRecord}, {@code writeLegacyCompressedWrapperHeader}, {@code
  * LegacyRecord.write}, Kafka 3.9.1.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class MessageSetRewriter {
   private static final int NULL_LENGTH = -1;
 

@@ -1,5 +1,6 @@
 package org.logdiff.format.batch;
 
+import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -11,7 +12,7 @@ import java.util.function.Function;
  *
  * <p>The bytes stay valid until the next batch is written. Not for use by several threads.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class SubstitutedBatch {
   /** More than a record takes beside its key, value and headers. */
   private static final int OVERHEAD_BYTES = 64;

@@ -1,5 +1,6 @@
 package org.logdiff.format.disk;
 
+import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Shows evidence that lies in another file system, such as an object store, below a path of this
  * one. {@link ReadOnlyFile} asks here first. Holds for the whole process, as {@link StandIns} does.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class Mounts {
   private static final Map<Path, Store> BY_ROOT = new ConcurrentHashMap<>();
 

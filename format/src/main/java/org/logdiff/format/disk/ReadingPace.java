@@ -1,5 +1,6 @@
 package org.logdiff.format.disk;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * file system allows it (O_DIRECT): what the broker has there stays, and nothing is added. Java has
  * no posix_fadvise, which would drop behind us what the broker may need as well.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class ReadingPace implements AutoCloseable {
   /** Tells and passes time; a test has one of its own. */
   interface Clock {

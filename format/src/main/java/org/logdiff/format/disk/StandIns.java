@@ -1,5 +1,6 @@
 package org.logdiff.format.disk;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * <p>Holds for the whole process, as {@link ReadingPace} does. Without anything put here, and
  * without files of other names, each path is what it is.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class StandIns {
   /**
    * What is read at a path.

@@ -1,5 +1,6 @@
 package org.logdiff.format.disk;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 
 /** Decodes a small file that is read as a whole. */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class WholeFile {
   private WholeFile() {}
 

@@ -1,5 +1,6 @@
 package org.logdiff.format.index;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
 
@@ -8,7 +9,7 @@ import java.util.List;
  * reads the index once, from front to back. As with {@link OffsetIndexLookup} an answer is a hint
  * where a batch may start. Not for use by several threads.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class OffsetIndexAscent {
   private final OffsetIndexLookup index;
   private List<OffsetIndexEntry> entries = List.of();

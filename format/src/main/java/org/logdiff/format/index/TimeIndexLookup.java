@@ -1,5 +1,6 @@
 package org.logdiff.format.index;
 
+import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * <p>May be used by several threads.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class TimeIndexLookup implements Closeable {
   private final IndexSearch<TimeIndexEntry> search;
 

@@ -1,5 +1,6 @@
 package org.logdiff.format.internal;
 
+import org.logdiff.format.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ import org.logdiff.format.KafkaUuid;
  * <p>Source: {@code org.apache.kafka.common.protocol.Readable}, {@code ByteBufferAccessor}, Kafka
  * 4.4.0.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class SchemaReader {
   private static final int LONGEST_VARINT_BYTES = 5;
 

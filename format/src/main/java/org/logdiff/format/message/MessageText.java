@@ -1,5 +1,6 @@
 package org.logdiff.format.message;
 
+import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,7 +10,7 @@ import org.logdiff.format.internal.UnknownTaggedField;
  * A message on one line, as in {@code OffsetCommitValue 4: offset=7, metadata="x"}. Texts in it are
  * as stored: whoever shows it makes it printable.
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public final class MessageText {
   private static final String HIDDEN = "(hidden)";
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.listing;
 
+import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import org.logdiff.analysis.transaction.health.TransactionPass;
  * @param transactions those that the filter lets through: the last ended ones, then the open ones
  * @param notListed how many more ended ones there are
  */
-@Deprecated(since = "0.1.0")
+@Internal
 public record ReplicaTransactions(
     ListedReplica replica,
     Totals totals,

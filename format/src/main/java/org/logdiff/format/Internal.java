@@ -1,0 +1,17 @@
+package org.logdiff.format;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a type that is public only because logdiff's own packages use it. The type will not be
+ * removed, but it is not part of the API that docs/library.md describes, and new code should not use
+ * it.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Internal {}
