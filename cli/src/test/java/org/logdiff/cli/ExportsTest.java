@@ -3,7 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.logdiff.format.Internal;
 
 /** What is exported is promised for ever, so it has to be meant: docs/library.md shows it. */
 class ExportsTest {

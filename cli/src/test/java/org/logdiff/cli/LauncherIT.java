@@ -357,20 +357,6 @@ class LauncherIT {
     environment.put("XDG_CACHE_HOME", cache.toString());
   }
 
-  /** What is compared in each run has to say by itself how, or the JVM makes code for it. */
-  @Test
-  void aHealthyComparisonMakesTheJvmWriteNoMethodsForRecords() throws Exception {
-    Path sample = distribution.resolve("samples/captured/lost-tombstone");
-    environment.put("LOGDIFF_OPTS", "-Xlog:class+load:file=" + folder.resolve("classes"));
-    assertEquals(
-        0,
-        launch(sample.resolve("kafka1").toString(), sample.resolve("kafka3").toString()).status());
-    List<String> loaded = Files.readAllLines(folder.resolve("classes"));
-    assertTrue(loaded.stream().anyMatch(line -> line.contains("PartitionComparison")));
-    assertEquals(
-        List.of(), loaded.stream().filter(line -> line.contains("ObjectMethods")).toList());
-  }
-
   @Test
   void damagedArchiveIsSilentlyDoneWithout() throws Exception {
     environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());

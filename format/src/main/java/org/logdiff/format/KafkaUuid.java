@@ -54,17 +54,4 @@ public record KafkaUuid(long mostSignificantBits, long leastSignificantBits)
     out.putLong(mostSignificantBits).putLong(leastSignificantBits);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
   }
-
-  // Written out: what the JVM makes for a record costs a short run milliseconds (decision 18).
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof KafkaUuid that
-        && mostSignificantBits == that.mostSignificantBits
-        && leastSignificantBits == that.leastSignificantBits;
-  }
-
-  @Override
-  public int hashCode() {
-    return Long.hashCode(31 * mostSignificantBits + leastSignificantBits);
-  }
 }

@@ -52,17 +52,4 @@ public record TopicPartition(String topic, int partition) implements Comparable<
   public String toString() {
     return topic + "-" + partition;
   }
-
-  // Written out: what the JVM makes for a record costs a short run milliseconds (decision 18).
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof TopicPartition that
-        && partition == that.partition
-        && topic.equals(that.topic);
-  }
-
-  @Override
-  public int hashCode() {
-    return 31 * topic.hashCode() + partition;
-  }
 }

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.check;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.Internal;
 
 /**
  * The check that {@code collect} has run on the broker, as a slim copy carries it. Its paths and

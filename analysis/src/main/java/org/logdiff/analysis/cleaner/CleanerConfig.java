@@ -1,8 +1,8 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.format.Internal;
 
 /**
  * The settings that decide what a pass does. In Kafka's words, with its units.

@@ -1,11 +1,11 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.logdiff.format.Internal;
 
 /**
  * Replays one pass of the log cleaner. The evidence is only read; what the pass would write goes to

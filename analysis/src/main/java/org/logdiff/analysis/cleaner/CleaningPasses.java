@@ -1,12 +1,12 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import org.logdiff.format.Internal;
 
 /** Passes one after the other, and the decisions of the first. */
 @Internal

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.util.OptionalLong;
+import org.logdiff.format.Internal;
 
 /** Where a batch's delete horizon lies at the time of a pass. */
 @Internal

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.disk.ReadOnlyFile;

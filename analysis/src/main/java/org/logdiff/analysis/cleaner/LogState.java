@@ -1,9 +1,9 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.format.Internal;
 import org.logdiff.format.index.AbortedTxn;
 
 /**

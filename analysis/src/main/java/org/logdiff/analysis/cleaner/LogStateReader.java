@@ -1,6 +1,5 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;

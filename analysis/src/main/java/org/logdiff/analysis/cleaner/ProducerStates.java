@@ -1,6 +1,5 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
+import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.snapshot.ProducerEntry;

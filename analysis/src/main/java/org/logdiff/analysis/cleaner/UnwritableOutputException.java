@@ -1,8 +1,8 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.format.Internal;
 
 /** What a pass leaves cannot be written. Nothing is wrong with the evidence. */
 @Internal

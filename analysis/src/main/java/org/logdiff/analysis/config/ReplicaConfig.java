@@ -1,11 +1,11 @@
 package org.logdiff.analysis.config;
 
-import org.logdiff.format.Internal;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.format.Internal;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
 @Internal

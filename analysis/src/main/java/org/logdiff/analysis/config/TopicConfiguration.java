@@ -1,6 +1,5 @@
 package org.logdiff.analysis.config;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.Internal;
 
 /**
  * The configuration of one topic on any of its brokers, at any time, resolved as a broker does it

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.inspect;
 
-import org.logdiff.format.Internal;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**

@@ -1,12 +1,12 @@
 package org.logdiff.analysis.inspect;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.format.Internal;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.PartitionDirectory;

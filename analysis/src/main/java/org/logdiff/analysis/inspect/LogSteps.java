@@ -1,6 +1,5 @@
 package org.logdiff.analysis.inspect;
 
-import org.logdiff.format.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.logdiff.format.Internal;
 
 /**
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.inspect;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.format.Internal;
 
 /**
  * What all replicas of a partition have around an offset, row by row of the same offsets. Each log

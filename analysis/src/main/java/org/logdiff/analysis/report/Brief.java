@@ -1,6 +1,5 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.format.Internal;
 
 /**
  * A partition for somebody who reads three lines.

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.format.Internal;
 
 /**
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an

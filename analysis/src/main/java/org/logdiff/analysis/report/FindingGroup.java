@@ -1,6 +1,5 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.format.Internal;
 
 /**
  * What one cause has done in a partition: findings of one kind on one replica, from one absence,

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.report;
 
-import java.util.Objects;
-
 /**
  * Something that was not examined, or a question that stayed open.
  *
@@ -16,21 +14,5 @@ public record NotExamined(
   /** Something that was not examined. */
   public NotExamined(String replica, String what, String why, boolean leavesVerdictOpen) {
     this(replica, what, why, leavesVerdictOpen, false);
-  }
-
-  // Written out: what the JVM makes for a record costs a short run milliseconds (decision 18).
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof NotExamined that
-        && Objects.equals(replica, that.replica)
-        && what.equals(that.what)
-        && why.equals(that.why)
-        && leavesVerdictOpen == that.leavesVerdictOpen
-        && isRemark == that.isRemark;
-  }
-
-  @Override
-  public int hashCode() {
-    return 31 * what.hashCode() + why.hashCode();
   }
 }

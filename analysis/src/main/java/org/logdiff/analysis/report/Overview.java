@@ -1,6 +1,5 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.format.Internal;
 
 /**
  * A run for somebody who reads one screen.

@@ -1,12 +1,12 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.format.Internal;
 
 /**
  * When things happened to a partition: what its findings tell, who was the leader, and who read.

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.format.Internal;
 import org.logdiff.format.message.InternalTopic;
 
 /**

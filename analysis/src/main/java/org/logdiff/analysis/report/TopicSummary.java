@@ -1,10 +1,10 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.logdiff.format.Internal;
 
 /**
  * A topic in one line, for whoever looks at a whole fleet.

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.format.Internal;
 
 /** What findings and gaps in the examination make of a partition. */
 @Internal

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.format.Internal;
 import java.util.Collection;
 import java.util.List;
+import org.logdiff.format.Internal;
 
 /** Names as they stand in sentences. */
 @Internal

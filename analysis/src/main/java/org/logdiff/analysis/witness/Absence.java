@@ -1,8 +1,8 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.format.Internal;
 
 /**
  * A time during which a replica was out of the ISR. A broker that is killed leaves it only when the

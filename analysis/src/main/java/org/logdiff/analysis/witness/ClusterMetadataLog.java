@@ -1,6 +1,5 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;

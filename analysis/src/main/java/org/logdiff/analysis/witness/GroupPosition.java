@@ -1,9 +1,9 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.Internal;
 
 /**
  * How far a group had come in a partition at a time.

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**

@@ -1,11 +1,11 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 
 /**
  * The leaders and in-sync replicas of a partition over time.

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.format.Internal;
 
 /**
  * What a topic's configuration falls back to at the brokers, the strongest first.

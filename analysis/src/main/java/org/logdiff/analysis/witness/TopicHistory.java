@@ -1,12 +1,12 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**

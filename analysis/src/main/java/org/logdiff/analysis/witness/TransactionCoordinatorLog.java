@@ -1,6 +1,5 @@
 package org.logdiff.analysis.witness;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;

@@ -7,7 +7,6 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.redact.Redaction;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** What the commands that read evidence have in common. */
-// No method is a subcommand, and to look for one takes a hundredth of a second at every start.
-@Command(addMethodSubcommands = false)
 public abstract class ConsoleCommand implements Callable<Integer> {
   protected final Console console;
 

@@ -1,9 +1,9 @@
 package org.logdiff.format.batch;
 
-import org.logdiff.format.Internal;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.logdiff.format.BigEndian;
+import org.logdiff.format.Internal;
 
 /**
  * The checksum of a batch of magic 2: CRC-32C over what follows the field {@code crc}. Who verifies

@@ -1,8 +1,8 @@
 package org.logdiff.format.batch;
 
-import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import org.logdiff.format.Internal;
 
 /**
  * Writes a batch of magic 2 anew from some of its records, as a broker's cleaner does: base and

@@ -1,8 +1,8 @@
 package org.logdiff.format.batch;
 
-import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
+import org.logdiff.format.Internal;
 
 /**
  * Writes a compressed message of magic 0 or 1 anew from some of its records, as the cleaners of

@@ -1,9 +1,9 @@
 package org.logdiff.format.batch;
 
-import org.logdiff.format.Internal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
+import org.logdiff.format.Internal;
 
 /**
  * A batch with other keys, values and headers in its records. Everything else stays, but for

@@ -1,12 +1,12 @@
 package org.logdiff.format.disk;
 
-import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.logdiff.format.Internal;
 
 /**
  * Shows evidence that lies in another file system, such as an object store, below a path of this

@@ -1,12 +1,12 @@
 package org.logdiff.format.disk;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.logdiff.format.Internal;
 
 /**
  * Leaves a disk and the page cache to the broker beside us. While one is open, all files that

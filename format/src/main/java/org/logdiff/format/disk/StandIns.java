@@ -1,6 +1,5 @@
 package org.logdiff.format.disk;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.logdiff.format.Internal;
 
 /**
  * Shows evidence under the names that a broker gives, in whatever form people bring it: a segment

@@ -1,6 +1,5 @@
 package org.logdiff.format.disk;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -9,6 +8,7 @@ import java.util.function.Function;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 
 /** Decodes a small file that is read as a whole. */
 @Internal

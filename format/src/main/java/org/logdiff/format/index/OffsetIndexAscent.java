@@ -1,8 +1,8 @@
 package org.logdiff.format.index;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.format.Internal;
 
 /**
  * Finds the last entry at or below positions of the log that grow from question to question, and so

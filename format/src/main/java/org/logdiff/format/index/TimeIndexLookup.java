@@ -1,10 +1,10 @@
 package org.logdiff.format.index;
 
-import org.logdiff.format.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 
 /**
  * Looks up timestamps in a time index without reading it as a whole. As {@link OffsetIndexLookup}:

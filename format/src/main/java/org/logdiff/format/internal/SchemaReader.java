@@ -1,6 +1,5 @@
 package org.logdiff.format.internal;
 
-import org.logdiff.format.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**

@@ -206,14 +206,14 @@ public final class PartitionDirectory {
 
     private final List<LogFile> files = new ArrayList<>();
     private final List<DirectoryEntry> unrecognised = new ArrayList<>();
-    private final Map<List<Object>, LogFile> segmentFiles = new HashMap<>();
+    private final Map<Slot, LogFile> segmentFiles = new HashMap<>();
 
-    /**
-     * What is unique among the files of segments. No record: the JVM writes the code to compare one
-     * when it is first met, a hundredth of a second of every start.
-     */
-    private static List<Object> slot(LogFileName name, LogFileName.Kind kind) {
-      return List.of(name.offset().getAsLong(), name.leftover(), kind);
+    /** Identifies one file of one segment. */
+    private record Slot(
+        long baseOffset, Optional<LeftoverSuffix> leftover, LogFileName.Kind kind) {}
+
+    private static Slot slot(LogFileName name, LogFileName.Kind kind) {
+      return new Slot(name.offset().getAsLong(), name.leftover(), kind);
     }
 
     Sorter(List<DirectoryEntry> entries) {

@@ -1,9 +1,9 @@
 package org.logdiff.format.message;
 
-import org.logdiff.format.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.logdiff.format.Internal;
 import org.logdiff.format.internal.UnknownTaggedField;
 
 /**

@@ -21,7 +21,7 @@ final class IsrHistory {
 
   private final List<PartitionEvent> events;
   private final List<Integer> nodes;
-  private final Map<List<Object>, Set<Integer>> answers = new HashMap<>();
+  private final Map<Absences, Set<Integer>> answers = new HashMap<>();
 
   /**
    * The absences in which it can have been missed.
@@ -48,10 +48,7 @@ final class IsrHistory {
     }
     int lack = mask(lacking);
     int have = mask(having);
-    // No record as the key: the methods that the JVM makes for one cost a short run time (decision
-    // 18).
-    List<Object> key = List.of(absences.firstEvent, absences.lastEvent, absences.length);
-    return answers.computeIfAbsent(key, any -> follow(absences)).stream()
+    return answers.computeIfAbsent(absences, this::follow).stream()
         .anyMatch(state -> (state & lack) == lack && (state & have) == 0);
   }
 

@@ -19,15 +19,4 @@ public record KeyHash(long high, long low) {
     long low = hash.getLeastSignificantBits();
     return (high | low) == 0 ? OF_EMPTY : new KeyHash(high, low);
   }
-
-  // Written out: what the JVM makes for a record costs a short run milliseconds (decision 18).
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof KeyHash that && high == that.high && low == that.low;
-  }
-
-  @Override
-  public int hashCode() {
-    return Long.hashCode(high ^ low);
-  }
 }

@@ -51,15 +51,4 @@ public record Candidates(List<OffsetRange> ranges, boolean isCut) {
             .toList(),
         isCut);
   }
-
-  // Written out: what the JVM makes for a record costs a short run milliseconds (decision 18).
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Candidates that && isCut == that.isCut && ranges.equals(that.ranges);
-  }
-
-  @Override
-  public int hashCode() {
-    return ranges.hashCode();
-  }
 }

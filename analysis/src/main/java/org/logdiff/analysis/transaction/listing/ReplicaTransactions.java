@@ -1,6 +1,5 @@
 package org.logdiff.analysis.transaction.listing;
 
-import org.logdiff.format.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ReplicaView;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.format.Internal;
 
 /**
  * The transactions of an opened replica.
