@@ -1,0 +1,2 @@
+/** The command {@code check}: its options and its output. */
+package org.logdiff.cli.check;

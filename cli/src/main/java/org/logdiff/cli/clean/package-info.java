@@ -1,0 +1,2 @@
+/** The command {@code clean}: its options and its output. */
+package org.logdiff.cli.clean;

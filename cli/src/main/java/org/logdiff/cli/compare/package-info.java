@@ -1,0 +1,2 @@
+/** The command {@code compare}: its options and its output. */
+package org.logdiff.cli.compare;

@@ -1,0 +1,2 @@
+/** The command {@code explain}: its options and its output. */
+package org.logdiff.cli.explain;

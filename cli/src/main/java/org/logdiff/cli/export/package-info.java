@@ -1,0 +1,2 @@
+/** The command {@code export}: its options and its output. */
+package org.logdiff.cli.export;

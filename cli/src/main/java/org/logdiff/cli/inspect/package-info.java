@@ -1,0 +1,2 @@
+/** The command {@code inspect}: its options and its output. */
+package org.logdiff.cli.inspect;

@@ -1,0 +1,2 @@
+/** The command {@code key}: its options and its output. */
+package org.logdiff.cli.key;

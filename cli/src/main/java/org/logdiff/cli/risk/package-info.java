@@ -1,0 +1,2 @@
+/** The command {@code risk}: its options and its output. */
+package org.logdiff.cli.risk;

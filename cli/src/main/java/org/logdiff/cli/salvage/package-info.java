@@ -1,0 +1,2 @@
+/** The command {@code salvage}: its options and its output. */
+package org.logdiff.cli.salvage;

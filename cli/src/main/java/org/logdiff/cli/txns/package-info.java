@@ -1,0 +1,2 @@
+/** The command {@code txns}: its options and its output. */
+package org.logdiff.cli.txns;

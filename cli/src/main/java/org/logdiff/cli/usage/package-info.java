@@ -1,0 +1,2 @@
+/** The command {@code usage}: its options and its output. */
+package org.logdiff.cli.usage;
