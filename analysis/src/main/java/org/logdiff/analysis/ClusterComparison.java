@@ -2,10 +2,12 @@ package org.logdiff.analysis;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import org.logdiff.analysis.plan.words.Remedies;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.analysis.replica.request.Scope;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.replica.walk.WorkThreads;
@@ -75,17 +78,18 @@ public final class ClusterComparison {
 
   /** Finds the partitions. Bad input is in the failures, never an exception. */
   public ClusterComparison(ComparisonRequest request) {
-    this(request, new PagePool(request.memoryBytes()));
+    this(request, new PagePool(request.memoryBytes()), Scope.WHOLE);
   }
 
-  private ClusterComparison(ComparisonRequest request, PagePool memory) {
+  ClusterComparison(ComparisonRequest request, PagePool memory, Scope scope) {
     this.memory = memory;
     resolver =
         new RequestResolver(
             request.directories(),
             new PartitionSelection(request.partitions(), request.topicGlobs()),
             request.namesNodes(),
-            request.ignoresIds());
+            request.ignoresIds(),
+            scope);
     sources = resolver.resolve();
     named = new NamedBrokers(request.statement(), resolver, sources.values());
     this.request =
@@ -96,7 +100,8 @@ public final class ClusterComparison {
         new Witnesses(
             resolver.logDirs(),
             resolver.namesByNodeId(),
-            Stream.concat(sources.keySet().stream(), resolver.lone().keySet().stream())
+            Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
+                .flatMap(Set::stream)
                 .map(TopicPartition::topic)
                 .distinct()
                 .toList(),
@@ -111,7 +116,7 @@ public final class ClusterComparison {
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
   public ClusterComparison then(ComparisonRequest next) {
-    return new ClusterComparison(next, memory);
+    return new ClusterComparison(next, memory, Scope.WHOLE);
   }
 
   /** Those that at least two brokers hold, in order. */
@@ -129,6 +134,7 @@ public final class ClusterComparison {
     return sources.isEmpty()
             && resolver.failures().isEmpty()
             && !resolver.given().fetched().isAnyUnread()
+            && !resolver.scope().hasOtherResults()
         ? List.of("the directories share no partition")
         : Stream.concat(resolver.failures().stream(), named.failures().stream()).toList();
   }
@@ -201,8 +207,39 @@ public final class ClusterComparison {
   /** With a sequel they are compared one by one, and the groups are not asked. */
   Outcomes compare(
       List<TopicPartition> partitions, Progress progress, long chunkBytes, Sequel sequel) {
-    boolean isPlain = sequel == Sequel.NONE;
-    int atOnce = isPlain ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
+    return complete(
+        examine(partitions, progress, chunkBytes, sequel, Examined.NOTHING).partitions(), sequel);
+  }
+
+  /**
+   * Partitions that have been examined, and still lack what the run as a whole adds.
+   *
+   * @param contradictions how a partition refutes the operator's statement; empty if none does
+   */
+  record Examined(Collection<Outcome> partitions, List<String> contradictions) {
+    static final Examined NOTHING = new Examined(List.of(), List.of());
+  }
+
+  /**
+   * The part of {@link #compare} that reads the replicas.
+   *
+   * @param earlier the parts of the same run that came before
+   */
+  Examined examine(
+      List<TopicPartition> partitions,
+      Progress progress,
+      long chunkBytes,
+      Sequel sequel,
+      Examined earlier) {
+    int atOnce =
+        sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
+    Capacity capacity = new Capacity(request.threads(), memory, atOnce);
+    earlier.partitions().stream()
+        .flatMap(outcome -> outcome.report().stream())
+        .forEach(
+            kept ->
+                capacity.keep(
+                    kept.findings().size(), kept.background().differingKeys().listed().size()));
     PartitionJob.Work work =
         new PartitionJob.Work(
             new JobRequest(
@@ -215,7 +252,7 @@ public final class ClusterComparison {
                 request.statement()),
             progress::advanced,
             chunkBytes,
-            new Capacity(request.threads(), memory, atOnce),
+            capacity,
             witnesses,
             resolver.logDirs(),
             resolver.given(),
@@ -227,14 +264,35 @@ public final class ClusterComparison {
               work,
               partition,
               Objects.requireNonNull(sources.get(partition), "no longer on two brokers"),
-              request.outline() && jobs.size() < MOST_OUTLINES));
+              request.outline() && earlier.partitions().size() + jobs.size() < MOST_OUTLINES));
     }
     WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
-    WorkThreads.workOff(RefutedStatement.replaceDependents(jobs), atOnce, PartitionJob::run);
+    List<String> contradictions =
+        earlier.contradictions().isEmpty()
+            ? RefutedStatement.contradictionsIn(jobs)
+            : earlier.contradictions();
+    WorkThreads.workOff(
+        RefutedStatement.replaceDependents(jobs, contradictions), atOnce, PartitionJob::run);
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      PartitionJob job = jobs.get(i);
+      outcomes.add(
+          new Outcome(
+              partitions.get(i),
+              job.report(),
+              job.failures(),
+              job.report().isPresent() ? List.of() : job.notes()));
+    }
+    return new Examined(outcomes, contradictions);
+  }
+
+  /** The part of {@link #compare} that needs all partitions, and none of their replicas. */
+  Outcomes complete(Collection<Outcome> examined, Sequel sequel) {
     List<String> failures = new ArrayList<>();
     List<NotExamined> notes = new ArrayList<>(witnesses.notes());
-    List<PartitionReport> reports = jobs.stream().flatMap(job -> job.report().stream()).toList();
-    if (isPlain) {
+    List<PartitionReport> reports =
+        examined.stream().flatMap(each -> each.report().stream()).toList();
+    if (sequel == Sequel.NONE) {
       reports =
           Readers.addedTo(
               reports,
@@ -245,16 +303,24 @@ public final class ClusterComparison {
     Iterator<PartitionReport> next =
         LikeliestAnswer.addedTo(reports, request.statement()).iterator();
     List<Outcome> outcomes = new ArrayList<>();
-    for (int i = 0; i < jobs.size(); i++) {
-      PartitionJob job = jobs.get(i);
+    for (Outcome each : examined) {
       outcomes.add(
           new Outcome(
-              partitions.get(i),
-              job.report().map(own -> withRemedies(next.next())),
-              job.failures(),
-              job.report().isPresent() ? List.of() : job.notes()));
+              each.partition(),
+              each.report().map(own -> withRemedies(next.next())),
+              each.failures(),
+              each.notes()));
     }
     return new Outcomes(outcomes, failures, notes);
+  }
+
+  Witnesses witnesses() {
+    return witnesses;
+  }
+
+  /** Whether a fetch has failed to read some replica. */
+  boolean isAnyUnread() {
+    return resolver.given().fetched().isAnyUnread();
   }
 
   private static PartitionReport withRemedies(PartitionReport report) {

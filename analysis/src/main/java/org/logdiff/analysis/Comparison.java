@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -40,15 +41,24 @@ public final class Comparison {
                 .sum());
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
+    return reportOf(cluster.failures(), cluster.notes(), outcomes, cluster.uncompared());
+  }
+
+  /** Puts a report together. The first two arguments are about the directories that were given. */
+  static ComparisonReport reportOf(
+      List<String> ofInput,
+      List<NotExamined> leftAside,
+      ClusterComparison.Outcomes outcomes,
+      Collection<ClusterComparison.Uncompared> uncompared) {
     List<PartitionReport> reports = new ArrayList<>();
-    List<String> failures = new ArrayList<>(cluster.failures());
-    List<NotExamined> notes = new ArrayList<>(cluster.notes());
+    List<String> failures = new ArrayList<>(ofInput);
+    List<NotExamined> notes = new ArrayList<>(leftAside);
     for (ClusterComparison.Outcome outcome : outcomes.partitions()) {
       outcome.report().ifPresent(reports::add);
       failures.addAll(outcome.failures());
       notes.addAll(outcome.notes());
     }
-    List<ClusterComparison.Uncompared> uncompared = cluster.uncompared();
+
     uncompared.forEach(partition -> notes.addAll(partition.notes()));
     failures.addAll(outcomes.failures());
     notes.addAll(outcomes.notes());

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
@@ -33,7 +34,10 @@ public final class RiskAssessment {
   /** By partition. One is compared again if another refutes the statement that it rested on. */
   private final Map<String, PartitionRisk> risks = new LinkedHashMap<>();
 
-  private RiskAssessment(RiskRequest request, Progress progress) {
+  private final LongSupplier clock;
+
+  private RiskAssessment(RiskRequest request, LongSupplier clock, Progress progress) {
+    this.clock = clock;
     this.request = request;
     this.progress = progress;
   }
@@ -45,16 +49,53 @@ public final class RiskAssessment {
 
   /** As {@link #run(RiskRequest, Progress)}, cut into chunks of another size. */
   static RiskReport run(RiskRequest request, Progress progress, long chunkBytes) {
-    return new RiskAssessment(request, progress).run(chunkBytes);
+    return new RiskAssessment(request, request::atMs, progress).run(chunkBytes);
+  }
+
+  /**
+   * An assessment of replicas that are never all on the disk at once. It serves the fetch from a
+   * running cluster, and is not part of the library's API.
+   */
+  public static final class InParts {
+    private final RiskAssessment assessment;
+    private final ComparisonInParts comparison;
+
+    /**
+     * @param clock gives the time to speak about, in place of the request's: for each partition,
+     *     and at last for the report
+     */
+    public InParts(RiskRequest request, LongSupplier clock, Progress progress) {
+      assessment = new RiskAssessment(request, clock, progress);
+      comparison = new ComparisonInParts(request.comparison().memoryBytes(), assessment::assess);
+    }
+
+    /** It assesses each partition that it compares. */
+    public ComparisonInParts comparison() {
+      return comparison;
+    }
+
+    /**
+     * @param compared the report with which the comparison has finished
+     */
+    public RiskReport report(ComparisonReport compared) {
+      Map<String, PartitionRisk> all = Map.copyOf(assessment.risks);
+      assessment.risks.clear();
+      compared.partitions().stream()
+          .filter(each -> !each.replicas().isEmpty() && all.containsKey(each.partition()))
+          .forEach(each -> assessment.risks.put(each.partition(), all.get(each.partition())));
+      return assessment.reportOf(compared);
+    }
   }
 
   private RiskReport run(long chunkBytes) {
-    ComparisonReport report =
-        Comparison.run(request.comparison(), progress, chunkBytes, this::assess);
+    return reportOf(Comparison.run(request.comparison(), progress, chunkBytes, this::assess));
+  }
+
+  private RiskReport reportOf(ComparisonReport report) {
     Map<String, PartitionReport> compared = new HashMap<>();
     report.partitions().forEach(each -> compared.put(each.partition(), each));
     return new RiskReport(
-        request.atMs(),
+        clock.getAsLong(),
         answer(report),
         risks.values().stream()
             .map(risk -> withRemedies(risk, compared.get(risk.partition())))
@@ -110,7 +151,7 @@ public final class RiskAssessment {
                 partition,
                 configuration,
                 new PartitionRiskAssessment.Options(
-                    request.atMs(),
+                    clock.getAsLong(),
                     request.comparison().listedFindings(),
                     memory,
                     !placement.isr().isEmpty()

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
@@ -86,6 +88,57 @@ public final class SlimCollector {
     }
   }
 
+  /** The slim copy of a fetched directory whose replicas are never all on the disk at once. */
+  public static final class InParts {
+    private final SlimCollector collector;
+    private final Path logDir;
+    private final CopyWriter copy;
+    private final List<NotExamined> notes = new ArrayList<>();
+    private final Set<TopicPartition> copied = new HashSet<>();
+
+    /**
+     * @param request for that one directory
+     */
+    public InParts(CollectRequest request, ArchiveSink archive, Progress progress)
+        throws IOException {
+      collector = new SlimCollector(request, progress);
+      logDir = request.directories().get(0);
+      copy =
+          new CopyWriter(
+              archive,
+              logDir.getFileName().toString(),
+              collector.atMs,
+              request.withSha256(),
+              new BoundedBuffer(request.bufferBytes()));
+    }
+
+    /** Copies those replicas of some partitions that the directory has now. */
+    public void add(Predicate<TopicPartition> isInPart) throws IOException {
+      LogDirectory listing = LogDirectory.list(logDir).orElseThrow();
+      Treatments treatments = new Treatments(collector.selection, collector.hashes);
+      for (PartitionDirectoryName name : listing.partitions()) {
+        if (isInPart.test(name.partition()) && copied.add(name.partition())) {
+          try (OpenedDirectory directory =
+              collector.open(listing, name, treatments, notes).orElse(null)) {
+            if (directory != null) {
+              collector.copy(directory, treatments, copy);
+            }
+          }
+        }
+      }
+    }
+
+    /** Copies the replicas that were only fetched as evidence, and the directory's own files. */
+    public void finish() throws IOException {
+      add(partition -> true);
+      Source source = new Source(LogDirectory.list(logDir).orElseThrow(), List.of(), notes);
+      collector.sources.add(source);
+      collector.noteSiblingsLeftOut();
+      ownFiles(source.listing, copy);
+      collector.finish(List.of(copy));
+    }
+  }
+
   private void findLogDirs() throws IOException {
     Intake intake = Intake.of(List.of(request.directories()));
     if (!intake.failures().isEmpty()) {
@@ -118,6 +171,10 @@ public final class SlimCollector {
     if (!FetchManifest.isIn(sources.get(0).listing.path())) {
       sources.get(0).notes.addAll(intake.notes());
     }
+    noteSiblingsLeftOut();
+  }
+
+  private void noteSiblingsLeftOut() {
     if (!request.withSiblings() && !selection.takesAll()) {
       sources
           .get(0)
@@ -163,23 +220,37 @@ public final class SlimCollector {
   private void open(Source source) throws IOException {
     Treatments treatments = new Treatments(selection, hashes);
     for (PartitionDirectoryName name : source.listing.partitions()) {
-      boolean isAsked = selection.takes(name.partition());
-      if (isAsked || isWitness(source.listing, name)) {
-        boolean isCutDown = treatments.of(name.partition()).isCutDown();
-        Optional<OpenedDirectory> opened =
-            OpenedDirectory.of(
-                source.listing,
-                name,
-                kind -> !isCutDown || kind == LogFileName.Kind.PRODUCER_SNAPSHOT);
-        opened.ifPresent(source.directories::add);
-        if (opened.isPresent() && isAsked) {
-          note(opened.get(), source.notes);
-        }
-      }
+      open(source.listing, name, treatments, source.notes).ifPresent(source.directories::add);
     }
     source.directories.sort(
         Comparator.comparing(
             directory -> !directory.name().partition().equals(Treatments.METADATA)));
+  }
+
+  /** Empty if nothing of the directory belongs in the copy. */
+  private Optional<OpenedDirectory> open(
+      LogDirectory logDir,
+      PartitionDirectoryName name,
+      Treatments treatments,
+      List<NotExamined> notes)
+      throws IOException {
+    boolean isAsked = selection.takes(name.partition());
+    if (!isAsked && !isWitness(logDir, name)) {
+      return Optional.empty();
+    }
+    boolean isCutDown = treatments.of(name.partition()).isCutDown();
+    Optional<OpenedDirectory> opened =
+        OpenedDirectory.of(
+            logDir, name, kind -> !isCutDown || kind == LogFileName.Kind.PRODUCER_SNAPSHOT);
+    if (opened.isPresent() && isAsked) {
+      try {
+        note(opened.get(), notes);
+      } catch (IOException e) {
+        opened.get().close();
+        throw e;
+      }
+    }
+    return opened;
   }
 
   private boolean isWitness(LogDirectory logDir, PartitionDirectoryName name) throws IOException {
@@ -235,22 +306,7 @@ public final class SlimCollector {
     progress.planned("ing", () -> logBytes + asked().mapToLong(OpenedDirectory::logBytes).sum());
     for (int i = 0; i < sources.size(); i++) {
       for (OpenedDirectory directory : sources.get(i).directories) {
-        long totalBytes = directory.logBytes();
-        copies
-            .get(i)
-            .partition(
-                directory,
-                treatments.of(directory.name().partition()),
-                bytes ->
-                    progress.advanced(directory.name().name() + ": collecting", bytes, totalBytes));
-        directory.close();
-        Optional<FetchedReplica> fetched = FetchedReplica.in(directory.listing());
-        if (fetched.isPresent()) {
-          copies
-              .get(i)
-              .own(
-                  directory.name().name() + "/" + FetchedReplica.FILE_NAME, fetched.get().toJson());
-        }
+        copy(directory, treatments, copies.get(i));
       }
       ownFiles(sources.get(i).listing, copies.get(i));
     }
@@ -275,6 +331,21 @@ public final class SlimCollector {
                 .toList()),
         sources.stream().flatMap(source -> source.notes.stream()).toList(),
         check.map(CheckReport::failures).orElse(List.of()));
+  }
+
+  private void copy(OpenedDirectory directory, Treatments treatments, CopyWriter copy)
+      throws IOException {
+    String name = directory.name().name();
+    long totalBytes = directory.logBytes();
+    copy.partition(
+        directory,
+        treatments.of(directory.name().partition()),
+        bytes -> progress.advanced(name + ": collecting", bytes, totalBytes));
+    directory.close();
+    Optional<FetchedReplica> fetched = FetchedReplica.in(directory.listing());
+    if (fetched.isPresent()) {
+      copy.own(name + "/" + FetchedReplica.FILE_NAME, fetched.get().toJson());
+    }
   }
 
   /**

@@ -220,6 +220,11 @@ public final class Witnesses {
     return coordinator;
   }
 
+  /** Takes over what other witnesses have read of the same {@code __transaction_state}. */
+  public synchronized void shareCoordinatorLogOf(Witnesses earlier) {
+    coordinator = earlier.coordinator;
+  }
+
   /** What of the internal topics could not be read. */
   public synchronized List<NotExamined> notes() {
     List<NotExamined> notes = new ArrayList<>(siblings.notes());

@@ -26,6 +26,9 @@ public final class NamedBrokers {
       Collection<List<ReplicaSource>> sources) {
     nodeIds = resolver.given().nodeIds();
     sources.forEach(some -> some.forEach(source -> names.add(source.name())));
+    if (resolver.scope().hasOtherResults()) {
+      names.addAll(resolver.logDirs().values()); // their replicas may be in other parts of the run
+    }
     this.statement =
         new OperatorStatement(
             statement.hadNoUncleanElection(),

@@ -68,7 +68,8 @@ public final class Capacity {
     return (int) Math.min(wanted, Math.max(FEWEST_FINDINGS, roomForFindings.get()));
   }
 
-  void keep(int findings, int keys) {
+  /** Takes note of findings and listed keys that stay on the heap. */
+  public void keep(int findings, int keys) {
     roomForFindings.addAndGet(-findings - keys / KEYS_PER_FINDING);
   }
 }

@@ -12,26 +12,35 @@ import org.logdiff.analysis.report.Premises;
 public final class RefutedStatement {
   private RefutedStatement() {}
 
+  /** How the first partition that contradicts the statement does so; empty if none does. */
+  public static List<String> contradictionsIn(List<PartitionJob> jobs) {
+    return jobs.stream()
+        .flatMap(job -> job.report().stream())
+        .filter(report -> !premises(report).contradictions().isEmpty())
+        .limit(1)
+        .flatMap(
+            report ->
+                premises(report).contradictions().stream()
+                    .map(clause -> "in " + report.partition() + ", " + clause))
+        .toList();
+  }
+
+  /** Whether a partition's answer rests on the statement. */
+  public static boolean isDependent(PartitionReport report) {
+    return !premises(report).stated().isEmpty();
+  }
+
   /**
    * Replaces each job whose answer rests on a refuted statement by one that does without it.
    *
    * @param jobs that have run
-   * @return the new jobs, which have yet to run; empty if no partition contradicts the statement
+   * @return the new jobs, which have yet to run; empty if there is no contradiction
    */
-  public static List<PartitionJob> replaceDependents(List<PartitionJob> jobs) {
-    List<String> contradictions =
-        jobs.stream()
-            .flatMap(job -> job.report().stream())
-            .filter(report -> !premises(report).contradictions().isEmpty())
-            .limit(1)
-            .flatMap(
-                report ->
-                    premises(report).contradictions().stream()
-                        .map(clause -> "in " + report.partition() + ", " + clause))
-            .toList();
+  public static List<PartitionJob> replaceDependents(
+      List<PartitionJob> jobs, List<String> contradictions) {
     List<PartitionJob> again = new ArrayList<>();
     for (int i = 0; i < jobs.size() && !contradictions.isEmpty(); i++) {
-      if (jobs.get(i).report().filter(own -> !premises(own).stated().isEmpty()).isPresent()) {
+      if (jobs.get(i).report().filter(RefutedStatement::isDependent).isPresent()) {
         jobs.set(i, jobs.get(i).withoutStatement(contradictions));
         again.add(jobs.get(i));
       }

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +41,7 @@ public final class RequestResolver {
           .thenComparing(Broker::name);
 
   private final PartitionSelection selection;
+  private final Scope scope;
   private final boolean namesNodes;
   private final boolean ignoresIds;
   private final List<List<Path>> directories;
@@ -70,6 +70,17 @@ public final class RequestResolver {
       PartitionSelection selection,
       boolean namesNodes,
       boolean ignoresIds) {
+    this(given, selection, namesNodes, ignoresIds, Scope.WHOLE);
+  }
+
+  /** The same for some partitions of a run. */
+  public RequestResolver(
+      List<List<Path>> given,
+      PartitionSelection selection,
+      boolean namesNodes,
+      boolean ignoresIds,
+      Scope scope) {
+    this.scope = scope;
     this.selection = selection;
     this.namesNodes = namesNodes;
     this.ignoresIds = ignoresIds;
@@ -97,6 +108,10 @@ public final class RequestResolver {
    */
   public Map<Path, String> logDirs() {
     return Collections.unmodifiableMap(logDirs);
+  }
+
+  public Scope scope() {
+    return scope;
   }
 
   public Map<Integer, String> namesByNodeId() {
@@ -132,7 +147,7 @@ public final class RequestResolver {
       return new TreeMap<>();
     }
     List<Broker> brokers = joinNodes(readBrokers());
-    if (brokers.size() < 2 && !fetched.isAnyUnread()) {
+    if (brokers.size() < 2 && !fetched.isAnyUnread() && !scope.hasOtherResults()) {
       if (failures.isEmpty() && !brokers.isEmpty()) {
         failures.add(
             brokers
@@ -418,40 +433,51 @@ public final class RequestResolver {
                                 : ": expected a partition directory, found a file")));
   }
 
-  /** Names that match nothing, and wanted entries that are no directory, become failures. */
-  private Predicate<TopicPartition> wanted() {
-    Set<TopicPartition> named = new LinkedHashSet<>();
+  private void reportUnmatchedNames() {
+    Set<TopicPartition> existing = new TreeSet<>(sources.keySet());
+    existing.addAll(scope.elsewhere());
     for (String wanted : selection.partitions()) {
-      Optional<TopicPartition> partition = TopicPartition.parse(wanted);
-      if (partition.isEmpty() || !sources.containsKey(partition.get())) {
+      if (TopicPartition.parse(wanted).filter(existing::contains).isEmpty()) {
         List<String> nearest =
-            NearestNames.to(wanted, sources.keySet().stream().map(Object::toString).toList());
+            NearestNames.to(wanted, existing.stream().map(Object::toString).toList());
         failures.add(
             wanted
                 + ": no such partition in any of the directories"
                 + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
-      } else {
-        named.add(partition.get());
       }
     }
-    List<Pattern> globs = selection.topicGlobs().stream().map(Glob::pattern).toList();
-    for (int i = 0; i < globs.size(); i++) {
-      Pattern glob = globs.get(i);
-      if (sources.keySet().stream().noneMatch(p -> glob.matcher(p.topic()).matches())) {
+    for (String wanted : selection.topicGlobs()) {
+      Pattern glob = Glob.pattern(wanted);
+      if (existing.stream().noneMatch(p -> glob.matcher(p.topic()).matches())) {
         Collection<String> topics =
-            sources.keySet().stream().map(TopicPartition::topic).distinct().toList();
+            existing.stream().map(TopicPartition::topic).distinct().toList();
         failures.add(
-            selection.topicGlobs().get(i)
+            wanted
                 + ": no such topic in any of the directories; similar names: "
-                + String.join(", ", NearestNames.to(selection.topicGlobs().get(i), topics)));
+                + String.join(", ", NearestNames.to(wanted, topics)));
       }
     }
-    boolean isAll = selection.partitions().isEmpty() && selection.topicGlobs().isEmpty();
+  }
+
+  /** Names that match nothing, and wanted entries that are no directory, become failures. */
+  private Predicate<TopicPartition> wanted() {
+    if (scope.isLast() && !selection.takesAll()) {
+      reportUnmatchedNames();
+    }
+    Set<TopicPartition> named =
+        selection.partitions().stream()
+            .flatMap(name -> TopicPartition.parse(name).stream())
+            .filter(sources::containsKey)
+            .collect(Collectors.toSet());
+    List<Pattern> globs = selection.topicGlobs().stream().map(Glob::pattern).toList();
     Predicate<TopicPartition> isWanted =
-        partition ->
-            isAll
-                || named.contains(partition)
-                || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches());
+        scope
+            .includes()
+            .and(
+                partition ->
+                    selection.takesAll()
+                        || named.contains(partition)
+                        || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches()));
     impostors.forEach(
         (partition, messages) -> {
           if (isWanted.test(partition)) {

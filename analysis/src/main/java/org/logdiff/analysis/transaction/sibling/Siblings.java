@@ -33,6 +33,9 @@ public final class Siblings {
    */
   private static final int MOST_TRACES = 500_000;
 
+  /** A segment up to this size is read even if no producer snapshot names the producer. */
+  public static final long ALWAYS_READ_BYTES = 64 << 10;
+
   private final Traces traces;
   private final Map<String, Optional<SiblingVerdict>> answers = new HashMap<>();
 
@@ -74,6 +77,11 @@ public final class Siblings {
   public CoordinatorWord wordFor(TopicPartition asking) {
     return (producerId, epoch, firstMs, lastMs) ->
         ask(asking, producerId, epoch, lastMs).map(Answer::decision);
+  }
+
+  /** Whether a question has been asked, with or without an answer. */
+  public synchronized boolean wereAsked() {
+    return !answers.isEmpty();
   }
 
   /** What could not be read. */

@@ -32,9 +32,6 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * whether it is worth reading. For one thread at a time.
  */
 final class Traces {
-  /** Reading so much costs no more than opening the file. */
-  private static final long ALWAYS_READ_BYTES = 64 << 10;
-
   private static final Set<String> WITHOUT_TRANSACTIONS =
       Set.of("__cluster_metadata", "__transaction_state", "__share_group_state");
 
@@ -111,7 +108,7 @@ final class Traces {
     SegmentCursor cursor = new SegmentCursor();
     for (SegmentFiles segment : directory.segments()) {
       try (ReadOnlyFile log =
-          segment.log().sizeBytes() > ALWAYS_READ_BYTES
+          segment.log().sizeBytes() > Siblings.ALWAYS_READ_BYTES
               ? null
               : segment.log().open().orElse(null)) {
         if (log != null) {
@@ -146,7 +143,7 @@ final class Traces {
         || after.isPresent()
         || entry(log.snapshots.lowerEntry(endOffset), producerId).isPresent()
         || SlimCopies.originalBytes(files.log().path(), files.log().sizeBytes())
-            <= ALWAYS_READ_BYTES;
+            <= Siblings.ALWAYS_READ_BYTES;
   }
 
   private static Optional<ProducerEntry> entry(

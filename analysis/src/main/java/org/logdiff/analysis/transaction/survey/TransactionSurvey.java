@@ -45,7 +45,9 @@ public final class TransactionSurvey {
           .thenComparing(each -> each.producerIds().get(0));
 
   private final SurveyRequest request;
-  private final RequestResolver resolver;
+  private final List<Job> jobs = new ArrayList<>();
+  private final Set<Long> open = new HashSet<>();
+  private final Set<Broker> brokers = new LinkedHashSet<>();
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
   private final Map<String, Tally> byTopic = new TreeMap<>();
@@ -75,28 +77,34 @@ public final class TransactionSurvey {
     }
   }
 
-  private TransactionSurvey(SurveyRequest request) {
+  private RequestResolver resolver;
+  private ClusterMetadataLog metadata;
+
+  /**
+   * For a survey in steps: {@link #read} for each part of the replicas, and then {@link #report}.
+   */
+  public TransactionSurvey(SurveyRequest request) {
     this.request = request;
-    resolver = new RequestResolver(request.directories(), request.selection(), false, false);
   }
 
   /** Bad input is in the report's failures, never an exception. */
   public static SurveyReport run(SurveyRequest request, Progress progress) {
-    return new TransactionSurvey(request).run(progress);
+    TransactionSurvey survey = new TransactionSurvey(request);
+    survey.read(request.directories(), progress);
+    return survey.report();
   }
 
-  private SurveyReport run(Progress progress) {
-    List<Job> jobs = jobs();
-    List<Path> logDirs = List.copyOf(resolver.logDirs().keySet());
+  /** Reads the selected replicas in some directories, which may be deleted afterwards. */
+  public void read(List<List<Path>> directories, Progress progress) {
+    resolver = new RequestResolver(directories, request.selection(), false, false);
+    List<Job> part = jobs();
     Set<String> topics = new HashSet<>(Set.of(TransactionCoordinatorLog.TOPIC));
-    jobs.forEach(job -> topics.add(job.partition.topic()));
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(logDirs, topics);
+    part.forEach(job -> topics.add(job.partition.topic()));
+    metadata = ClusterMetadataLog.read(List.copyOf(resolver.logDirs().keySet()), topics);
 
     WorkThreads.workOff(
-        jobs, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
-    Set<Long> open = new HashSet<>();
-    Set<Broker> brokers = new LinkedHashSet<>();
-    for (Job job : jobs) {
+        part, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
+    for (Job job : part) {
       notes.addAll(job.notes);
       failures.addAll(job.failures);
       for (ReadReplica replica : job.read.replicas()) {
@@ -104,24 +112,42 @@ public final class TransactionSurvey {
         replica.facts().open().forEach(data -> open.add(data.producerId()));
       }
     }
+    jobs.addAll(part);
+  }
+
+  /**
+   * Whether a replica that was read has an open transaction, which other partitions may explain.
+   */
+  public boolean hasOpenTransactions() {
+    return !open.isEmpty();
+  }
+
+  /** Reads the coordinators' logs in the directories that were read last. */
+  public SurveyReport report() {
+    if (jobs.isEmpty() && failures.isEmpty()) {
+      failures.add("the directories have no partition that transactions can write to");
+    }
+    jobs.sort(Comparator.comparing(job -> job.partition));
     boolean needsCoordinator =
         !open.isEmpty()
             || !byProducer.isEmpty()
             || jobs.stream().anyMatch(job -> !job.aborted.isEmpty());
-    Outlooks outlooks =
+    return report(
         new Outlooks(
-            needsCoordinator ? logDirs : List.of(), open, metadata, request.statePartitions());
-    return report(jobs, brokers, outlooks);
+            needsCoordinator ? List.copyOf(resolver.logDirs().keySet()) : List.of(),
+            open,
+            metadata,
+            request.statePartitions()));
   }
 
   private List<Job> jobs() {
-    List<Job> jobs = new ArrayList<>();
+    List<Job> part = new ArrayList<>();
     resolver
         .selected()
         .forEach(
             (partition, sources) -> {
               if (!WITHOUT_TRANSACTIONS.contains(partition.topic())) {
-                jobs.add(new Job(partition, sources));
+                part.add(new Job(partition, sources));
               }
             });
     failures.addAll(resolver.failures());
@@ -139,10 +165,7 @@ public final class TransactionSurvey {
                         partition.toString(),
                         FetchManifest.Partition.inWords(fetched.unread(partition)),
                         true)));
-    if (jobs.isEmpty() && failures.isEmpty()) {
-      failures.add("the directories have no partition that transactions can write to");
-    }
-    return jobs;
+    return part;
   }
 
   private Placement placement(TopicPartition partition, ClusterMetadataLog metadata) {
@@ -202,7 +225,7 @@ public final class TransactionSurvey {
     return request.filter().producerId().orElse(producerId) == producerId;
   }
 
-  private SurveyReport report(List<Job> jobs, Set<Broker> brokers, Outlooks outlooks) {
+  private SurveyReport report(Outlooks outlooks) {
     List<BlockedPartition> blocked =
         WaitingGroups.addedTo(
             jobs.stream()
