@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.live.AllowedRequest;
 
@@ -104,7 +105,15 @@ class RunningClusterIT {
     Path slim = folder.resolve("slim");
     assertEquals(0, fetch("collect", "--whole", "--to", whole.toString()).status);
     assertEquals(0, fetch("collect", "--to", slim.toString()).status);
-    assertEquals(0, fetch().status);
+    Answer compared = fetch();
+    assertEquals(0, compared.status, compared.text);
+    assertTrue(compared.text.contains("Fetching 2 replicas of 1 partition: "), compared.text);
+    assertTrue(compared.text.contains("Fetched 1 partition ("), compared.text);
+    assertFalse(fetch("--quiet").text.contains("Fetch"));
+    asksForNoMoreThanIsNeeded();
+    Answer key = fetch("key", "key-6", "-t", "foo");
+    assertEquals(0, key.status, key.text);
+    assertEquals(rows(run("key", "key-6", whole.toString(), "-t", "foo")), rows(key));
     assertEquals(0, fetch("risk").status);
     assertEquals(0, fetch("txns", "-p", "foo-0").status);
     assertTrue(fetch("inspect", "foo-0", "--broker", "2", "-k").text.contains("key-6"));
@@ -190,6 +199,26 @@ class RunningClusterIT {
       assertTrue(all.text.contains("markers/s"), all.text);
       assertTrue(bytesFetchedOf("ended") > 0);
     }
+  }
+
+  private void asksForNoMoreThanIsNeeded() throws Exception {
+    long logBytes = Files.size(folder.resolve("kafka1/foo-0/00000000000000000000.log"));
+    long before = bytesFetchedOf("foo");
+    Answer estimate = fetch("--estimate");
+    assertEquals(0, estimate.status, estimate.text);
+    assertTrue(estimate.text.contains(Figures.bytes(2 * logBytes)), estimate.text);
+    Answer tail = fetch("inspect", "foo-0", "--tail", "1", "-f", "%o\\n");
+    assertEquals("19\n", tail.text);
+    assertTrue(bytesFetchedOf("foo") - before < logBytes / 2);
+    assertEquals(
+        "7\n14\n", fetch("inspect", "foo-0", "--tail", "2", "--key", "key-0", "-f", "%o\\n").text);
+    assertEquals(
+        "3\n4\n",
+        fetch("inspect", "foo-0", "--offsets", "3..", "--limit", "2", "-f", "%o\\n").text);
+  }
+
+  private static List<String> rows(Answer answer) {
+    return answer.text.lines().filter(line -> !line.startsWith("Fetch")).toList();
   }
 
   private static long bytesFetchedOf(String topic) throws Exception {

@@ -63,6 +63,11 @@ final class AbortedTransactions {
     return entries;
   }
 
+  /** Whether a transaction that began at or below an offset has not met its marker yet. */
+  boolean isAnyOpenUpTo(long offset) {
+    return open.floorKey(offset) != null;
+  }
+
   /** Whether every entry that was reported below an offset has met its marker. */
   boolean isComplete(long endOffset) {
     return reported.values().stream().allMatch(firsts -> firsts.first() >= endOffset);

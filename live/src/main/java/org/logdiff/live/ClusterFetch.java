@@ -1,6 +1,7 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,58 +15,82 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.replica.request.NearestNames;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
-/** Fetches evidence from a running cluster into a directory. It only reads from the cluster. */
+/**
+ * Fetches evidence from a running cluster into a directory: all at once by {@link #run}, or part by
+ * part for a {@link ClusterStream}. It only reads from the cluster.
+ */
 public final class ClusterFetch implements AutoCloseable {
-  private static final int PARTITIONS_AT_ONCE = 3;
-  private static final String TRANSACTION_STATE = "__transaction_state";
-  private static final String CONSUMER_OFFSETS = "__consumer_offsets";
+  static final int PARTITIONS_AT_ONCE = 3;
 
-  /** Only clusters with share groups have it, so its absence is not worth a word. */
-  private static final String SHARE_GROUP_STATE = "__share_group_state";
-
-  private static final List<String> COORDINATORS =
-      List.of(TRANSACTION_STATE, CONSUMER_OFFSETS, SHARE_GROUP_STATE);
+  private static final TopicPartition METADATA_LOG = new TopicPartition("__cluster_metadata", 0);
 
   private final Brokers brokers;
   private final Optional<Brokers> controllers;
   private final FetchPlan plan;
   private final EvidenceDirectory evidence;
+  private final ScratchSpace scratch;
+  private final FetchProgress progress;
   private final Omissions omissions;
+  private final ReplicaCopies copies;
   private final long startMs = System.currentTimeMillis();
+  private final Map<TopicPartition, ListedPartition> selected = new HashMap<>();
   private final Map<TopicPartition, PartitionFetch.Result> asked = new ConcurrentSkipListMap<>();
-  private final Map<Integer, Map<String, FetchManifest.Settings>> settings = new HashMap<>();
-  private final Set<Integer> notServing = ConcurrentHashMap.newKeySet();
-  private final Map<TopicPartition, Brokers.Partition> atStart = new HashMap<>();
-  private final Map<String, String> goneTopics = new ConcurrentSkipListMap<>();
-  private Brokers.Cluster cluster;
-  private Map<String, Integer> features;
-  private Optional<Path> metadataLog = Optional.empty();
 
-  ClusterFetch(Brokers brokers, Optional<Brokers> controllers, FetchPlan plan, Path directory) {
+  /** The partitions that the manifests list. Other directories count only as evidence. */
+  private final Set<TopicPartition> inWork = new ConcurrentSkipListSet<>();
+
+  private final Set<String> forbiddenTopics = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, Map<String, FetchManifest.Settings>> settings = new HashMap<>();
+  private final Map<FetchManifest.Settings, FetchManifest.Settings> distinctSettings =
+      new HashMap<>();
+  private final Map<String, String> goneTopics = new ConcurrentSkipListMap<>();
+  private ClusterListing listing;
+  private Map<String, Integer> features;
+  private OffsetWindow window = OffsetWindow.ALL;
+  private Optional<Path> metadataLog = Optional.empty();
+  private long metadataBytes;
+
+  /** Notes are only written once they are complete, since a later part can change their text. */
+  private boolean hasMoreParts;
+
+  ClusterFetch(
+      Brokers brokers,
+      Optional<Brokers> controllers,
+      FetchPlan plan,
+      Path directory,
+      ScratchSpace scratch,
+      FetchProgress progress) {
     this.brokers = brokers;
     this.controllers = controllers;
     this.plan = plan;
+    this.scratch = scratch;
+    this.progress = progress;
     evidence = new EvidenceDirectory(directory);
     omissions = new Omissions(!plan.selection().takesAll());
+    copies = new ReplicaCopies(brokers, evidence, scratch, plan.pace(), progress);
   }
 
   /**
    * @param controllers present if the metadata log is wanted
    * @param directory empty, and exists
+   * @param scratch of the directory's disk
    * @throws IOException if the client's settings are unusable
    */
   public static ClusterFetch of(
-      ClientSettings brokers, Optional<ClientSettings> controllers, FetchPlan plan, Path directory)
+      ClientSettings brokers,
+      Optional<ClientSettings> controllers,
+      FetchPlan plan,
+      Path directory,
+      ScratchSpace scratch,
+      FetchProgress progress)
       throws IOException {
     Brokers wire = new KafkaWire(brokers);
     try {
@@ -75,7 +100,9 @@ public final class ClusterFetch implements AutoCloseable {
               ? Optional.of(new KafkaWire(controllers.get()))
               : Optional.empty(),
           plan,
-          directory);
+          directory,
+          scratch,
+          progress);
     } catch (IOException e) {
       wire.close();
       throw e;
@@ -83,35 +110,75 @@ public final class ClusterFetch implements AutoCloseable {
   }
 
   /**
-   * Fetches all that the plan names.
+   * Asks the cluster for the partitions of the plan. It reads no record.
    *
-   * @throws IOException if no replica of it could be read; the message says why
+   * @throws IOException if the cluster is not described, or has no such partition
    */
-  public void run(Progress progress) throws IOException {
+  ScratchPlan list(FetchSchedule schedule) throws IOException {
+    listing = new PartitionLister(brokers, plan, omissions).list(window.equals(OffsetWindow.ALL));
     try {
-      cluster = brokers.describeAll();
       features = brokers.features();
     } catch (Refusal e) {
       throw undescribed(e);
     }
-    cluster.partitions().forEach(partition -> atStart.put(partition.name(), partition));
-    List<TopicPartition> partitions = select();
-    if (plan.withCoordinators() && !partitions.isEmpty()) {
-      fetchCoordinators(partitions, progress);
-    }
-    fetch(partitions, progress);
-    if (asked.values().stream().allMatch(result -> result.read().isEmpty())) {
+    if (listing.selected().isEmpty()) {
       throw new IOException(whyNothing());
     }
-    for (int node : nodes()) {
-      settings.put(node, settingsOn(node));
+    listing.selected().forEach(each -> selected.put(each.name(), each));
+    return new ScratchPlan(listing, plan.replicas(), schedule.choose(listing), scratch.roomBytes());
+  }
+
+  /** What {@link #run} would cost. */
+  public FetchEstimate estimate() throws IOException {
+    return list(FetchSchedule.ALL).whole();
+  }
+
+  /**
+   * Fetches all that the plan names, and keeps it.
+   *
+   * @throws IOException if it does not fit, or no replica could be read; the message says why
+   */
+  public void run() throws IOException {
+    ScratchPlan all = list(FetchSchedule.ALL);
+    FetchEstimate estimate = all.whole();
+    if (estimate.scratchBytes() > estimate.roomBytes()) {
+      throw new IOException(
+          "nothing was fetched: the replicas need "
+              + Figures.bytes(estimate.scratchBytes())
+              + estimate
+                  .largest()
+                  .map(
+                      each ->
+                          " (" + each.name() + " needs " + Figures.bytes(all.neededFor(each)) + ")")
+                  .orElse("")
+              + ", and "
+              + scratch.limit()
+              + "; "
+              + scratch.wayOut());
     }
-    omissions.withoutSettings(
-        asked.keySet().stream()
-            .map(TopicPartition::topic)
-            .filter(topic -> settings.values().stream().noneMatch(own -> own.containsKey(topic)))
-            .toList());
-    finish();
+    if (window.equals(OffsetWindow.ALL)) {
+      progress.begins(estimate);
+    }
+    try {
+      for (String topic : CoordinatorTopics.ALL) {
+        fetchEvidence(topic, all.evidence(topic));
+      }
+      fetchInOrder(all.chosen(topic -> true), true);
+    } catch (ScratchSpace.FullException e) {
+      throw new IOException("the replicas do not fit on the disk: " + e.getMessage(), e);
+    }
+    requireAnyReplica();
+    describe();
+  }
+
+  /** As {@link #run}, but only for some offsets. A second call replaces what the first fetched. */
+  public void run(OffsetWindow offsets) throws IOException {
+    window = offsets;
+    if (listing == null) {
+      run();
+    } else {
+      readAgain(List.copyOf(asked.keySet()));
+    }
   }
 
   static IOException undescribed(Refusal e) {
@@ -149,6 +216,11 @@ public final class ClusterFetch implements AutoCloseable {
     return new TreeMap<>(goneTopics);
   }
 
+  /** The topics that this client has turned out not to be allowed to read. */
+  public SortedSet<String> forbiddenTopics() {
+    return new TreeSet<>(forbiddenTopics);
+  }
+
   /** The selected partitions that could be asked for. */
   public Map<TopicPartition, FetchManifest.Partition> partitions() {
     Map<TopicPartition, FetchManifest.Partition> described = new TreeMap<>();
@@ -156,236 +228,196 @@ public final class ClusterFetch implements AutoCloseable {
     return described;
   }
 
-  /** The directories of one partition's replicas. */
+  /** The selected partitions, but for those that have turned out to be gone or forbidden. */
+  public Set<TopicPartition> available() {
+    return selected.keySet().stream()
+        .filter(
+            each ->
+                asked.containsKey(each)
+                    || !(forbiddenTopics.contains(each.topic())
+                        || goneTopics.containsKey(each.topic())))
+        .collect(Collectors.toSet());
+  }
+
+  /** Empty if the partition was not asked for, is gone, or may not be read. */
+  public Optional<FetchManifest.Partition> described(TopicPartition partition) {
+    return Optional.ofNullable(asked.get(partition)).map(PartitionFetch.Result::described);
+  }
+
+  /** The directories of one partition's replicas that are on the disk. */
   public List<Path> replicasOf(TopicPartition partition) {
-    return Stream.ofNullable(asked.get(partition))
-        .flatMap(result -> result.read().stream())
-        .sorted()
-        .map(node -> evidence.replica(node, partition))
-        .toList();
+    return asked.containsKey(partition) ? copies.directoriesOf(partition) : List.of();
+  }
+
+  /** How many replicas of the selected partitions were read. */
+  public long replicasRead() {
+    return asked.values().stream().mapToLong(result -> result.read().size()).sum();
   }
 
   /** Replaces the copies of some partitions with new ones. */
-  void readAgain(Collection<TopicPartition> partitions, Progress progress) throws IOException {
+  void readAgain(Collection<TopicPartition> partitions) throws IOException {
     for (TopicPartition partition : partitions) {
-      deleteReplicas(partition);
-      asked.remove(partition);
+      copies.delete(partition);
     }
-    fetch(partitions, progress);
-    finish();
+    fetchInOrder(partitions.stream().map(selected::get).toList(), false);
+    copyMetadataLog();
+    writeManifests();
   }
 
   /** Takes partitions out of the evidence, each with a clause that follows a broker's name. */
   void discard(Map<TopicPartition, String> reasons) throws IOException {
     for (TopicPartition partition : reasons.keySet()) {
-      deleteReplicas(partition);
-      FetchManifest.Partition was = asked.get(partition).described();
-      Map<Integer, String> unread = new TreeMap<>(was.unread());
-      asked.get(partition).read().forEach(node -> unread.put(node, reasons.get(partition)));
-      asked.put(
-          partition,
-          new PartitionFetch.Result(
-              new FetchManifest.Partition(
-                  was.describedAtMs(),
-                  was.leader(),
-                  was.leaderEpoch(),
-                  was.replicas(),
-                  was.isr(),
-                  was.elr(),
-                  unread),
-              Set.of(),
-              false));
+      copies.delete(partition);
+      asked.put(partition, asked.get(partition).discarded(reasons.get(partition)));
     }
     writeManifests();
   }
 
-  private void deleteReplicas(TopicPartition partition) throws IOException {
-    for (Path replica : replicasOf(partition)) {
-      EvidenceDirectory.delete(replica);
-    }
-  }
-
-  private List<TopicPartition> select() {
-    PartitionSelection selection = plan.selection();
-    List<TopicPartition> all = cluster.partitions().stream().map(Brokers.Partition::name).toList();
-    for (String name : selection.partitions()) {
-      requireAny(name, new PartitionSelection(List.of(name), List.of()), all, Object::toString);
-    }
-    for (String glob : selection.topicGlobs()) {
-      requireAny(
-          glob, new PartitionSelection(List.of(), List.of(glob)), all, TopicPartition::topic);
-    }
-    List<TopicPartition> taken =
-        all.stream().filter(selection::takes).filter(plan.isWanted()).sorted().toList();
-    if (!selection.takesAll()) {
-      return taken;
-    }
-    Map<String, FetchManifest.Settings> known = settingsOnAny(topicsOf(taken));
-    return taken.stream()
-        .filter(each -> !known.containsKey(each.topic()) || isCompacted(known.get(each.topic())))
-        .toList();
-  }
-
-  private void requireAny(
-      String wanted,
-      PartitionSelection one,
-      List<TopicPartition> all,
-      Function<TopicPartition, String> name) {
-    if (all.stream().noneMatch(one::takes)) {
-      List<String> nearest = NearestNames.to(wanted, all.stream().map(name).distinct().toList());
-      omissions.mention(
-          topicsOf(all.stream().filter(each -> nearest.contains(name.apply(each))).toList()));
-      omissions.add(
-          wanted,
-          "it does not exist, or this client may not describe it (the ACL is: --operation Read --topic NAME)"
-              + (nearest.isEmpty() ? "" : "; the nearest are " + String.join(", ", nearest)),
-          true);
-    }
-  }
-
-  private static boolean isCompacted(FetchManifest.Settings topic) {
-    String name = "cleanup.policy";
-    return topic
-        .own()
-        .getOrDefault(name, topic.inherited().getOrDefault(name, "compact"))
-        .contains("compact");
-  }
-
-  private static SortedSet<String> topicsOf(Collection<TopicPartition> partitions) {
-    return partitions.stream()
-        .map(TopicPartition::topic)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private Map<String, FetchManifest.Settings> settingsOnAny(Set<String> topics) {
-    for (int node : cluster.addresses().keySet()) {
-      try {
-        return brokers.settings(node, topics);
-      } catch (Refusal e) {
-        continue; // it is named when its replicas are read
-      }
-    }
-    return Map.of();
-  }
-
-  private Map<String, FetchManifest.Settings> settingsOn(int node) {
-    try {
-      return brokers.settings(
-          node,
-          topicsOf(
-              asked.keySet().stream().filter(p -> asked.get(p).read().contains(node)).toList()));
-    } catch (Refusal e) {
-      omissions.add("the settings on broker " + node, "that broker " + e.getMessage(), false);
-      return Map.of();
-    }
-  }
-
   /**
-   * They are read before the partitions: a coordinator's log that is newer would call a transaction
-   * complete whose marker no fetched replica has yet.
+   * Fetches partitions of a coordinators' topic that are only evidence. They are read before the
+   * selected partitions: a coordinator's log that is newer would call a transaction complete whose
+   * marker no fetched replica has yet.
    */
-  private void fetchCoordinators(List<TopicPartition> selected, Progress progress)
-      throws IOException {
-    for (String topic : COORDINATORS) {
-      List<TopicPartition> all =
-          cluster.partitions().stream()
-              .map(Brokers.Partition::name)
-              .filter(partition -> partition.topic().equals(topic))
-              .toList();
-      if (all.isEmpty() && !topic.equals(SHARE_GROUP_STATE)) {
-        omissions.withoutCoordinator(topic);
-      }
-      Map<TopicPartition, PartitionFetch.Result> results =
-          fetch(
-              all.stream().filter(partition -> !selected.contains(partition)).toList(),
-              // Only two copies together show that nothing follows a transaction's last entry.
-              topic.equals(TRANSACTION_STATE) ? FetchPlan.Replicas.ALL : FetchPlan.Replicas.LEADER,
-              progress);
-      if (results.values().stream().anyMatch(PartitionFetch.Result::isForbidden)) {
-        omissions.withoutCoordinator(topic);
-      } else if (results.values().stream().anyMatch(result -> result.read().isEmpty())) {
-        omissions.add("some partitions of " + topic, "no broker served them", false);
-      }
+  void fetchEvidence(String topic, List<ListedPartition> partitions) throws IOException {
+    if (plan.withCoordinators()
+        && !topic.equals(CoordinatorTopics.SHARE_GROUP_STATE)
+        && listing.coordinators().stream().noneMatch(each -> each.name().topic().equals(topic))) {
+      omissions.withoutCoordinator(topic);
     }
-  }
-
-  private void fetch(Collection<TopicPartition> partitions, Progress progress) throws IOException {
-    for (boolean isCoordinator : List.of(true, false)) {
-      fetch(
-              partitions.stream()
-                  .filter(each -> each.topic().equals(TRANSACTION_STATE) == isCoordinator)
-                  .toList(),
-              plan.replicas(),
-              progress)
-          .forEach(
-              (partition, result) -> {
-                if (result.isForbidden()) {
-                  omissions.mayNotRead(partition.topic());
-                } else {
-                  asked.put(partition, result);
-                }
-              });
-    }
-  }
-
-  private Map<TopicPartition, PartitionFetch.Result> fetch(
-      List<TopicPartition> partitions, FetchPlan.Replicas wanted, Progress progress)
-      throws IOException {
-    Map<TopicPartition, PartitionFetch.Result> results = new ConcurrentSkipListMap<>();
-    Map<String, PartitionFetch.Result> forbidden = new ConcurrentSkipListMap<>();
+    ReplicaCopies.Request request =
+        new ReplicaCopies.Request(
+            CoordinatorTopics.replicasOf(topic), OffsetWindow.ALL, Long.MAX_VALUE, true);
     Parallel.forEach(
         partitions,
         PARTITIONS_AT_ONCE,
         partition -> {
-          // Each refusal is a line in the broker's authorizer log.
-          Optional<PartitionFetch.Result> result =
-              forbidden.containsKey(partition.topic())
-                  ? Optional.of(forbidden.get(partition.topic()))
-                  : fetchOne(partition, wanted, progress);
-          if (result.isEmpty()) {
-            noteGone(partition, "it was deleted while it was read");
-          } else {
-            results.put(partition, result.get());
-            if (result.get().isForbidden()) {
-              forbidden.put(partition.topic(), result.get());
-            }
+          Optional<PartitionFetch.Result> result = copy(partition, request);
+          if (forbiddenTopics.contains(topic)) {
+            omissions.withoutCoordinator(topic);
+          } else if (result.filter(each -> each.read().isEmpty()).isPresent()) {
+            omissions.add("some partitions of " + topic, "no broker served them", false);
           }
         });
-    return results;
   }
 
-  private void noteGone(TopicPartition partition, String why) {
-    if (goneTopics.putIfAbsent(partition.topic(), why) == null) {
-      omissions.mention(List.of(partition.topic()));
-      omissions.add(partition.topic(), why, false);
+  /** Reads {@code __transaction_state} before the other topics, for the same reason. */
+  void fetchInOrder(List<ListedPartition> partitions, boolean isFirstRead) throws IOException {
+    for (boolean isState : List.of(true, false)) {
+      Parallel.forEach(
+          partitions.stream()
+              .filter(
+                  each ->
+                      each.name().topic().equals(CoordinatorTopics.TRANSACTION_STATE) == isState)
+              .toList(),
+          PARTITIONS_AT_ONCE,
+          partition -> {
+            try {
+              fetch(partition, isFirstRead);
+            } catch (ScratchSpace.FullException e) {
+              if (isFirstRead) {
+                throw e;
+              }
+              refuse(partition, "the partition has outgrown the scratch space");
+            }
+          });
     }
   }
 
-  private Optional<PartitionFetch.Result> fetchOne(
-      TopicPartition partition, FetchPlan.Replicas wanted, Progress progress) throws IOException {
-    try {
-      PartitionFetch fetch =
-          new PartitionFetch(
-              brokers,
-              evidence,
-              partition,
-              wanted,
-              node ->
-                  (bytes, doneBytes, totalBytes) -> {
-                    progress.advanced(
-                        partition + " on broker " + node + ": fetching", doneBytes, totalBytes);
-                    plan.pace().spent(bytes);
-                  },
-              notServing);
-      Optional<PartitionFetch.Result> result = fetch.run();
-      if (result.isPresent() && fetch.isOtherLogThan(atStart.get(partition))) {
-        noteGone(
-            partition,
-            "it was deleted and created again while it was read, so the earlier topic's records are missing");
+  /** Fetches one selected partition, and takes it into work. */
+  void fetch(ListedPartition partition, boolean isFirstRead) throws IOException {
+    TopicPartition name = partition.name();
+    asked.remove(name);
+    inWork.remove(name);
+    copy(partition, new ReplicaCopies.Request(plan.replicas(), window, Long.MAX_VALUE, isFirstRead))
+        .ifPresent(
+            result -> {
+              asked.put(name, result);
+              inWork.add(name);
+            });
+    if (forbiddenTopics.contains(name.topic())) {
+      omissions.mayNotRead(name.topic());
+    }
+    if (isFirstRead) {
+      copies.countPartition();
+    }
+  }
+
+  /** Returns nothing if the partition is gone, or may not be read. */
+  Optional<PartitionFetch.Result> copy(ListedPartition partition, ReplicaCopies.Request request)
+      throws IOException {
+    String topic = partition.name().topic();
+    if (forbiddenTopics.contains(topic)) {
+      return Optional.empty(); // each refusal is a line in the broker's authorizer log
+    }
+    Optional<PartitionFetch.Result> result = copies.fetch(partition, request);
+    if (result.isEmpty()) {
+      noteGone(topic, "it was deleted while it was read");
+    } else if (result.get().isForbidden()) {
+      forbiddenTopics.add(topic);
+    } else if (result.get().isOtherLog()) {
+      noteGone(
+          topic,
+          "it was deleted and created again while it was read, so the earlier topic's records are missing");
+    }
+    return result.filter(each -> !each.isForbidden());
+  }
+
+  private void noteGone(String topic, String why) {
+    if (goneTopics.putIfAbsent(topic, why) == null) {
+      omissions.mention(List.of(topic));
+      omissions.add(topic, why, false);
+    }
+  }
+
+  /**
+   * Takes a partition into work without any replica, because it does not fit.
+   *
+   * @param why a clause about the partition's size
+   */
+  void refuse(ListedPartition partition, String why) {
+    Map<Integer, String> unread = new TreeMap<>();
+    for (int node : partition.replicas()) {
+      if (plan.replicas().takes(partition.name(), node, partition.leader())) {
+        unread.put(
+            node,
+            "has a replica that was not fetched: "
+                + why
+                + ", and "
+                + scratch.limit()
+                + "; "
+                + scratch.wayOut());
       }
-      return result;
-    } catch (Refusal e) {
-      throw new IOException("no broker describes the cluster any more: the one " + e.getMessage());
+    }
+    asked.put(
+        partition.name(),
+        new PartitionFetch.Result(
+            new FetchManifest.Partition(
+                listing.listedAtMs(),
+                partition.leader(),
+                partition.leaderEpoch(),
+                partition.replicas(),
+                partition.isr(),
+                null,
+                unread),
+            Map.of(),
+            false,
+            false));
+    inWork.add(partition.name());
+  }
+
+  /** Forgets a partition, so that it can be fetched for the first time later. */
+  void forget(TopicPartition partition) throws IOException {
+    copies.delete(partition);
+    asked.remove(partition);
+    inWork.remove(partition);
+  }
+
+  /**
+   * @throws IOException if no replica was read; the message says why
+   */
+  void requireAnyReplica() throws IOException {
+    if (asked.values().stream().allMatch(result -> result.read().isEmpty())) {
+      throw new IOException(whyNothing());
     }
   }
 
@@ -398,11 +430,20 @@ public final class ClusterFetch implements AutoCloseable {
                     || plan.selection().takesAll()
                     || goneTopics.containsKey(note.what()))
         .forEach(note -> reasons.add(note.what() + ": " + note.why()));
-    asked.values().stream()
-        .flatMap(result -> result.described().unread().entrySet().stream())
-        .map(unread -> "broker " + unread.getKey() + " " + unread.getValue())
-        .distinct()
-        .forEach(reasons::add);
+    Map<String, List<String>> partitionsByReason = new TreeMap<>();
+    asked.forEach(
+        (partition, result) -> {
+          if (!result.described().unread().isEmpty()) {
+            partitionsByReason
+                .computeIfAbsent(
+                    FetchManifest.Partition.inWords(result.described().unread()),
+                    any -> new ArrayList<>())
+                .add(partition.toString());
+          }
+        });
+    partitionsByReason.entrySet().stream()
+        .limit(Omissions.MOST_NAMES)
+        .forEach(each -> reasons.add(Omissions.names(each.getValue()) + ": " + each.getKey()));
     if (reasons.isEmpty()) {
       reasons.add(
           asked.isEmpty()
@@ -414,8 +455,42 @@ public final class ClusterFetch implements AutoCloseable {
     return "nothing was fetched. " + String.join(". ", reasons);
   }
 
+  /** Completes the evidence about the partitions in work: settings, metadata log and manifests. */
+  void describe() throws IOException {
+    Map<Integer, SortedSet<String>> topicsByNode = new TreeMap<>();
+    for (TopicPartition partition : inWork) {
+      for (int node : asked.get(partition).read()) {
+        topicsByNode.computeIfAbsent(node, any -> new TreeSet<>()).add(partition.topic());
+      }
+    }
+    topicsByNode.forEach(
+        (node, topics) ->
+            settingsOn(node, topics)
+                .forEach(
+                    (topic, own) ->
+                        settings
+                            .computeIfAbsent(node, any -> new HashMap<>())
+                            .put(topic, distinctSettings.computeIfAbsent(own, same -> same))));
+    omissions.withoutSettings(
+        topicsByNode.values().stream()
+            .flatMap(Set::stream)
+            .filter(topic -> settings.values().stream().noneMatch(own -> own.containsKey(topic)))
+            .toList());
+    copyMetadataLog();
+    writeManifests();
+  }
+
+  private Map<String, FetchManifest.Settings> settingsOn(int node, Set<String> topics) {
+    try {
+      return PartitionLister.settingsOn(brokers, node, topics);
+    } catch (Refusal e) {
+      omissions.add("the settings on broker " + node, "that broker " + e.getMessage(), false);
+      return Map.of();
+    }
+  }
+
   /** The metadata log is read last, so that it covers all that the replicas hold. */
-  private void finish() throws IOException {
+  private void copyMetadataLog() throws IOException {
     if (metadataLog.isPresent()) {
       EvidenceDirectory.delete(metadataLog.get());
       metadataLog = Optional.empty();
@@ -423,11 +498,21 @@ public final class ClusterFetch implements AutoCloseable {
     try {
       if (controllers.isPresent()) {
         metadataLog =
-            Optional.of(MetadataLogFetch.run(controllers.get(), evidence, plan.selection()));
+            Optional.of(
+                MetadataLogFetch.run(
+                    controllers.get(),
+                    evidence,
+                    plan.selection(),
+                    (bytes, logBytes) -> {
+                      metadataBytes = logBytes;
+                      scratch.hold(METADATA_LOG, 0, logBytes);
+                    }));
       }
+    } catch (ScratchSpace.FullException e) {
+      omissions.add(METADATA_LOG.topic(), "it does not fit on the disk: " + e.getMessage(), false);
     } catch (Refusal e) {
       omissions.add(
-          "__cluster_metadata",
+          METADATA_LOG.topic(),
           "the controller "
               + e.getMessage()
               + (e.kind() == Refusal.Kind.NOT_AUTHORIZED
@@ -435,13 +520,50 @@ public final class ClusterFetch implements AutoCloseable {
                   : "; give the controller listeners of all controllers"),
           false);
     }
+    if (metadataLog.isEmpty()) {
+      scratch.keepOnly(METADATA_LOG, Set.of());
+    }
+  }
+
+  /** Gives each of these brokers its directory, so that all parts have the same brokers. */
+  void beginParts(Collection<Integer> nodes) throws IOException {
+    hasMoreParts = true;
+    for (int node : nodes) {
+      Files.createDirectories(evidence.broker(node));
+    }
+  }
+
+  /** The partitions in work. */
+  List<TopicPartition> part() {
+    return List.copyOf(inWork);
+  }
+
+  void endPart() {
+    inWork.clear();
+  }
+
+  /** Leaves manifests that list no partition, but have all notes and the names of all topics. */
+  void endParts() throws IOException {
+    hasMoreParts = false;
     writeManifests();
   }
 
-  private SortedSet<Integer> nodes() {
-    return asked.values().stream()
-        .flatMap(result -> result.read().stream())
-        .collect(Collectors.toCollection(TreeSet::new));
+  /** Has the manifests list the partitions of all parts, for a copy that has taken each part. */
+  void describeAllParts() throws IOException {
+    inWork.addAll(asked.keySet());
+    writeManifests();
+  }
+
+  /** Gives each replica that was deleted after its part an empty log that ends where it ended. */
+  void restoreLogEnds() throws IOException {
+    for (Map.Entry<TopicPartition, PartitionFetch.Result> each : asked.entrySet()) {
+      for (Map.Entry<Integer, Long> end : each.getValue().endOffsets().entrySet()) {
+        Path replica = evidence.replica(end.getKey(), each.getKey());
+        if (!Files.exists(replica)) {
+          new LogWriter(replica, end.getValue()).finish();
+        }
+      }
+    }
   }
 
   private void writeManifests() throws IOException {
@@ -449,27 +571,74 @@ public final class ClusterFetch implements AutoCloseable {
       int node = EvidenceDirectory.nodeOf(directory);
       boolean isBroker = directory.equals(evidence.broker(node));
       Map<String, FetchManifest.Partition> partitions = new TreeMap<>();
-      asked.forEach(
-          (partition, result) -> {
-            if (isBroker
-                && (result.read().isEmpty() || result.described().replicas().contains(node))) {
-              partitions.put(partition.toString(), result.described());
-            }
-          });
+      Map<String, FetchManifest.Settings> topics = new TreeMap<>();
+      for (TopicPartition partition : inWork) {
+        PartitionFetch.Result result = asked.get(partition);
+        if (isBroker && (result.read().isEmpty() || result.described().replicas().contains(node))) {
+          partitions.put(partition.toString(), result.described());
+          Optional.ofNullable(settings.getOrDefault(node, Map.of()).get(partition.topic()))
+              .ifPresent(own -> topics.put(partition.topic(), own));
+        }
+      }
       EvidenceDirectory.describe(
           directory,
           new FetchManifest(
               FetchManifest.VERSION,
-              cluster.id(),
+              listing.clusterId(),
               node,
               startMs,
               features,
-              isBroker ? settings.getOrDefault(node, Map.of()) : Map.of(),
+              topics,
               partitions,
-              omissions.notes(),
-              omissions.topics(),
-              FetchManifest.operatorOf(cluster.addresses().getOrDefault(node, ""))));
+              hasMoreParts ? List.of() : omissions.notes(),
+              hasMoreParts ? List.of() : topicsToHide(),
+              FetchManifest.operatorOf(listing.addresses().getOrDefault(node, ""))));
     }
+  }
+
+  /** The topics that a report may name, although the manifests list no partition of them. */
+  private List<String> topicsToHide() {
+    return Stream.concat(
+            omissions.topics().stream(),
+            selected.keySet().stream()
+                .filter(each -> !inWork.contains(each))
+                .map(TopicPartition::topic))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  ClusterListing listing() {
+    return listing;
+  }
+
+  ListedPartition listed(TopicPartition partition) {
+    return selected.get(partition);
+  }
+
+  FetchPlan plan() {
+    return plan;
+  }
+
+  ReplicaCopies copies() {
+    return copies;
+  }
+
+  Omissions omissions() {
+    return omissions;
+  }
+
+  /** Of the metadata log when it was last fetched. */
+  long metadataBytes() {
+    return metadataBytes;
+  }
+
+  public ScratchSpace scratch() {
+    return scratch;
+  }
+
+  public FetchProgress progress() {
+    return progress;
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -34,24 +33,38 @@ public final class Confirmation {
     this.fetch = fetch;
   }
 
+  /** Compares some of the fetched partitions. */
+  interface Comparer {
+    ComparisonReport compare(Set<TopicPartition> partitions) throws IOException;
+  }
+
   /**
-   * Leaves only partitions in the evidence whose errors were found in two reads.
+   * Leaves only partitions in a whole fetch whose errors were found in two reads.
    *
    * @param request without the fetched directories
-   * @param report what it has given with them, for the first read
+   */
+  public static void run(ClusterFetch fetch, ComparisonRequest request) throws IOException {
+    run(
+        fetch,
+        Comparison.run(fetch.addedTo(request), fetch.progress()),
+        partitions ->
+            Comparison.run(fetch.addedTo(narrowed(request, partitions)), fetch.progress()));
+  }
+
+  /**
+   * The same for the partitions of a report.
+   *
+   * @param report of the first read
    * @return whether the evidence has changed, and the report is outdated
    */
-  public static boolean run(
-      ClusterFetch fetch, ComparisonRequest request, ComparisonReport report, Progress progress)
+  static boolean run(ClusterFetch fetch, ComparisonReport report, Comparer comparer)
       throws IOException {
     Confirmation confirmation = new Confirmation(fetch);
     Map<TopicPartition, List<Finding>> news = confirmation.newsIn(report);
     boolean isChanged = !news.isEmpty();
     for (int read = 2; read <= MOST_READS && !news.isEmpty(); read++) {
-      fetch.readAgain(news.keySet(), progress);
-      news =
-          confirmation.newsIn(
-              Comparison.run(fetch.addedTo(narrowed(request, news.keySet())), progress));
+      fetch.readAgain(news.keySet());
+      news = confirmation.newsIn(comparer.compare(news.keySet()));
     }
     Map<TopicPartition, String> unconfirmed = new TreeMap<>();
     news.forEach(

@@ -29,19 +29,26 @@ final class MetadataLogFetch {
   private final Brokers controllers;
   private final Path directory;
   private final List<Path> files = new ArrayList<>();
+  private final ReplicaFetch.Meter meter;
+  private long totalBytes;
 
-  private MetadataLogFetch(Brokers controllers, Path directory) {
+  private MetadataLogFetch(Brokers controllers, Path directory, ReplicaFetch.Meter meter) {
+    this.meter = meter;
     this.controllers = controllers;
     this.directory = directory;
   }
 
   /** Returns the controller's directory. Credentials in the log are left out, as in a slim copy. */
-  static Path run(Brokers controllers, EvidenceDirectory evidence, PartitionSelection selection)
+  static Path run(
+      Brokers controllers,
+      EvidenceDirectory evidence,
+      PartitionSelection selection,
+      ReplicaFetch.Meter meter)
       throws IOException {
     Brokers.MetadataRecords first = controllers.fetchMetadata(0, 0);
     Path node = evidence.controller(first.controllerId());
     MetadataLogFetch fetch =
-        new MetadataLogFetch(controllers, Files.createDirectories(node.resolve(DIRECTORY)));
+        new MetadataLogFetch(controllers, Files.createDirectories(node.resolve(DIRECTORY)), meter);
     try {
       fetch.copy(first);
       fetch.removeSecrets(selection);
@@ -88,12 +95,12 @@ final class MetadataLogFetch {
   private void copySnapshot(Brokers.EpochEnd id) throws IOException {
     Path file =
         newFile(String.format(Locale.ROOT, "%020d-%010d.checkpoint", id.endOffset(), id.epoch()));
-    for (long totalBytes = 1; Files.size(file) < totalBytes; ) {
+    for (long sizeBytes = 1; Files.size(file) < sizeBytes; ) {
       Brokers.SnapshotPart part = controllers.fetchSnapshot(id, Files.size(file));
       if (!part.bytes().hasRemaining()) {
         throw new Refusal(Refusal.Kind.OTHER, "serves only a part of its snapshot");
       }
-      totalBytes = part.totalBytes();
+      sizeBytes = part.totalBytes();
       append(file, part.bytes());
     }
   }
@@ -104,7 +111,9 @@ final class MetadataLogFetch {
     return file;
   }
 
-  private static void append(Path file, ByteBuffer bytes) throws IOException {
+  private void append(Path file, ByteBuffer bytes) throws IOException {
+    totalBytes += bytes.remaining();
+    meter.fetched(bytes.remaining(), totalBytes);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
       while (bytes.hasRemaining()) {
         channel.write(bytes);

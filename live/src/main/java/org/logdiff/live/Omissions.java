@@ -12,7 +12,7 @@ import org.logdiff.analysis.fetched.FetchManifest.Note;
 
 /** What was refused or left out. Each is told once, with the ACL that would help. */
 final class Omissions {
-  private static final int MOST_NAMES = 5;
+  static final int MOST_NAMES = 5;
 
   private final List<Note> notes = new ArrayList<>();
   private final SortedSet<String> unreadable = new TreeSet<>();
@@ -87,7 +87,7 @@ final class Omissions {
     return all;
   }
 
-  private static String names(Set<String> topics) {
+  static String names(Collection<String> topics) {
     return topics.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
         + (topics.size() > MOST_NAMES ? " and " + (topics.size() - MOST_NAMES) + " more" : "");
   }

@@ -5,6 +5,9 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,19 +22,36 @@ final class Parallel {
     void run(T item) throws IOException;
   }
 
+  /** Hands out items, to one thread at a time. */
+  interface Source<T> {
+    /** Empty if there is no further one. */
+    Optional<T> next();
+  }
+
   static <T> void forEach(Collection<T> items, int atOnce, Job<T> job) throws IOException {
-    ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, atOnce));
+    Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
+    if (!items.isEmpty()) {
+      drain(() -> Optional.ofNullable(waiting.poll()), Math.min(atOnce, items.size()), job);
+    }
+  }
+
+  /** Each thread works until the source gives it no further item. */
+  static <T> void drain(Source<T> source, int atOnce, Job<T> job) throws IOException {
+    ExecutorService threads = Executors.newFixedThreadPool(atOnce);
     AtomicBoolean hasFailed = new AtomicBoolean();
     List<Future<?>> results = new ArrayList<>();
-    for (T item : items) {
+    for (int i = 0; i < atOnce; i++) {
       results.add(
           threads.submit(
               () -> {
-                boolean isDone = hasFailed.get();
+                boolean isDone = false;
                 try {
-                  if (!isDone) {
-                    job.run(item);
-                    isDone = true;
+                  while (!isDone) {
+                    Optional<T> item = hasFailed.get() ? Optional.empty() : source.next();
+                    if (item.isPresent()) {
+                      job.run(item.get());
+                    }
+                    isDone = item.isEmpty();
                   }
                 } finally {
                   hasFailed.compareAndSet(false, !isDone);

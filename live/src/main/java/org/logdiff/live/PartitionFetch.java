@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.format.TopicPartition;
 
@@ -23,50 +23,93 @@ final class PartitionFetch {
   private static final long PAUSE_MS = 200;
 
   private final Brokers brokers;
-  private final EvidenceDirectory evidence;
+  private final TopicDescriptions descriptions;
+  private final ListedPartition listed;
   private final TopicPartition name;
   private final FetchPlan.Replicas wanted;
-  private final IntFunction<ReplicaFetch.Meter> meters;
+  private final Opener opener;
   private final Set<Integer> notServing;
   private final Map<Integer, ReplicaFetch> copies = new ConcurrentHashMap<>();
   private final Map<Integer, Refusal> refusals = new ConcurrentHashMap<>();
   private final AtomicLong highestDiscardedOffset = new AtomicLong();
-  private Brokers.Cluster cluster;
+  private TopicDescriptions.Description description;
   private Brokers.Partition partition;
-  private long describedAtMs;
+
+  /** Begins the copy of one replica. */
+  interface Opener {
+    ReplicaFetch open(int node, Brokers.Partition partition) throws IOException;
+  }
 
   /**
-   * @param read the nodes whose replicas are in the evidence
-   * @param isForbidden whether an ACL is why none is
+   * @param endOffsets by the nodes whose replicas were read, where each copy ends
+   * @param isForbidden whether an ACL is why none was read
+   * @param isOtherLog whether the topic was created again since it was listed
    */
-  record Result(FetchManifest.Partition described, Set<Integer> read, boolean isForbidden) {}
+  record Result(
+      FetchManifest.Partition described,
+      Map<Integer, Long> endOffsets,
+      boolean isForbidden,
+      boolean isOtherLog) {
+    Set<Integer> read() {
+      return endOffsets.keySet();
+    }
+
+    /** The same without its replicas, for a reason that follows a broker's name. */
+    Result discarded(String why) {
+      Map<Integer, String> unread = new TreeMap<>(described.unread());
+      read().forEach(node -> unread.put(node, why));
+      return new Result(
+          new FetchManifest.Partition(
+              described.describedAtMs(),
+              described.leader(),
+              described.leaderEpoch(),
+              described.replicas(),
+              described.isr(),
+              described.elr(),
+              unread),
+          Map.of(),
+          false,
+          isOtherLog);
+    }
+  }
 
   /**
    * @param wanted which of its replicas to read
-   * @param meters by node id
    * @param notServing brokers that have kept refusing some replica, and are not waited for again
    */
   PartitionFetch(
       Brokers brokers,
-      EvidenceDirectory evidence,
-      TopicPartition name,
+      TopicDescriptions descriptions,
+      ListedPartition listed,
       FetchPlan.Replicas wanted,
-      IntFunction<ReplicaFetch.Meter> meters,
+      Opener opener,
       Set<Integer> notServing) {
     this.notServing = notServing;
     this.brokers = brokers;
-    this.evidence = evidence;
-    this.name = name;
+    this.descriptions = descriptions;
+    this.listed = listed;
     this.wanted = wanted;
-    this.meters = meters;
+    this.opener = opener;
+    name = listed.name();
   }
 
   /**
-   * Returns nothing if the partition no longer exists.
+   * Returns nothing if the partition no longer exists. After a failure no copy is left.
    *
    * @throws Refusal if no broker describes the cluster any more
    */
   Optional<Result> run() throws IOException {
+    try {
+      return fetch();
+    } catch (IOException e) {
+      for (int node : List.copyOf(copies.keySet())) {
+        discard(node);
+      }
+      throw e;
+    }
+  }
+
+  private Optional<Result> fetch() throws IOException {
     boolean exists = describe();
     for (int attempt = 1; exists; attempt++) {
       Brokers.Partition before = partition;
@@ -110,12 +153,12 @@ final class PartitionFetch {
   }
 
   /**
-   * After {@link #run}: whether the copies are of another log than the one that was selected.
-   * Before Kafka 2.8 a topic has no id, and only committed offsets that have gone again show this.
+   * Whether the copies are of another log than the one that was listed. Before Kafka 2.8 a topic
+   * has no id, and only committed offsets that have gone again show this.
    */
-  boolean isOtherLogThan(Brokers.Partition selected) {
-    if (selected.topicId() != null && partition.topicId() != null) {
-      return !selected.topicId().equals(partition.topicId());
+  private boolean isOtherLog() {
+    if (listed.topicId() != null && partition.topicId() != null) {
+      return !listed.topicId().equals(partition.topicId());
     }
     ReplicaFetch ofLeader = copies.get(partition.leader());
     return ofLeader != null && ofLeader.endOffset() < highestDiscardedOffset.get();
@@ -127,14 +170,17 @@ final class PartitionFetch {
         .toList();
   }
 
+  /** A refusal that a change of the partition would explain is checked against a new answer. */
   private boolean describe() throws Refusal {
-    cluster = brokers.describe(List.of(name.topic()));
-    describedAtMs = System.currentTimeMillis();
-    partition =
-        cluster.partitions().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElse(null);
+    boolean mayHaveChanged =
+        refusals.entrySet().stream()
+            .anyMatch(
+                each ->
+                    each.getValue().kind() == Refusal.Kind.LOG_CHANGED
+                        || (each.getValue().kind() == Refusal.Kind.NOT_SERVED
+                            && !notServing.contains(each.getKey())));
+    description = mayHaveChanged ? descriptions.current(name) : descriptions.recent(name);
+    partition = description.partition().orElse(null);
     return partition != null;
   }
 
@@ -169,18 +215,15 @@ final class PartitionFetch {
   private void read(int node) throws IOException {
     if (!copies.containsKey(node)) {
       requireOwnReplica(node);
-      copies.put(
-          node,
-          new ReplicaFetch(
-              brokers, node, partition, evidence.replica(node, name), meters.apply(node)));
+      copies.put(node, opener.open(node, partition));
       copies.get(node).readAll();
     }
   }
 
   /** A service that answers for every broker from one log would show equal replicas. */
   private void requireOwnReplica(int node) throws Refusal {
-    String address = cluster.addresses().get(node);
-    if (address != null && Collections.frequency(cluster.addresses().values(), address) > 1) {
+    String address = description.addresses().get(node);
+    if (address != null && Collections.frequency(description.addresses().values(), address) > 1) {
       throw new Refusal(
           Refusal.Kind.OTHER,
           "has the same address as another broker, "
@@ -203,16 +246,20 @@ final class PartitionFetch {
     }
     return new Result(
         new FetchManifest.Partition(
-            describedAtMs,
+            description.atMs(),
             partition.leader(),
             partition.leaderEpoch(),
             partition.replicas(),
             partition.isr(),
             eligibleLeaders(),
             unread),
-        Set.copyOf(copies.keySet()),
+        copies.entrySet().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey, each -> each.getValue().endOffset())),
         copies.isEmpty()
-            && refusals.values().stream().anyMatch(e -> e.kind() == Refusal.Kind.NOT_AUTHORIZED));
+            && refusals.values().stream().anyMatch(e -> e.kind() == Refusal.Kind.NOT_AUTHORIZED),
+        isOtherLog());
   }
 
   private List<Integer> eligibleLeaders() {

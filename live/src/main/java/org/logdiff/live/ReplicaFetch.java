@@ -32,7 +32,9 @@ final class ReplicaFetch {
   private final Path directory;
   private final Meter meter;
   private final long startMs = System.currentTimeMillis();
+  private final int responseBytes;
   private final long startOffset;
+  private final long lastWantedOffset;
   private final long endOffsetAtStart;
   private final LogWriter log;
   private final AbortedTransactions aborted = new AbortedTransactions();
@@ -44,22 +46,43 @@ final class ReplicaFetch {
   private long lastStableOffset = Long.MAX_VALUE;
   private long highWatermark;
 
-  /** Takes what was fetched. It may wait, to keep a pace. */
+  /** Is told of each response. It may wait to keep a pace, or end the copy with an exception. */
   interface Meter {
-    void fetched(int bytes, long doneBytes, long estimatedTotalBytes) throws IOException;
+    /**
+     * @param logBytes of the copy so far
+     */
+    void fetched(int bytes, long logBytes) throws IOException;
   }
 
-  ReplicaFetch(Brokers brokers, int node, Brokers.Partition partition, Path directory, Meter meter)
+  /**
+   * @param responseBytes the limit of one response
+   */
+  ReplicaFetch(
+      Brokers brokers,
+      int node,
+      Brokers.Partition partition,
+      Path directory,
+      OffsetWindow window,
+      int responseBytes,
+      Meter meter)
       throws IOException {
     this.brokers = brokers;
     this.node = node;
     this.partition = partition;
     this.directory = directory;
+    this.responseBytes = responseBytes;
     this.meter = meter;
-    startOffset = brokers.localStartOffset(node, partition);
+    long localStartOffset = brokers.localStartOffset(node, partition);
     endOffsetAtStart = brokers.logEndOffset(node, partition);
+    startOffset = window.firstIn(localStartOffset, endOffsetAtStart);
+    lastWantedOffset = window.lastIn(localStartOffset, endOffsetAtStart);
     nextOffset = startOffset;
     log = new LogWriter(directory, startOffset);
+  }
+
+  /** Whether a window has been read, with the markers of the transactions in it. */
+  private boolean isPastWindow() {
+    return nextOffset > lastWantedOffset && !aborted.isAnyOpenUpTo(lastWantedOffset);
   }
 
   /**
@@ -69,6 +92,9 @@ final class ReplicaFetch {
    */
   void readAll() throws IOException {
     readToEnd();
+    if (isPastWindow()) {
+      return;
+    }
     for (int wait = 0; nextOffset < endOffsetAtStart && wait < MOST_WAITS_FOR_COMMIT; wait++) {
       PartitionFetch.pause(PAUSE_MS);
       readToEnd();
@@ -113,7 +139,7 @@ final class ReplicaFetch {
       if (empty > 1) {
         PartitionFetch.pause(PAUSE_MS);
       }
-    } while (nextOffset < highWatermark);
+    } while (nextOffset < highWatermark && !isPastWindow());
   }
 
   /** The offset after the last batch that has been copied. */
@@ -124,7 +150,7 @@ final class ReplicaFetch {
   /** Returns whether the response had a batch. */
   private boolean fetchOnce(boolean isReadCommitted) throws IOException {
     Brokers.Records response =
-        brokers.fetch(node, partition, nextOffset, isReadCommitted, Brokers.FETCH_BYTES);
+        brokers.fetch(node, partition, nextOffset, isReadCommitted, responseBytes);
     logStartOffset = response.logStartOffset();
     lastStableOffset = response.lastStableOffset();
     highWatermark = response.highWatermark();
@@ -133,11 +159,7 @@ final class ReplicaFetch {
         new WholeBatches(response.batches(), nextOffset, nextOffset == startOffset, highWatermark);
     log.append(batches, batch -> note(batch, isReadCommitted));
     nextOffset = batches.lastOffset() + 1;
-    double share = (double) (nextOffset - startOffset) / Math.max(1, highWatermark - startOffset);
-    meter.fetched(
-        response.batches().limit(),
-        log.totalBytes(),
-        share > 0 ? (long) (log.totalBytes() / share) : 0);
+    meter.fetched(response.batches().limit(), log.totalBytes());
     return batches.endAt() > 0;
   }
 

@@ -92,13 +92,20 @@ class ClusterFetchTest {
     FetchPlan plan =
         new FetchPlan(
             PartitionSelection.ALL, partition -> true, FetchPlan.Replicas.ALL, true, bytes -> {});
-    fetch = new ClusterFetch(brokers, Optional.empty(), plan, folder);
-    fetch.run(Progress.NONE);
+    fetch =
+        new ClusterFetch(
+            brokers,
+            Optional.empty(),
+            plan,
+            folder,
+            ScratchSpace.of(folder, ScratchSpace.Rule.TEMPORARY),
+            FetchProgress.NONE);
+    fetch.run();
     return compare();
   }
 
   private ComparisonReport confirmed(ComparisonReport first) throws IOException {
-    Confirmation.run(fetch, request(List.of()), first, Progress.NONE);
+    Confirmation.run(fetch, first, partitions -> compare());
     return compare();
   }
 

@@ -148,7 +148,8 @@ class ModelBrokers implements Brokers {
   }
 
   @Override
-  public Map<String, FetchManifest.Settings> settings(int node, Collection<String> topics) {
+  public Map<String, FetchManifest.Settings> settings(int node, Collection<String> topics)
+      throws Refusal {
     Map<String, FetchManifest.Settings> asked = new TreeMap<>(settings);
     asked.keySet().retainAll(topics);
     return asked;

@@ -29,6 +29,7 @@ final class ModelReplica {
   final NavigableMap<Integer, Long> epochs = new TreeMap<>();
   final List<AbortedTxn> aborted = new ArrayList<>();
   final List<FetchedReplica.Producer> producers = new ArrayList<>();
+  int leaderEpoch;
   long logStartOffset;
   long highWatermark;
   long firstUnstableOffset = Long.MAX_VALUE;
@@ -77,7 +78,7 @@ final class ModelReplica {
         MemoryRecords.withRecords(
                 highWatermark,
                 Compression.NONE,
-                0,
+                leaderEpoch,
                 new SimpleRecord(
                     1_700_000_000_000L + highWatermark,
                     key.getBytes(StandardCharsets.UTF_8),
@@ -85,7 +86,7 @@ final class ModelReplica {
             .buffer();
     byte[] bytes = new byte[batch.remaining()];
     batch.get(bytes);
-    epochs.putIfAbsent(0, 0L);
+    epochs.putIfAbsent(leaderEpoch, highWatermark);
     batches.put(highWatermark++, bytes);
   }
 

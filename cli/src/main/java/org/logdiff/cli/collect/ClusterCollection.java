@@ -6,19 +6,22 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.collect.ArchiveSink;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
@@ -27,6 +30,11 @@ import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.live.ClusterFetch;
+import org.logdiff.live.ClusterListing;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.Confirmation;
+import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.ScratchSpace;
 import picocli.CommandLine;
 
 /** Keeps what is fetched from a running cluster. The directory appears only when it is complete. */
@@ -46,27 +54,28 @@ public final class ClusterCollection {
 
   /**
    * @param isWhole whether values are kept
-   * @return whether all that was asked for was read
+   * @return the exit status
    */
-  public boolean run(CommandLine command, ClusterOptions options, boolean isWhole)
-      throws IOException {
+  public int run(CommandLine command, ClusterOptions options, boolean isWhole) throws IOException {
     Path place = place();
     try (FetchedEvidence evidence =
         FetchedEvidence.in(
             place.getParent(),
+            isWhole ? ScratchSpace.Rule.COPY : ScratchSpace.Rule.BESIDE_COPY,
             console,
             command,
             options,
             FetchedEvidence.plan(options, request.selection(), List.of()))) {
-      evidence.confirm(
-          FetchedEvidence.comparison(List.of(), request.threads()).with(request.config(), false));
-      if (isWhole) {
-        tellOfTieredOffsets(evidence.fetch());
-        Files.move(evidence.root(), place, StandardCopyOption.ATOMIC_MOVE);
-      } else {
-        slim(evidence.fetch().directories(), place);
+      if (options.wantsEstimate()) {
+        return evidence.print(
+            isWhole ? evidence.fetch().estimate() : evidence.stream(FetchSchedule.ALL).estimate());
       }
-      return tell(evidence.fetch(), isWhole);
+      if (isWhole) {
+        whole(evidence, place);
+      } else {
+        slim(evidence, place);
+      }
+      return (tell(evidence.fetch(), isWhole) ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
     }
   }
 
@@ -87,7 +96,23 @@ public final class ClusterCollection {
     return place;
   }
 
-  private void slim(List<Path> nodes, Path place) throws IOException {
+  private ComparisonRequest comparison() {
+    return FetchedEvidence.comparison(List.of(), request.threads()).with(request.config(), false);
+  }
+
+  private void whole(FetchedEvidence evidence, Path place) throws IOException {
+    evidence.showing(
+        () -> {
+          evidence.fetch().run();
+          Confirmation.run(evidence.fetch(), comparison());
+          return null;
+        });
+    tellOfTieredOffsets(evidence.fetch());
+    Files.move(evidence.root(), place, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Each part is compared before it is copied, so that the copy has only confirmed findings. */
+  private void slim(FetchedEvidence evidence, Path place) throws IOException {
     Path slim = TemporaryFiles.directory(place.getParent());
     ArchiveSink sink =
         (path, sizeBytes, lastModifiedMs, content) -> {
@@ -98,14 +123,59 @@ public final class ClusterCollection {
             content.to(out);
           }
         };
-    try (ProgressLine progress = console.progress()) {
-      for (Path node : nodes) {
-        SlimCollector.run(request.of(node), sink, progress);
-        TemporaryFiles.remove(node);
-      }
+    try {
+      SlimCopying copying = new SlimCopying(evidence.fetch(), sink);
+      ClusterStream stream = evidence.stream(copying);
+      evidence.compare(stream, comparison(), partition -> false);
+      stream.describeAllParts();
+      evidence.showing(
+          () -> {
+            for (Path node : evidence.fetch().directories()) {
+              copying.of(node).finish();
+            }
+            return null;
+          });
       Files.move(slim, place, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       TemporaryFiles.remove(slim);
+    }
+  }
+
+  /** Adds the replicas of each part to the slim copies of their brokers. */
+  private final class SlimCopying implements FetchSchedule {
+    private final ClusterFetch fetch;
+    private final ArchiveSink sink;
+    private final Map<Path, SlimCollector.InParts> copies = new HashMap<>();
+
+    SlimCopying(ClusterFetch fetch, ArchiveSink sink) {
+      this.fetch = fetch;
+      this.sink = sink;
+    }
+
+    @Override
+    public List<TopicPartition> choose(ClusterListing listing) throws IOException {
+      return ALL.choose(listing);
+    }
+
+    @Override
+    public void compared(List<Compared> part) throws IOException {
+      Set<TopicPartition> partitions =
+          part.stream().map(Compared::partition).collect(Collectors.toSet());
+      Set<Path> nodes =
+          partitions.stream()
+              .flatMap(each -> fetch.replicasOf(each).stream())
+              .map(Path::getParent)
+              .collect(Collectors.toSet());
+      for (Path node : nodes) {
+        of(node).add(partitions::contains);
+      }
+    }
+
+    SlimCollector.InParts of(Path node) throws IOException {
+      if (!copies.containsKey(node)) {
+        copies.put(node, new SlimCollector.InParts(request.of(node), sink, fetch.progress()));
+      }
+      return copies.get(node);
     }
   }
 
@@ -148,8 +218,7 @@ public final class ClusterCollection {
         (why, count) ->
             console.complain(
                 Phrases.count(count, "replica", "replicas") + " not collected: " + why));
-    long replicas =
-        fetch.partitions().keySet().stream().mapToLong(each -> fetch.replicasOf(each).size()).sum();
+    long replicas = fetch.replicasRead();
     console.advise(
         (isWhole ? "Whole copies of " : "Slim copies of ")
             + Phrases.count(replicas, "replica", "replicas")

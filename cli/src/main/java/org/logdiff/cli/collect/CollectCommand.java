@@ -164,10 +164,9 @@ public final class CollectCommand extends ConsoleCommand {
       throw problem("--redact hides what --whole keeps");
     }
     try {
-      boolean isAll =
-          new ClusterCollection(console, request, Path.of(to))
-              .run(spec.commandLine(), cluster, isWhole);
-      return (isAll ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+      return new ClusterCollection(console, request, Path.of(to))
+          .run(spec.commandLine(), cluster, isWhole);
+
     } catch (InvalidPathException e) {
       throw problem("--to: '" + to + "' is no path");
     } catch (IOException e) {

@@ -44,6 +44,8 @@ import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -177,10 +179,11 @@ public final class CompareCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.plan(
                 cluster, partitions.given(spec.commandLine()), request.directories()))) {
-      ComparisonReport report = compare(fetched.fetch().addedTo(request));
-      if (fetched.confirm(request, report)) {
-        report = compare(fetched.fetch().addedTo(request));
+      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+      if (cluster.wantsEstimate()) {
+        return fetched.print(stream.estimate());
       }
+      ComparisonReport report = fetched.compare(stream, request, pages::needsReplicasOf);
       return tell(
           fetched.fetch().addedTo(request), report, fingerprints, privacy, keys, start, detail);
     } catch (IOException e) {

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeys;
@@ -73,6 +74,11 @@ public final class PageOptions {
             });
     gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
     return written && gaps.isEmpty();
+  }
+
+  /** Whether a file that is wanted is made from a partition's replicas, and not from its report. */
+  public boolean needsReplicasOf(PartitionReport partition) {
+    return disputedKeys != null && DisputedKeys.mayBeIn(partition);
   }
 
   public boolean wantsReport() {

@@ -46,6 +46,11 @@ public final class ProgressLine implements Progress, AutoCloseable {
     this.interruption = interruption;
   }
 
+  /** Whether there is a terminal to draw on. */
+  public boolean isDrawn() {
+    return drawn;
+  }
+
   /**
    * Takes note of progress.
    *

@@ -17,6 +17,7 @@ import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
@@ -28,6 +29,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.input.cluster.InspectedOffsets;
 import org.logdiff.cli.option.BrokerOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.InternalTopicName;
@@ -193,6 +195,15 @@ public final class InspectCommand extends ConsoleCommand {
             spec.commandLine(),
             cluster,
             FetchedEvidence.planOne(new PartitionSelection(paths, List.of()), nodeId, false))) {
+      if (cluster.wantsEstimate()) {
+        return fetched.print(fetched.fetch().estimate());
+      }
+      // A summary has the sizes of the files, and an explanation needs all of the log.
+      InspectedOffsets offsets =
+          new InspectedOffsets(
+              explain || summary ? Selection.ALL : selection.selection(spec.commandLine()),
+              selection.detail());
+      fetched.showing(() -> offsets.fetch(fetched.fetch()));
       paths = fetched.oneReplicaOfEach().stream().map(Path::toString).toList();
       hasFailed = !fetched.hasAllPartitions();
       return show();

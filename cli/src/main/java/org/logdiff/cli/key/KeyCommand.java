@@ -6,11 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -18,6 +22,8 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +50,8 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  logdiff key order-17 /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 -t orders",
-      "  logdiff key sha256:9da2aeb24657b466 /mnt/kafka* -p foo-0 --show-keys"
+      "  logdiff key sha256:9da2aeb24657b466 /mnt/kafka* -p foo-0 --show-keys",
+      "  logdiff key order-17 --bootstrap-server HOST:9092 -t orders"
     })
 public final class KeyCommand extends ConsoleCommand {
   @Parameters(
@@ -56,13 +63,15 @@ public final class KeyCommand extends ConsoleCommand {
 
   @Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "DIR",
       description =
           "A broker's log dir, several of one broker joined by commas, or a partition directory.")
   private List<String> directories = new ArrayList<>();
 
   @Mixin private PartitionOptions partitions;
+
+  @Mixin private ClusterOptions cluster;
 
   @Option(
       names = "--limit",
@@ -93,13 +102,41 @@ public final class KeyCommand extends ConsoleCommand {
     if (limit < 1) {
       throw problem("--limit must be at least 1");
     }
+    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+      throw problem("name the brokers' log dirs after the key, or --bootstrap-server HOST:PORT");
+    }
     KeyFilter filter = filter();
     List<List<Path>> brokers = brokers(directories);
     String objection = output.objection(brokers);
     if (objection != null) {
       return refuse(objection);
     }
-    KeySearch search = KeySearch.run(brokers, partitions.given(spec.commandLine()), filter, limit);
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    if (!cluster.isGiven(spec.commandLine())) {
+      return tell(KeySearch.run(brokers, selection, filter, limit));
+    }
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.planRecords(selection, brokers))) {
+      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+      if (cluster.wantsEstimate()) {
+        return fetched.print(stream.estimate());
+      }
+      if (selection.takesAll()) {
+        console.advise(
+            "Only the compacted topics of the cluster are searched; name others with --topic.");
+      }
+      return tell(
+          fetched.showing(() -> ClusterKeySearch.run(stream, brokers, selection, filter, limit)));
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int tell(KeySearch search) {
     search.failures().forEach(console::complain);
     KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
     boolean written =

@@ -60,6 +60,12 @@ public final class ClusterOptions {
       description = "Do not fetch __transaction_state and __consumer_offsets as evidence.")
   private boolean noCoordinators;
 
+  @Option(
+      names = "--estimate",
+      description =
+          "Only show how many partitions and bytes would be fetched, and the scratch space. Reads no log.")
+  private boolean wantsEstimate;
+
   /**
    * Whether a cluster was named.
    *
@@ -68,6 +74,7 @@ public final class ClusterOptions {
   public boolean isGiven(CommandLine command) {
     if (brokers == null
         && (noCoordinators
+            || wantsEstimate
             || Stream.of(brokersFile, classPath, controllers).anyMatch(value -> value != null))) {
       throw new ParameterException(
           command, "options for a running cluster need --bootstrap-server HOST:PORT");
@@ -76,6 +83,10 @@ public final class ClusterOptions {
       throw new ParameterException(command, "--controller-config goes with --bootstrap-controller");
     }
     return brokers != null;
+  }
+
+  public boolean wantsEstimate() {
+    return wantsEstimate;
   }
 
   public boolean wantsCoordinators() {

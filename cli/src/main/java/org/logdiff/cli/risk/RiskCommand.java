@@ -37,6 +37,8 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,13 +145,16 @@ public final class RiskCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.plan(
                 cluster, partitions.given(spec.commandLine()), given.directories()))) {
-      fetched.confirm(given);
-      return assess(
+      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+      if (cluster.wantsEstimate()) {
+        return fetched.print(stream.estimate());
+      }
+      RiskReport report =
+          fetched.assess(stream, request, at == null ? System::currentTimeMillis : request::atMs);
+      return tell(
           new RiskRequest(
-              fetched.fetch().addedTo(given),
-              at == null ? System.currentTimeMillis() : request.atMs(),
-              request.config(),
-              request.known()),
+              fetched.fetch().addedTo(given), report.atMs(), request.config(), request.known()),
+          report,
           privacy,
           detail);
     } catch (IOException e) {
@@ -162,6 +167,12 @@ public final class RiskCommand extends ConsoleCommand {
     try (ProgressLine progress = console.progress()) {
       report = assessment.apply(request, progress);
     }
+    return tell(request, report, privacy, detail);
+  }
+
+  private int tell(
+      RiskRequest request, RiskReport assessed, RedactOptions.Privacy privacy, Detail detail) {
+    RiskReport report = assessed;
     report.failures().forEach(console::complain);
     ComparisonRequest given = request.comparison();
     report =

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -40,6 +41,8 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -142,13 +145,19 @@ public final class StartCommand extends ConsoleCommand {
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     if (!cluster.isGiven(spec.commandLine())) {
-      return replay(request, comparison(all, request.config()), privacy, detail);
+      ComparisonRequest given = comparison(all, request.config());
+      return replay(request, given, () -> compare(given), privacy, detail);
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
             console, spec.commandLine(), cluster, FetchedEvidence.planBeside(cluster, all))) {
       ComparisonRequest given = comparison(all, request.config());
-      fetched.confirm(given);
+      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+      if (cluster.wantsEstimate()) {
+        return fetched.print(stream.estimate());
+      }
+      ComparisonReport compared = fetched.compare(stream, given, partition -> false);
+      stream.restoreLogEnds();
       ComparisonRequest whole = fetched.fetch().addedTo(given);
       return replay(
           new StartRequest(
@@ -158,6 +167,7 @@ public final class StartCommand extends ConsoleCommand {
               request.atMs(),
               readable.get()),
           whole,
+          () -> compared,
           privacy,
           detail);
     } catch (IOException e) {
@@ -168,10 +178,11 @@ public final class StartCommand extends ConsoleCommand {
   private int replay(
       StartRequest request,
       ComparisonRequest comparison,
+      Supplier<ComparisonReport> compared,
       RedactOptions.Privacy privacy,
       Detail detail) {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
-    StartReport found = new Starts(request).replay(() -> compare(comparison));
+    StartReport found = new Starts(request).replay(compared);
     found.failures().forEach(console::complain);
     Redaction redaction =
         privacy.redaction(

@@ -10,12 +10,17 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.ClusterStream;
 import org.logdiff.live.ClusterTransactions;
 import org.logdiff.live.FetchPlan;
+import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine;
 
 /** Fetches from a running cluster what {@code txns} needs. */
@@ -66,7 +71,54 @@ public final class TransactionFetch implements AutoCloseable {
         answer, Optional.of(FetchedEvidence.of(console, command, cluster, plan)));
   }
 
-  /** Empty if nothing had to be fetched. */
+  /**
+   * Prints the answer of {@code --estimate}, and gives the exit status.
+   *
+   * @param isWhole whether all replicas would be on the disk at once
+   */
+  public int printEstimate(Console console, boolean isWhole) throws IOException {
+    if (evidence.isEmpty()) {
+      console
+          .out()
+          .println("Nothing would be fetched: no broker has reported an open transaction.");
+      return (answer.unanswered().isEmpty() && answer.unmatched().isEmpty()
+              ? ExitStatus.CLEAN
+              : ExitStatus.UNDETERMINED)
+          .code();
+    }
+    FetchedEvidence fetched = evidence.get();
+    return fetched.print(
+        isWhole ? fetched.fetch().estimate() : fetched.stream(FetchSchedule.ALL).estimate());
+  }
+
+  /**
+   * Surveys the cluster part by part.
+   *
+   * @param request without directories
+   */
+  public SurveyReport survey(SurveyRequest request) throws IOException {
+    if (evidence.isEmpty()) {
+      return completed(SurveyReport.EMPTY);
+    }
+    ClusterStream stream = evidence.get().stream(FetchSchedule.ALL);
+    TransactionSurvey survey = new TransactionSurvey(request);
+    return evidence
+        .get()
+        .showing(
+            () -> {
+              while (!stream.next().isEmpty()) {
+                survey.read(
+                    directories().stream().map(List::of).toList(),
+                    stream.fetch().progress()::advanced);
+                if (survey.hasOpenTransactions()) {
+                  stream.fetchSiblings();
+                }
+              }
+              return completed(survey.report());
+            });
+  }
+
+  /** Empty if nothing has to be fetched. */
   public Optional<FetchedEvidence> evidence() {
     return evidence;
   }
@@ -84,7 +136,7 @@ public final class TransactionFetch implements AutoCloseable {
   }
 
   /** A report with the partitions that were only asked, and with those that did not answer. */
-  public SurveyReport completed(SurveyReport report) {
+  private SurveyReport completed(SurveyReport report) {
     List<NotExamined> notes = new ArrayList<>();
     answer
         .unanswered()

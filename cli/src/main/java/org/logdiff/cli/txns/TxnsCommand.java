@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
@@ -169,7 +168,7 @@ public final class TxnsCommand extends ConsoleCommand {
     }
     List<List<Path>> brokers = brokers(directories);
     if (metrics != null) {
-      return survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
+      return survey(brokers, selection, detail);
     }
     if (transactionalId != null) {
       return acrossPartitions(selection, filter, detail).code();
@@ -179,7 +178,7 @@ public final class TxnsCommand extends ConsoleCommand {
     }
     return producerId != null && selection.takesAll()
         ? acrossPartitions(selection, filter, detail).code()
-        : survey(brokers, selection, OptionalInt.empty(), report -> report, detail);
+        : survey(brokers, selection, detail);
   }
 
   private boolean namesOnePartition(PartitionSelection selection) {
@@ -208,41 +207,38 @@ public final class TxnsCommand extends ConsoleCommand {
             selection,
             nodeId,
             open && !aborted && !isOfOne)) {
+      if (cluster.wantsEstimate()) {
+        return fetch.printEstimate(console, isOfOne);
+      }
       if (isOfOne) {
+        fetch.evidence().orElseThrow().fetchAll();
         Path logDir = fetch.evidence().orElseThrow().oneReplicaOfEach().get(0).getParent();
         return list(
             request(List.of(logDir), selection),
             new OtherBrokers(fetch.directories(), fetch.statePartitions()),
             detail);
       }
-      return survey(
-          fetch.directories().stream().map(List::of).toList(),
-          PartitionSelection.ALL,
-          fetch.statePartitions(),
-          fetch::completed,
-          detail);
+      String objection = output.objection(List.of());
+      if (objection != null) {
+        return refuse(objection);
+      }
+      RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+      SurveyReport found =
+          fetch.survey(surveyRequest(List.of(), PartitionSelection.ALL, fetch.statePartitions()));
+      return tell(found, fetch.directories().stream().map(List::of).toList(), privacy, detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
   }
 
-  /**
-   * @param brokers none if a running cluster has no open transaction
-   */
-  private int survey(
-      List<List<Path>> brokers,
-      PartitionSelection selection,
-      OptionalInt statePartitions,
-      UnaryOperator<SurveyReport> completion,
-      Detail detail) {
-    SurveyRequest request =
-        new SurveyRequest(
-            brokers,
-            selection,
-            filter(),
-            limit,
-            threads.threads(spec.commandLine()),
-            statePartitions);
+  private SurveyRequest surveyRequest(
+      List<List<Path>> brokers, PartitionSelection selection, OptionalInt statePartitions) {
+    return new SurveyRequest(
+        brokers, selection, filter(), limit, threads.threads(spec.commandLine()), statePartitions);
+  }
+
+  private int survey(List<List<Path>> brokers, PartitionSelection selection, Detail detail) {
+    SurveyRequest request = surveyRequest(brokers, selection, OptionalInt.empty());
     String objection = output.objection(brokers);
     if (objection != null) {
       return refuse(objection);
@@ -250,12 +246,16 @@ public final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     SurveyReport found;
     try (ProgressLine progress = console.progress()) {
-      found =
-          completion.apply(
-              brokers.isEmpty()
-                  ? SurveyReport.EMPTY
-                  : TransactionSurvey.run(request, progress::advanced));
+      found = TransactionSurvey.run(request, progress::advanced);
     }
+    return tell(found, brokers, privacy, detail);
+  }
+
+  /**
+   * @param brokers none if a running cluster has no open transaction
+   */
+  private int tell(
+      SurveyReport found, List<List<Path>> brokers, RedactOptions.Privacy privacy, Detail detail) {
     found.failures().forEach(console::complain);
     if (found.failures().isEmpty() && found.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be incomplete");
@@ -285,7 +285,7 @@ public final class TxnsCommand extends ConsoleCommand {
                         console.printable(),
                         detail,
                         listed(detail, SURVEYED_ON_SCREEN))
-                    .render(report, request.filter(), text));
+                    .render(report, filter(), text));
     return (written ? status : ExitStatus.NOT_DONE).code();
   }
 

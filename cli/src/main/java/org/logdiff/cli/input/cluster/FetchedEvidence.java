@@ -6,12 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonInParts;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.RiskAssessment;
+import org.logdiff.analysis.RiskRequest;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
@@ -22,28 +29,68 @@ import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadingPace;
 import org.logdiff.live.ClusterFetch;
-import org.logdiff.live.Confirmation;
+import org.logdiff.live.ClusterStream;
+import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchPlan;
+import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.ScratchSpace;
+import org.logdiff.live.StreamedComparison;
 import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /**
  * Replicas that were fetched into a temporary directory. Only its owner may read that, and it is
  * removed when this is closed or the program ends.
  */
 public final class FetchedEvidence implements AutoCloseable {
+  /** The options that name a file for the result. */
+  private static final List<String> OUTPUT_OPTIONS =
+      List.of(
+          "--json",
+          "--report",
+          "--metrics",
+          "--junit",
+          "--markdown",
+          "--keys",
+          "--disputed-keys",
+          "--plan-script",
+          "--remedy-script");
+
   private final Console console;
+  private final CommandLine command;
   private final Path root;
+  private final ProgressLine bar;
+  private EstimateText text;
+  private FetchReporter reporter;
   private ClusterFetch fetch;
 
-  private FetchedEvidence(Console console, Path root) {
+  private FetchedEvidence(Console console, CommandLine command, Path root) {
     this.console = console;
+    this.command = command;
     this.root = root;
+    bar = console.progress();
+  }
+
+  /** Work that fetches from the cluster. */
+  public interface Fetching<T> {
+    T run() throws IOException;
   }
 
   /** All replicas of a selection, but for those in the directories of stopped brokers. */
   public static FetchPlan plan(
       ClusterOptions options, PartitionSelection selection, List<List<Path>> beside) {
     return plan(options, selection, partition -> true, new GivenReplicas(beside));
+  }
+
+  /** The same without the coordinators' topics as evidence. */
+  public static FetchPlan planRecords(PartitionSelection selection, List<List<Path>> beside) {
+    GivenReplicas given = new GivenReplicas(beside);
+    return new FetchPlan(
+        selection,
+        partition -> true,
+        (partition, node, leader) -> !given.has(node, partition),
+        false,
+        pace());
   }
 
   /** The other replicas of the compacted partitions that stopped brokers have. */
@@ -88,7 +135,7 @@ public final class FetchedEvidence implements AutoCloseable {
     return pace == null ? bytes -> {} : pace::spent;
   }
 
-  /** Fetches into the folder for temporary files. */
+  /** Prepares a fetch into the folder for temporary files. */
   public static FetchedEvidence of(
       Console console, CommandLine command, ClusterOptions options, FetchPlan plan)
       throws IOException {
@@ -97,12 +144,21 @@ public final class FetchedEvidence implements AutoCloseable {
     if (objection != null) {
       throw new IOException("cannot fetch into " + objection + "; set TMPDIR to another folder");
     }
-    return in(folder, console, command, options, plan);
+    return in(folder, ScratchSpace.Rule.TEMPORARY, console, command, options, plan);
   }
 
-  /** Fetches into a new directory within a folder. */
+  /**
+   * Prepares a fetch into a new directory within a folder.
+   *
+   * @param scratch how much of that folder's disk may be used
+   */
   public static FetchedEvidence in(
-      Path folder, Console console, CommandLine command, ClusterOptions options, FetchPlan plan)
+      Path folder,
+      ScratchSpace.Rule scratch,
+      Console console,
+      CommandLine command,
+      ClusterOptions options,
+      FetchPlan plan)
       throws IOException {
     Path root;
     try {
@@ -111,28 +167,124 @@ public final class FetchedEvidence implements AutoCloseable {
       throw new IOException("cannot fetch into " + folder + ": " + OutputFile.reason(e), e);
     }
     Optional.ofNullable(ReadingPace.current()).ifPresent(pace -> pace.exempt(root));
-    FetchedEvidence evidence = new FetchedEvidence(console, root);
-    boolean isDone = false;
-    try (ProgressLine progress = console.progress()) {
-      evidence.fetch =
-          ClusterFetch.of(options.brokers(command), options.controllers(command), plan, root);
-      evidence.fetch.run(progress);
-      isDone = true;
+    FetchedEvidence evidence = new FetchedEvidence(console, command, root);
+    try {
+      evidence.connect(options, plan, ScratchSpace.of(root, scratch));
       return evidence;
-    } catch (IOException e) {
-      throw evidence.explained(e);
     } finally {
-      if (!isDone) {
+      if (evidence.fetch == null) {
         evidence.close();
       }
     }
+  }
+
+  private void connect(ClusterOptions options, FetchPlan plan, ScratchSpace scratch)
+      throws IOException {
+    if (options.wantsEstimate() && isGiven("--redact")) {
+      throw new ParameterException(
+          command, "--estimate names topics and partitions; leave out --redact");
+    }
+    FetchReporter.Mode shown = bar.isDrawn() ? FetchReporter.Mode.BAR : FetchReporter.Mode.LINES;
+    text = new EstimateText(root.getParent(), scratch);
+    reporter =
+        new FetchReporter(
+            console::advise,
+            bar,
+            isGiven("--quiet") ? FetchReporter.Mode.QUIET : shown,
+            text,
+            System::nanoTime);
+    fetch =
+        ClusterFetch.of(
+            options.brokers(command), options.controllers(command), plan, root, scratch, reporter);
+  }
+
+  private boolean isGiven(String option) {
+    return command.getParseResult().hasMatchedOption(option);
+  }
+
+  /** Runs some work while its progress is shown. */
+  public <T> T showing(Fetching<T> work) throws IOException {
+    try {
+      T result = work.run();
+      reporter.ended();
+      return result;
+    } catch (IOException e) {
+      throw explained(e);
+    } finally {
+      bar.close();
+    }
+  }
+
+  /** Fetches all that the plan names, and keeps it. */
+  public void fetchAll() throws IOException {
+    showing(
+        () -> {
+          fetch.run();
+          return null;
+        });
+  }
+
+  /** Lists the partitions for a fetch that keeps only a few of them at a time. */
+  public ClusterStream stream(FetchSchedule schedule) throws IOException {
+    return new ClusterStream(fetch, schedule);
+  }
+
+  /**
+   * Compares the cluster part by part.
+   *
+   * @param request without the fetched directories
+   * @param isKept whether a partition's replicas are still needed after the comparison
+   */
+  public ComparisonReport compare(
+      ClusterStream stream, ComparisonRequest request, Predicate<PartitionReport> isKept)
+      throws IOException {
+    return showing(
+        () ->
+            new StreamedComparison(stream, new ComparisonInParts(request.memoryBytes()), request)
+                .run(isKept));
+  }
+
+  /**
+   * Assesses the risks of the cluster part by part.
+   *
+   * @param request without the fetched directories
+   * @param clock gives the time to speak about
+   */
+  public RiskReport assess(ClusterStream stream, RiskRequest request, LongSupplier clock)
+      throws IOException {
+    RiskAssessment.InParts risks = new RiskAssessment.InParts(request, clock, reporter);
+    return risks.report(
+        showing(
+            () ->
+                new StreamedComparison(stream, risks.comparison(), request.comparison())
+                    .run(report -> false)));
+  }
+
+  /**
+   * Prints the answer of {@code --estimate}.
+   *
+   * @return the exit status: undetermined if the run would leave out something that was asked for
+   */
+  public int print(FetchEstimate estimate) {
+    List<String> unwritten = OUTPUT_OPTIONS.stream().filter(this::isGiven).toList();
+    if (!unwritten.isEmpty()) {
+      console.advise("With --estimate, nothing is written for " + Words.and(unwritten) + ".");
+    }
+    text.page(estimate).forEach(line -> console.out().println(console.printable().text(line)));
+    console.out().flush();
+    List<FetchManifest.Note> missing =
+        fetch.notes().stream().filter(FetchManifest.Note::leavesVerdictOpen).toList();
+    missing.forEach(note -> console.complain(note.what() + ": " + note.why()));
+    boolean fits = estimate.refused().isEmpty() && estimate.scratchBytes() <= estimate.roomBytes();
+    return (fits && missing.isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED).code();
   }
 
   private IOException explained(IOException e) {
     return String.valueOf(e.getMessage()).matches(".*(No space left|quota exceeded).*")
         ? new IOException(
             root.getParent()
-                + " is full: it must hold all replicas that are fetched; select fewer with --topic or --partition, or use a larger disk (TMPDIR, or --to of logdiff collect)",
+                + " became full during the fetch, because of another program or a quota; "
+                + fetch.scratch().wayOut(),
             e)
         : e;
   }
@@ -176,30 +328,7 @@ public final class FetchedEvidence implements AutoCloseable {
     return root;
   }
 
-  /**
-   * Reads the partitions with findings again.
-   *
-   * @param request without the fetched directories
-   * @return whether the report is outdated
-   */
-  public boolean confirm(ComparisonRequest request, ComparisonReport report) throws IOException {
-    try (ProgressLine progress = console.progress()) {
-      return Confirmation.run(fetch, request, report, progress);
-    } catch (IOException e) {
-      throw explained(e);
-    }
-  }
-
-  /** The same, for a command that has no report of a comparison. */
-  public void confirm(ComparisonRequest request) throws IOException {
-    ComparisonReport report;
-    try (ProgressLine progress = console.progress()) {
-      report = Comparison.run(fetch.addedTo(request), progress);
-    }
-    confirm(request, report);
-  }
-
-  /** For a command that has no request for a comparison either. */
+  /** For a command that has no request for a comparison. */
   public static ComparisonRequest comparison(List<List<Path>> given, int threads) {
     return new ComparisonRequest(
         given,
@@ -212,6 +341,7 @@ public final class FetchedEvidence implements AutoCloseable {
 
   @Override
   public void close() {
+    bar.close();
     TemporaryFiles.remove(root);
     if (fetch != null) {
       fetch.close();

@@ -34,6 +34,11 @@ import org.logdiff.format.Bytes;
 public final class DisputedKeys {
   private DisputedKeys() {}
 
+  /** Whether {@link #write} may have to read a partition's replicas. */
+  public static boolean mayBeIn(PartitionReport partition) {
+    return !AffectedKeys.of(partition, new ArrayList<>()).isEmpty();
+  }
+
   /**
    * Writes a line of JSON for each key.
    *
@@ -70,6 +75,9 @@ public final class DisputedKeys {
       return 0;
     }
     Set<Bytes> keys = AffectedKeys.of(partition, gaps);
+    if (keys.isEmpty()) {
+      return 0;
+    }
     List<Map<Bytes, KeyHistory.Version>> latest = new ArrayList<>();
     replicas.forEach(replica -> latest.add(latest(replica, keys, gaps)));
     long count = 0;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,9 +15,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -27,6 +30,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -50,14 +54,6 @@ public record KeySearch(
   public static KeySearch run(
       List<List<Path>> brokers, PartitionSelection selection, KeyFilter key, int limit) {
     HeldReplicas held = HeldReplicas.of(brokers);
-    Map<String, List<HeldReplica>> partitions = new LinkedHashMap<>();
-    for (HeldReplica replica : held.replicas()) {
-      if (selection.takes(replica.partition())) {
-        partitions
-            .computeIfAbsent(replica.partition().toString(), name -> new ArrayList<>())
-            .add(replica);
-      }
-    }
     List<String> failures = new ArrayList<>(held.failures());
     Stream.concat(
             selection.partitions().stream()
@@ -67,6 +63,43 @@ public record KeySearch(
         .filter(
             one -> held.replicas().stream().noneMatch(replica -> one.takes(replica.partition())))
         .forEach(one -> failures.add(one + ": not found in any of the directories"));
+    return of(held, selection::takes, key, limit, failures);
+  }
+
+  /** The same for some partitions, which need not be there. */
+  public static KeySearch runOn(
+      List<List<Path>> brokers, Predicate<TopicPartition> isWanted, KeyFilter key, int limit) {
+    HeldReplicas held = HeldReplicas.of(brokers);
+    return of(held, isWanted, key, limit, held.failures());
+  }
+
+  /** The searches of several parts as one, in the order of the partitions. */
+  public static KeySearch joined(List<KeySearch> parts) {
+    return new KeySearch(
+        parts.stream()
+            .flatMap(part -> part.histories().stream())
+            .sorted(
+                Comparator.comparing(each -> TopicPartition.parse(each.partition()).orElseThrow()))
+            .toList(),
+        parts.stream().mapToInt(KeySearch::replicasSearched).sum(),
+        parts.stream().flatMap(part -> part.failures().stream()).distinct().toList(),
+        parts.stream().flatMap(part -> part.gaps().stream()).distinct().toList());
+  }
+
+  private static KeySearch of(
+      HeldReplicas held,
+      Predicate<TopicPartition> isWanted,
+      KeyFilter key,
+      int limit,
+      List<String> failures) {
+    Map<String, List<HeldReplica>> partitions = new LinkedHashMap<>();
+    for (HeldReplica replica : held.replicas()) {
+      if (isWanted.test(replica.partition())) {
+        partitions
+            .computeIfAbsent(replica.partition().toString(), name -> new ArrayList<>())
+            .add(replica);
+      }
+    }
     Set<String> gaps = new LinkedHashSet<>();
     List<KeyHistory> histories = new ArrayList<>();
     partitions.forEach(
@@ -133,9 +166,9 @@ public record KeySearch(
     SlimCopies.holding(replica.directory())
         .ifPresent(copy -> gaps.add(replica.broker() + ": " + copy.remark()));
     try {
-      LogExtent extent =
-          LogExtent.of(replica.directory(), replica.storedLogStart()).orElse(new LogExtent(0, 0));
-      if (extent.isLocal(replica.storedLogStart())) {
+      OptionalLong logStart = storedLogStart(replica);
+      LogExtent extent = LogExtent.of(replica.directory(), logStart).orElse(new LogExtent(0, 0));
+      if (extent.isLocal(logStart)) {
         gaps.add(
             "%s on %s: offsets below %d are in tiered storage, or their segments were not copied"
                 .formatted(replica.partition(), replica.broker(), extent.startOffset()));
@@ -153,6 +186,16 @@ public record KeySearch(
       gaps.add(replica.directory() + ": " + OutputFile.reason(e));
       return new LogExtent(0, 0);
     }
+  }
+
+  /** A fetched replica has it in its manifest, and not in a checkpoint. */
+  private static OptionalLong storedLogStart(HeldReplica replica) throws IOException {
+    Optional<PartitionDirectory> directory = PartitionDirectory.list(replica.directory());
+    Optional<FetchedReplica> fetched =
+        directory.isEmpty() ? Optional.empty() : FetchedReplica.in(directory.get());
+    return fetched
+        .map(copy -> OptionalLong.of(copy.logStartOffset()))
+        .orElse(replica.storedLogStart());
   }
 
   /** Of one key on one replica. */

@@ -1,0 +1,301 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * Fetches a cluster part by part. The disk holds the coordinators' topics and one part: a few
+ * partitions, which are deleted before the next part is fetched.
+ */
+public final class ClusterStream {
+  /** Of a part of the usual size. It limits the number of files, and the size of the manifests. */
+  private static final int MOST_PARTITIONS_IN_PART = 1000;
+
+  /** A slow fetch ends a part after this time, so that its verdicts are not long in coming. */
+  private static final Duration PART_TIME = Duration.ofSeconds(10);
+
+  /** A part is fetched for at least so many times as long as the last one took to complete. */
+  private static final int FETCH_TIME_PER_OTHER_TIME = 4;
+
+  private final ClusterFetch fetch;
+  private final FetchSchedule schedule;
+  private final int partitionsInPart;
+  private final ScratchSpace scratch;
+  private final ScratchPlan plan;
+  private final FetchEstimate estimate;
+  private final SiblingFetch siblings;
+  private final Deque<ListedPartition> waiting = new ArrayDeque<>();
+
+  /** Partitions that did not fit beside others, and get a part of their own. */
+  private final Set<TopicPartition> alone = new HashSet<>();
+
+  /** Partitions that are fetched once more, whatever the schedule says. */
+  private final Set<TopicPartition> repeated = new HashSet<>();
+
+  /** Partitions that stay on the disk until the end. */
+  private final Set<TopicPartition> kept = new HashSet<>();
+
+  private long fetchedAtNanos;
+  private boolean hasBegun;
+  private boolean isStopped;
+
+  /**
+   * Lists the partitions, and reads no record yet.
+   *
+   * @throws IOException if the cluster is not described, or has nothing that the plan asks for
+   */
+  public ClusterStream(ClusterFetch fetch, FetchSchedule schedule) throws IOException {
+    this(fetch, schedule, MOST_PARTITIONS_IN_PART);
+  }
+
+  ClusterStream(ClusterFetch fetch, FetchSchedule schedule, int partitionsInPart)
+      throws IOException {
+    this.partitionsInPart = partitionsInPart;
+    this.fetch = fetch;
+    this.schedule = schedule;
+    scratch = fetch.scratch();
+    plan = fetch.list(schedule);
+    estimate = plan.inParts();
+    siblings = new SiblingFetch(fetch);
+  }
+
+  public FetchEstimate estimate() {
+    return estimate;
+  }
+
+  FetchSchedule schedule() {
+    return schedule;
+  }
+
+  public ClusterFetch fetch() {
+    return fetch;
+  }
+
+  /**
+   * Deletes the previous part, and fetches the next one.
+   *
+   * @return its partitions, also those of which no replica could be read; none at the end
+   * @throws IOException if at the end no replica could be read; the message says why
+   */
+  public List<TopicPartition> next() throws IOException {
+    Duration time = PART_TIME;
+    if (hasBegun) {
+      release();
+      Duration other = Duration.ofNanos(System.nanoTime() - fetchedAtNanos);
+      time = Collections.max(List.of(time, other.multipliedBy(FETCH_TIME_PER_OTHER_TIME)));
+    } else {
+      hasBegun = true;
+      begin();
+    }
+    do {
+      scratch.measure();
+      new Part(time).fill();
+      fetchedAtNanos = System.nanoTime();
+    } while (fetch.part().isEmpty() && !waiting.isEmpty());
+    if (!fetch.part().isEmpty()) {
+      fetch.describe();
+      return fetch.part();
+    }
+    if (!isStopped && !plan.chosen(topic -> true).isEmpty()) {
+      fetch.requireAnyReplica();
+    }
+    fetch.endParts();
+    return List.of();
+  }
+
+  private void begin() throws IOException {
+    fetch.progress().begins(estimate);
+    fetch.beginParts(
+        fetch.listing().selected().stream().flatMap(plan::nodesOf).collect(Collectors.toSet()));
+    for (String topic : CoordinatorTopics.ALL) {
+      if (plan.chosen(any -> true).isEmpty()) {
+        break;
+      }
+      if (estimate.omittedTopics().contains(topic) || !fetchToKeep(topic)) {
+        omit(topic);
+      }
+    }
+    waiting.addAll(plan.chosen(topic -> !CoordinatorTopics.ALL.contains(topic)));
+  }
+
+  /** Returns whether the topic fits. */
+  private boolean fetchToKeep(String topic) throws IOException {
+    List<ListedPartition> chosen = plan.chosen(topic::equals);
+    try {
+      fetch.fetchEvidence(topic, plan.evidence(topic));
+      fetch.fetchInOrder(chosen, true);
+    } catch (ScratchSpace.FullException e) {
+      return false;
+    }
+    if (scratch.usedBytes() > plan.mostKeptBytes()) {
+      return false;
+    }
+    chosen.forEach(each -> kept.add(each.name()));
+    return true;
+  }
+
+  /** Its selected partitions are still compared, like those of any other topic. */
+  private void omit(String topic) throws IOException {
+    for (List<ListedPartition> some : List.of(plan.evidence(topic), plan.chosen(topic::equals))) {
+      for (ListedPartition partition : some) {
+        fetch.forget(partition.name());
+      }
+    }
+    waiting.addAll(plan.chosen(topic::equals));
+    if (fetch.plan().withCoordinators()) {
+      fetch
+          .omissions()
+          .add(
+              topic + " as evidence",
+              "it does not fit beside the other partitions: "
+                  + scratch.limit()
+                  + "; "
+                  + scratch.wayOut(),
+              false);
+    }
+  }
+
+  private void release() throws IOException {
+    for (TopicPartition partition : fetch.part()) {
+      if (!kept.contains(partition)) {
+        siblings.deleteUnlessSibling(partition);
+      }
+    }
+    fetch.endPart();
+  }
+
+  /** Leaves a partition of this part on the disk until the end. */
+  public void keep(TopicPartition partition) {
+    kept.add(partition);
+  }
+
+  /** Has partitions of this part or of earlier ones fetched again, before all others. */
+  void repeat(Collection<TopicPartition> partitions) {
+    repeated.addAll(partitions);
+    partitions.forEach(partition -> waiting.addFirst(fetch.listed(partition)));
+  }
+
+  /**
+   * Fetches the other partitions that can tell how a transaction ended, and keeps them.
+   *
+   * @return whether that has added to the evidence; never after the first call
+   */
+  public boolean fetchSiblings() throws IOException {
+    return siblings.run();
+  }
+
+  /**
+   * After the last part: gives each deleted replica an empty log that ends where it ended, for
+   * those who only ask how far the replicas reach.
+   */
+  public void restoreLogEnds() throws IOException {
+    fetch.restoreLogEnds();
+  }
+
+  /** After the last part: writes manifests for a copy that has taken the replicas of each part. */
+  public void describeAllParts() throws IOException {
+    fetch.describeAllParts();
+  }
+
+  /** Takes waiting partitions until it is full. Sizes that were not listed show as they arrive. */
+  private final class Part {
+    private final long keptBytes = scratch.usedBytes();
+    private final long leftBytes = scratch.roomBytes() - keptBytes;
+    private final long fullBytes =
+        ScratchPlan.partBytes(estimate.keptBytes(), fetch.metadataBytes(), leftBytes);
+    private final long mostPartitions =
+        partitionsInPart * Math.max(1, fullBytes / ScratchPlan.PART_BYTES);
+    private final List<ListedPartition> taken = new ArrayList<>();
+    private final List<ListedPartition> overflowed = new ArrayList<>();
+    private final long endNanos;
+    private long listedBytes;
+
+    Part(Duration time) {
+      endNanos = System.nanoTime() + time.toNanos();
+    }
+
+    void fill() throws IOException {
+      Parallel.drain(this::take, ClusterFetch.PARTITIONS_AT_ONCE, this::fetchOne);
+      for (ListedPartition partition : overflowed) {
+        if (taken.size() == 1) {
+          fetch.refuse(
+              partition,
+              "the partition needs more than the " + Figures.bytes(leftBytes) + " that are left");
+          fetch.copies().countPartition();
+        } else {
+          alone.add(partition.name());
+          waiting.addFirst(partition);
+        }
+      }
+    }
+
+    private synchronized Optional<ListedPartition> take() {
+      while (!waiting.isEmpty() && overflowed.isEmpty()) {
+        ListedPartition next = waiting.peek();
+        boolean isDue = repeated.contains(next.name()) || alone.contains(next.name());
+        isStopped |= !isDue && !schedule.wantsMore(fetch.copies().fetchedBytes());
+        long bytes = plan.neededFor(next);
+        if (isStopped && !isDue) {
+          waiting.poll();
+        } else if (bytes > leftBytes) {
+          fetch.refuse(waiting.poll(), tooLarge(bytes));
+        } else if (taken.isEmpty() || hasRoomFor(next, bytes)) {
+          taken.add(next);
+          listedBytes += bytes;
+          return Optional.of(waiting.poll());
+        } else {
+          break;
+        }
+      }
+      return Optional.empty();
+    }
+
+    private String tooLarge(long bytes) {
+      return "the partition needs "
+          + Figures.bytes(bytes)
+          + (bytes > scratch.roomBytes()
+              ? ""
+              : ", other evidence takes " + Figures.bytes(keptBytes));
+    }
+
+    /**
+     * A coordinators' topic that is not kept never shares a part with another topic, for which it
+     * would be evidence that is too new.
+     */
+    private boolean hasRoomFor(ListedPartition next, long bytes) {
+      TopicPartition first = taken.get(0).name();
+      boolean areOfOneKind =
+          first.topic().equals(next.name().topic())
+              || !(CoordinatorTopics.ALL.contains(first.topic())
+                  || CoordinatorTopics.ALL.contains(next.name().topic()));
+      return areOfOneKind
+          && !alone.contains(first)
+          && !alone.contains(next.name())
+          && taken.size() < mostPartitions
+          && System.nanoTime() - endNanos < 0
+          && Math.max(listedBytes, scratch.usedBytes() - keptBytes) + bytes <= fullBytes;
+    }
+
+    private void fetchOne(ListedPartition partition) throws IOException {
+      try {
+        fetch.fetch(partition, !repeated.contains(partition.name()));
+      } catch (ScratchSpace.FullException e) {
+        synchronized (this) {
+          overflowed.add(partition);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package org.logdiff.live;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.logdiff.analysis.ComparisonInParts;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.format.TopicPartition;
+
+/** Fetches a part of a cluster, compares it, confirms its findings, and goes on to the next. */
+public final class StreamedComparison {
+  private final ClusterStream stream;
+  private final ClusterFetch fetch;
+  private final ComparisonInParts comparison;
+  private final ComparisonRequest request;
+
+  /**
+   * @param request without the fetched directories
+   */
+  public StreamedComparison(
+      ClusterStream stream, ComparisonInParts comparison, ComparisonRequest request) {
+    this.stream = stream;
+    this.comparison = comparison;
+    this.request = request;
+    fetch = stream.fetch();
+  }
+
+  /**
+   * @param isKept whether a partition's replicas are still needed after the run
+   * @return the report that a comparison of a whole fetch would give
+   */
+  public ComparisonReport run(Predicate<PartitionReport> isKept) throws IOException {
+    for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
+      ComparisonReport report = compare(Set.copyOf(part));
+      if (Confirmation.run(fetch, report, this::compare)) {
+        report = compare(Set.copyOf(part));
+      }
+      stream.repeat(comparison.accept());
+      Map<String, PartitionReport> reports = new HashMap<>();
+      report.partitions().forEach(each -> reports.put(each.partition(), each));
+      List<FetchSchedule.Compared> compared = new ArrayList<>();
+      for (TopicPartition partition : part) {
+        Optional<PartitionReport> own = Optional.ofNullable(reports.get(partition.toString()));
+        fetch
+            .described(partition)
+            .ifPresent(
+                described -> compared.add(new FetchSchedule.Compared(partition, described, own)));
+        if (own.filter(isKept).isPresent()) {
+          stream.keep(partition);
+        }
+      }
+      stream.schedule().compared(compared);
+    }
+    return comparison.finish(fetch.addedTo(request), fetch.available(), fetch.progress());
+  }
+
+  private ComparisonReport compare(Set<TopicPartition> partitions) throws IOException {
+    ComparisonReport report =
+        comparison.compare(fetch.addedTo(request), partitions, fetch.progress());
+    return comparison.hasAskedSiblings() && stream.fetchSiblings()
+        ? comparison.compare(fetch.addedTo(request), partitions, fetch.progress())
+        : report;
+  }
+}
