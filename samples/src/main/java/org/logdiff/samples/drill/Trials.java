@@ -3,6 +3,7 @@ package org.logdiff.samples.drill;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.samples.capture.FullDisk;
+import org.logdiff.samples.capture.LargeClusterTrial;
 import org.logdiff.samples.capture.OversizedBatch;
 import org.logdiff.samples.capture.RepairTrial;
 import org.logdiff.samples.capture.SecuredRepairTrial;
@@ -51,6 +52,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "holds txns against Kafka's tools, a timeout and a known schedule",
               TransactionTrial::main),
+          new Trial(
+              "large-cluster",
+              "SCALE SMALL_VOLUME",
+              "compares 2,000 partitions and 20 GiB, times SCALE, with little scratch space and memory",
+              LargeClusterTrial::main),
           new Trial(
               "oversized-batch",
               "",
