@@ -111,7 +111,8 @@ public final class ClusterComparison {
                 .map(source -> source.partition().topic())
                 .collect(Collectors.toSet()),
             request.config(),
-            resolver.given().fetched());
+            resolver.given().fetched(),
+            request.threads());
   }
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */

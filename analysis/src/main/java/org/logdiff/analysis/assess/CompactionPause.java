@@ -45,9 +45,11 @@ public final class CompactionPause {
 
   /** Whether a setting is part of such a pause. */
   public static boolean isOwn(String name, String value) {
+    if (!name.equals(MIN_LAG) && !name.equals(MAX_LAG)) {
+      return false;
+    }
     long lag = number(value);
-    return (name.equals(MIN_LAG) || name.equals(MAX_LAG))
-        && (lag == PLAIN_MS || (lag >= base(name) + NONE && lag - base(name) < PLAIN_MS));
+    return lag == PLAIN_MS || (lag >= base(name) + NONE && lag - base(name) < PLAIN_MS);
   }
 
   /** The earlier value that a setting of such a pause holds. */

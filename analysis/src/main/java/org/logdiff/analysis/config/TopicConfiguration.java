@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.config.ConfigValue.Certainty;
 import org.logdiff.analysis.report.KafkaCommands;
@@ -47,6 +48,9 @@ public final class TopicConfiguration {
 
   /** When the topic was created; {@link #FROM_EVER} if unknown. */
   private final long sinceMs;
+
+  /** The results of {@link #last}, which is asked many times for each partition. */
+  private final Map<Optional<Integer>, ReplicaConfig> lastByNode = new ConcurrentHashMap<>();
 
   private TopicConfiguration(
       String name,
@@ -130,7 +134,7 @@ public final class TopicConfiguration {
    * @param nodeId empty if unknown: then what is set for single brokers does not count
    */
   public ReplicaConfig last(Optional<Integer> nodeId) {
-    return at(nodeId, AT_THE_END);
+    return lastByNode.computeIfAbsent(nodeId, node -> at(node, AT_THE_END));
   }
 
   /**

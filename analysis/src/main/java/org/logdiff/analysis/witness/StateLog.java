@@ -2,10 +2,9 @@ package org.logdiff.analysis.witness;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.OffsetRange;
 
@@ -20,8 +19,11 @@ import org.logdiff.analysis.report.OffsetRange;
  */
 record StateLog(
     List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Path> whole, long currentAsOfMs) {
-  StateLog {
-    entries = List.copyOf(entries);
+  /** One copy's entry, which is not built until it is merged. */
+  private record Row(PackedEntries entries, int index) {
+    long offset() {
+      return entries.offset(index);
+    }
   }
 
   /** Merges copies; of one whose leader died with an unreplicated tail that tail is left out. */
@@ -30,22 +32,40 @@ record StateLog(
         LogLineage.authority(copies.stream().map(StateLogCopy::lineage).toList());
     long highWatermark =
         copies.stream().mapToLong(copy -> copy.highWatermark().orElse(0)).max().orElse(0);
-    Map<Long, CoordinatorEntry> merged = new TreeMap<>();
+    List<Row> rows = new ArrayList<>();
     List<OffsetRange> ranges = new ArrayList<>();
     for (StateLogCopy copy : copies) {
       long end = copy.lineage().agreesUpTo(authority);
-      for (CoordinatorEntry entry : copy.entries()) {
-        if (entry.offset() < end) {
-          merged.merge(entry.offset(), replicated(entry, highWatermark), StateLog::join);
+      PackedEntries entries = copy.entries();
+      for (int i = 0; i < entries.size(); i++) {
+        if (entries.offset(i) < end) {
+          rows.add(new Row(entries, i));
         }
       }
       ranges.addAll(copy.readable().within(0, end - 1, Integer.MAX_VALUE));
     }
     return new StateLog(
-        List.copyOf(merged.values()),
+        joined(rows, highWatermark),
         ReadableOffsets.of(ranges),
         whole(copies, authority),
         copies.stream().mapToLong(StateLogCopy::currentAsOfMs).max().orElse(-1));
+  }
+
+  /** One entry for each offset. The sort is stable, so the copies are joined in their order. */
+  private static PackedEntries joined(List<Row> rows, long highWatermark) {
+    rows.sort(Comparator.comparingLong(Row::offset));
+    PackedEntries.Builder merged = new PackedEntries.Builder();
+    CoordinatorEntry joined = null;
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      CoordinatorEntry entry = replicated(row.entries().get(row.index()), highWatermark);
+      joined = joined == null ? entry : join(joined, entry);
+      if (i + 1 == rows.size() || rows.get(i + 1).offset() != row.offset()) {
+        merged.add(joined);
+        joined = null;
+      }
+    }
+    return merged.build();
   }
 
   /**

@@ -2,7 +2,6 @@ package org.logdiff.analysis.witness;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,7 +14,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -32,22 +30,25 @@ final class StateLogCopy implements RecordVisitor {
   private static final int NOTE_LIMIT = 10;
 
   private final TopicPartition partition;
-  private final Path logDir;
+  private final LogDirectory logDir;
   private final LongPredicate isAskedFor;
   private final Consumer<TransactionLogRecord.State> observer;
   private final int entryLimit;
   private final List<NotExamined> notes;
   private final OffsetRanges readable = OffsetRanges.firstOf(RANGE_LIMIT);
-  private final List<CoordinatorEntry> entries = new ArrayList<>();
+  private final PackedEntries.Builder entries = new PackedEntries.Builder();
   private OptionalLong highWatermark = OptionalLong.empty();
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
   private long logEndOffset;
   private long currentAsOfMs = -1;
   private int noted;
 
-  private StateLogCopy(
+  /**
+   * @param entryLimit how many entries are kept; those beyond count as unreadable
+   */
+  StateLogCopy(
       TopicPartition partition,
-      Path logDir,
+      LogDirectory logDir,
       LongPredicate isAskedFor,
       Consumer<TransactionLogRecord.State> observer,
       int entryLimit,
@@ -60,35 +61,16 @@ final class StateLogCopy implements RecordVisitor {
     this.notes = notes;
   }
 
-  /**
-   * Reads a copy. What cannot be read is noted and is not among the readable offsets.
-   *
-   * @param entryLimit how many entries are kept; those beyond count as unreadable
-   */
-  static StateLogCopy read(
-      TopicPartition partition,
-      LogDirectory logDir,
-      PartitionDirectory directory,
-      LongPredicate isAskedFor,
-      Consumer<TransactionLogRecord.State> observer,
-      int entryLimit,
-      List<NotExamined> notes) {
-    StateLogCopy copy =
-        new StateLogCopy(partition, logDir.path(), isAskedFor, observer, entryLimit, notes);
+  /** Reads the copy. What cannot be read is noted and is not among the readable offsets. */
+  void read(PartitionDirectory directory, HighWatermarks highWatermarks) {
     try {
-      copy.highWatermark =
-          logDir
-              .offsetCheckpoint(OffsetCheckpoint.Kind.HIGH_WATERMARK)
-              .value()
-              .map(checkpoint -> checkpoint.offset(partition))
-              .orElse(OptionalLong.empty());
-      FetchedReplica.in(directory).ifPresent(copy::fetched);
-      new RecordWalk(copy).walk(directory.segments());
-      copy.lineage = new LogLineage(epochs(directory), copy.logEndOffset);
+      highWatermark = highWatermarks.of(logDir, partition);
+      FetchedReplica.in(directory).ifPresent(this::fetched);
+      new RecordWalk(this).walk(directory.segments());
+      lineage = new LogLineage(epochs(directory), logEndOffset);
     } catch (IOException e) {
-      copy.note(directory.path().toString(), "cannot be read: " + e.getMessage());
+      note(directory.path().toString(), "cannot be read: " + e.getMessage());
     }
-    return copy;
   }
 
   private void fetched(FetchedReplica fetched) {
@@ -168,7 +150,8 @@ final class StateLogCopy implements RecordVisitor {
         record.timestamp(),
         state,
         false,
-        List.of(new Sighting(logDir, batch.file().path(), batch.position(), batch.length())));
+        List.of(
+            new Sighting(logDir.path(), batch.file().path(), batch.position(), batch.length())));
   }
 
   @Override
@@ -187,8 +170,8 @@ final class StateLogCopy implements RecordVisitor {
     }
   }
 
-  List<CoordinatorEntry> entries() {
-    return entries;
+  PackedEntries entries() {
+    return entries.build();
   }
 
   /** Whether every byte of the copy was understood. */
@@ -215,6 +198,6 @@ final class StateLogCopy implements RecordVisitor {
   }
 
   Path logDir() {
-    return logDir;
+    return logDir.path();
   }
 }

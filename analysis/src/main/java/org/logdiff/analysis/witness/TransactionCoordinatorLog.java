@@ -1,13 +1,10 @@
 package org.logdiff.analysis.witness;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -16,9 +13,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
-import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
  * The transaction coordinator's word: what {@code __transaction_state} in some log dirs says of
@@ -35,20 +29,13 @@ public final class TransactionCoordinatorLog {
   /** A record is appended this soon after its creation: the default of delivery.timeout.ms. */
   public static final long DELIVERY_MS = 120_000;
 
-  /** Entries kept of all producer ids together, per copy of a partition: some 300 bytes each. */
-  private static final int ENTRY_LIMIT = 200_000;
+  private final StateTopic topic;
 
-  private final Map<Long, ProducerHistory> histories;
-  private final Map<Integer, Long> currentAsOfMs;
-  private final List<NotExamined> notes;
+  /** The histories that were asked for so far. */
+  private final Map<Long, ProducerHistory> histories = new ConcurrentHashMap<>();
 
-  private TransactionCoordinatorLog(
-      Map<Long, ProducerHistory> histories,
-      Map<Integer, Long> currentAsOfMs,
-      List<NotExamined> notes) {
-    this.histories = histories;
-    this.currentAsOfMs = Map.copyOf(currentAsOfMs);
-    this.notes = List.copyOf(notes);
+  private TransactionCoordinatorLog(StateTopic topic) {
+    this.topic = topic;
   }
 
   /**
@@ -66,101 +53,31 @@ public final class TransactionCoordinatorLog {
    */
   public static TransactionCoordinatorLog read(
       List<Path> logDirs, LongPredicate isAskedFor, Consumer<TransactionLogRecord.State> observer) {
-    Map<Integer, Long> currentAsOfMs = new HashMap<>();
-    List<NotExamined> notes = new ArrayList<>();
-    Map<Long, ProducerHistory> histories = new HashMap<>();
-    Map<TopicPartition, List<LogDirectory>> holders = holders(logDirs, notes);
-    holders.forEach(
-        (partition, dirs) -> {
-          StateLog log = read(partition, dirs, isAskedFor, observer, notes);
-          currentAsOfMs.put(partition.partition(), log.currentAsOfMs());
-          byProducer(log, isAskedFor)
-              .forEach(
-                  (producerId, entries) ->
-                      histories.merge(
-                          producerId,
-                          ProducerHistory.of(producerId, entries, log),
-                          ProducerHistory::inconsistent));
-        });
-    return new TransactionCoordinatorLog(histories, currentAsOfMs, notes);
+    return new TransactionCoordinatorLog(new StateTopic(logDirs, isAskedFor, observer, 1));
   }
 
-  /** Which log dirs hold which partition of the topic. */
-  private static Map<TopicPartition, List<LogDirectory>> holders(
-      List<Path> logDirs, List<NotExamined> notes) {
-    Map<TopicPartition, List<LogDirectory>> holders = new TreeMap<>();
-    for (Path path : logDirs) {
-      try {
-        Optional<LogDirectory> listed = LogDirectory.list(path);
-        listed.ifPresent(
-            logDir ->
-                logDir.partitions().stream()
-                    .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
-                    .filter(name -> name.partition().topic().equals(TOPIC))
-                    .forEach(
-                        name ->
-                            holders
-                                .computeIfAbsent(name.partition(), p -> new ArrayList<>())
-                                .add(logDir)));
-      } catch (IOException e) {
-        notes.add(cannotRead(path, e));
-      }
-    }
-    return holders;
+  /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
+  public static TransactionCoordinatorLog readAll(List<Path> logDirs, int threads) {
+    return new TransactionCoordinatorLog(
+        new StateTopic(logDirs, producerId -> true, state -> {}, threads));
   }
 
-  private static NotExamined cannotRead(Path path, IOException why) {
-    return new NotExamined(null, path.toString(), "cannot be read: " + why.getMessage(), false);
+  /**
+   * The same log, for a caller that asks about some producers and then drops the log. A producer's
+   * history is built at the first question, and takes memory as long as the object that was asked.
+   */
+  public TransactionCoordinatorLog forOneTask() {
+    return new TransactionCoordinatorLog(topic);
   }
 
-  private static StateLog read(
-      TopicPartition partition,
-      List<LogDirectory> logDirs,
-      LongPredicate isAskedFor,
-      Consumer<TransactionLogRecord.State> observer,
-      List<NotExamined> notes) {
-    List<StateLogCopy> copies = new ArrayList<>();
-    for (LogDirectory logDir : logDirs) {
-      Path path = logDir.path().resolve(partition.toString());
-      try {
-        Optional<PartitionDirectory> directory = PartitionDirectory.list(path);
-        directory.ifPresent(
-            found ->
-                copies.add(
-                    StateLogCopy.read(
-                        partition, logDir, found, isAskedFor, observer, ENTRY_LIMIT, notes)));
-      } catch (IOException e) {
-        notes.add(cannotRead(path, e));
-      }
-    }
-    return StateLog.merge(copies);
-  }
-
-  private static Map<Long, List<CoordinatorEntry>> byProducer(
-      StateLog log, LongPredicate isAskedFor) {
-    Map<Long, List<CoordinatorEntry>> byProducer = new HashMap<>();
-    for (CoordinatorEntry entry : log.entries()) {
-      long producerId = entry.producerId();
-      if (isAskedFor.test(producerId)) {
-        byProducer.computeIfAbsent(producerId, id -> new ArrayList<>()).add(entry);
-      }
-      long previous = entry.state().previousProducerId();
-      boolean isMovedOn =
-          previous >= 0
-              && previous != producerId
-              && entry.producerEpoch() == 0
-              && entry.speaksProtocol2()
-              && entry.status().isComplete();
-      if (isMovedOn && isAskedFor.test(previous)) {
-        byProducer.computeIfAbsent(previous, id -> new ArrayList<>()).add(entry);
-      }
-    }
-    return byProducer;
+  /** Null if no entry is left. */
+  private ProducerHistory history(long producerId) {
+    return histories.computeIfAbsent(producerId, id -> topic.historyOf(id).orElse(null));
   }
 
   /** What was not read, and why. */
   public List<NotExamined> notes() {
-    return notes;
+    return topic.notes();
   }
 
   /**
@@ -168,7 +85,7 @@ public final class TransactionCoordinatorLog {
    * of a fetch; -1 if that is unknown or no entry is left.
    */
   public long currentAsOfMs(long producerId) {
-    ProducerHistory history = histories.get(producerId);
+    ProducerHistory history = history(producerId);
     return history == null ? -1 : history.currentAsOfMs();
   }
 
@@ -179,7 +96,8 @@ public final class TransactionCoordinatorLog {
    * @param partitions how many the topic has
    */
   public long wholeTopicAsOfMs(int partitions) {
-    return notes.isEmpty()
+    Map<Integer, Long> currentAsOfMs = topic.currentAsOfMs();
+    return notes().isEmpty()
             && currentAsOfMs.size() == partitions
             && IntStream.range(0, partitions).allMatch(currentAsOfMs::containsKey)
         ? currentAsOfMs.values().stream().mapToLong(Long::longValue).max().orElse(-1)
@@ -188,19 +106,17 @@ public final class TransactionCoordinatorLog {
 
   /** Whether nothing at all is known of the producer ids that were asked for. */
   public boolean isSilent() {
-    return histories.isEmpty();
+    return topic.producerIds().isEmpty();
   }
 
   /** Whether an entry that is left has a partition among those of its transaction. */
   public boolean names(TopicPartition partition) {
-    return histories.values().stream()
-        .flatMap(history -> history.entries().stream())
-        .anyMatch(entry -> entry.partitions().contains(partition));
+    return topic.names(partition);
   }
 
   /** All entries about a producer id, in order; empty if none is left. */
   public List<CoordinatorEntry> of(long producerId) {
-    ProducerHistory history = histories.get(producerId);
+    ProducerHistory history = history(producerId);
     return history == null ? List.of() : history.entries();
   }
 
@@ -210,14 +126,14 @@ public final class TransactionCoordinatorLog {
    * id.
    */
   public Optional<CoordinatorEntry> presentEntryOf(long producerId) {
-    return Optional.ofNullable(histories.get(producerId))
+    return Optional.ofNullable(history(producerId))
         .filter(history -> !history.isLastReplaced())
         .map(history -> history.entries().get(history.entries().size() - 1));
   }
 
   /** The transactions of a producer id, in order, as far as entries are left. */
   public List<CoordinatorTransaction> transactionsOf(long producerId) {
-    ProducerHistory history = histories.get(producerId);
+    ProducerHistory history = history(producerId);
     return history == null ? List.of() : history.transactions();
   }
 
@@ -253,7 +169,7 @@ public final class TransactionCoordinatorLog {
       long lastDataTimestampMs,
       TopicPartition partition,
       BooleanSupplier batchesShowProtocol2) {
-    ProducerHistory history = histories.get(producerId);
+    ProducerHistory history = history(producerId);
     return history == null
         ? Optional.empty()
         : new OutcomeJudge(
@@ -271,7 +187,7 @@ public final class TransactionCoordinatorLog {
    * had their markers written; empty if none shows that.
    */
   public Optional<CoordinatorEntry> endOfEpoch(long producerId, short epoch) {
-    ProducerHistory history = histories.get(producerId);
+    ProducerHistory history = history(producerId);
     return history == null || !history.isConsistent()
         ? Optional.empty()
         : history.entries().stream()
@@ -281,7 +197,7 @@ public final class TransactionCoordinatorLog {
 
   /** The producer ids that a transactional id has had, as far as entries are left. */
   public List<Long> producerIdsOf(String transactionalId) {
-    return histories.keySet().stream()
+    return topic.producerIds().stream()
         .filter(
             id ->
                 of(id).stream().anyMatch(entry -> entry.transactionalId().equals(transactionalId)))

@@ -188,6 +188,22 @@ class TransactionCoordinatorLogTest {
   }
 
   @Test
+  void severalThreadsReadTheSameAsOne() {
+    byte[] bytes = new InternalLog().states(history().written()).bytes();
+    bytes[bytes.length / 2] ^= 1;
+    for (int partition = 0; partition < 8; partition++) {
+      new InternalLog()
+          .write(broker(1), "__transaction_state-" + partition, "00000000000000000000.log", bytes);
+    }
+    TransactionCoordinatorLog byOne = read(1);
+    TransactionCoordinatorLog byFour = TransactionCoordinatorLog.readAll(List.of(broker(1)), 4);
+    assertEquals(8, byFour.notes().size());
+    assertEquals(byOne.notes(), byFour.notes());
+    assertEquals(byOne.of(ID), byFour.of(ID));
+    assertEquals(byOne.of(ID), byFour.forOneTask().of(ID));
+  }
+
+  @Test
   void damageIsNoted() {
     byte[] bytes = new InternalLog().states(history().written()).bytes();
     bytes[bytes.length / 2] ^= 1;

@@ -41,6 +41,10 @@ import org.logdiff.format.KafkaUuid;
 public final class SchemaReader {
   private static final int LONGEST_VARINT_BYTES = 5;
 
+  /** The names that damage would be reported under, for the tags that most records have. */
+  private static final List<String> SIZE_FIELDS =
+      List.of("size of tag 0", "size of tag 1", "size of tag 2", "size of tag 3");
+
   private final byte[] array;
   private final int start;
   private final int end;
@@ -285,11 +289,11 @@ public final class SchemaReader {
   private void taggedField(KnownTags known, List<UnknownTaggedField> unknown) {
     long tag = unsignedVarint("tag");
     int before = at;
-    long size = unsignedVarint("size of tag " + tag);
+    long size = unsignedVarint(sizeField(tag));
     if (size > remaining()) {
       reject(
           DamageKind.LENGTH,
-          "size of tag " + tag,
+          sizeField(tag),
           at - before,
           Long.toString(size),
           "at most " + remaining());
@@ -299,12 +303,18 @@ public final class SchemaReader {
     }
     SchemaReader value = new SchemaReader(array, start, at, at + (int) size);
     if (known.read((int) tag, value)) {
-      value.endOf("tag " + tag);
+      if (value.remaining() > 0) {
+        value.endOf("tag " + tag);
+      }
       damage = value.damage;
     } else {
       unknown.add(new UnknownTaggedField((int) tag, Bytes.copyOf(array, at, (int) size)));
     }
     at += (int) size;
+  }
+
+  private static String sizeField(long tag) {
+    return tag < SIZE_FIELDS.size() ? SIZE_FIELDS.get((int) tag) : "size of tag " + tag;
   }
 
   /** Says that the message ends here: bytes that follow are damage. */

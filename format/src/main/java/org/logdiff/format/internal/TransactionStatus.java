@@ -19,6 +19,9 @@ public enum TransactionStatus {
   /** An id that Kafka 4.4 does not know. */
   UNKNOWN(-1);
 
+  /** {@code values()} would copy the array for every record. */
+  private static final TransactionStatus[] ALL = values();
+
   private final int id;
 
   TransactionStatus(int id) {
@@ -30,7 +33,7 @@ public enum TransactionStatus {
   }
 
   public static TransactionStatus of(int id) {
-    for (TransactionStatus status : values()) {
+    for (TransactionStatus status : ALL) {
       if (status.id == id) {
         return status;
       }

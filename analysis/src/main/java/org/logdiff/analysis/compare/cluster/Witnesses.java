@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.cluster;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,31 +47,33 @@ public final class Witnesses {
   private final FetchedCluster fetched;
   private final Map<GivenConfig, GivenConfig> withFetched = new IdentityHashMap<>();
   private final Siblings siblings;
+  private final int threads;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
+
+  /** The topic that was asked for last. A topic's partitions are compared one after another. */
+  private String configuredTopic;
+
+  /** That topic's configurations, by the given settings and the topic id. */
+  private final Map<GivenConfig, Map<String, TopicConfiguration>> configurations =
+      new IdentityHashMap<>();
 
   /**
    * @param logDirs the brokers' names by log dir
    * @param topics that will be asked about
    * @param cleanedTopics those of them that a cleaner's checkpoint names
    * @param given configuration given by hand
+   * @param threads how many threads may read the coordinators' logs
    */
   public Witnesses(
       Map<Path, String> logDirs,
       Map<Integer, String> names,
       List<String> topics,
       Set<String> cleanedTopics,
-      GivenConfig given) {
-    this(logDirs, names, topics, cleanedTopics, given, new FetchedCluster(List.of()));
-  }
-
-  public Witnesses(
-      Map<Path, String> logDirs,
-      Map<Integer, String> names,
-      List<String> topics,
-      Set<String> cleanedTopics,
       GivenConfig given,
-      FetchedCluster fetched) {
+      FetchedCluster fetched,
+      int threads) {
+    this.threads = threads;
     this.fetched = fetched;
     this.cleanedTopics = cleanedTopics;
     this.given = given;
@@ -113,13 +116,21 @@ public final class Witnesses {
   /** The configuration of a partition's topic, as given, or by the cluster metadata's word. */
   public synchronized TopicConfiguration configurationOf(
       TopicPartition partition, String topicId, GivenConfig given) {
-    Optional<TopicHistory> topic = topicOf(partition, topicId);
-    return TopicConfiguration.of(
-        partition.topic(),
-        withFetched.computeIfAbsent(given, own -> own.with(fetched)),
-        metadata(),
-        topic,
-        cleanedTopics.contains(partition.topic()));
+    if (!partition.topic().equals(configuredTopic)) {
+      configuredTopic = partition.topic();
+      configurations.clear();
+    }
+    return configurations
+        .computeIfAbsent(given, own -> new HashMap<>())
+        .computeIfAbsent(
+            topicId,
+            id ->
+                TopicConfiguration.of(
+                    partition.topic(),
+                    withFetched.computeIfAbsent(given, own -> own.with(fetched)),
+                    metadata(),
+                    topicOf(partition, id),
+                    cleanedTopics.contains(partition.topic())));
   }
 
   /** The latest topic of the partition's name; empty if the cluster metadata is silent. */
@@ -149,7 +160,7 @@ public final class Witnesses {
   /** The transaction coordinators' word on the transactions of a partition. */
   public synchronized CoordinatorWord coordinatorOf(
       TopicPartition partition, ProducerProtocols protocols) {
-    return new CoordinatorOfPartition(coordinator(), partition, protocols);
+    return new CoordinatorOfPartition(coordinator().forOneTask(), partition, protocols);
   }
 
   private record CoordinatorOfPartition(
@@ -215,7 +226,7 @@ public final class Witnesses {
 
   private TransactionCoordinatorLog coordinator() {
     if (coordinator == null) {
-      coordinator = TransactionCoordinatorLog.read(logDirs, producerId -> true);
+      coordinator = TransactionCoordinatorLog.readAll(logDirs, threads);
     }
     return coordinator;
   }
