@@ -112,7 +112,9 @@ public final class ReplicaOpener {
                   isTiered,
                   isLean,
                   latest,
-                  SegmentsAtStart.of(latest),
+                  latest.entries().equals(directory.get().entries())
+                      ? atStart
+                      : SegmentsAtStart.of(latest),
                   segments,
                   found,
                   failures);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
@@ -96,8 +97,9 @@ public final class SegmentsAtStart {
   /** Any file counts, an index without its log too. */
   private static long lowestCleaned(PartitionDirectory directory) {
     return directory.entries().stream()
-        .map(entry -> LogFileName.parse(entry.name()))
-        .filter(name -> name.leftover().equals(Optional.of(LeftoverSuffix.CLEANED)))
+        .map(DirectoryEntry::name)
+        .filter(name -> name.endsWith(LeftoverSuffix.CLEANED.suffix()))
+        .map(LogFileName::parse)
         .filter(name -> name.offset().isPresent())
         .mapToLong(name -> name.offset().getAsLong())
         .min()

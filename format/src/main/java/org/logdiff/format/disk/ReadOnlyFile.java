@@ -18,9 +18,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /**
  * The one door to the evidence. Every file is opened here, for reading only; directories are listed
@@ -211,8 +213,12 @@ public final class ReadOnlyFile implements Closeable {
     } else {
       list(directory, real, entries);
     }
-    entries.sort((a, b) -> a.name().compareTo(b.name()));
-    return entries;
+    // Each name is made once, and not for every comparison.
+    return entries.stream()
+        .map(entry -> Map.entry(entry.name(), entry))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private static void list(Path directory, Path real, List<DirectoryEntry> entries)

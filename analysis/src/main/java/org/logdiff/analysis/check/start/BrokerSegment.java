@@ -30,6 +30,9 @@ final class BrokerSegment {
   private long highestOffset = -1;
   private long refusedOffset = -1;
 
+  /** Null until it is found, and again whenever the index or the size changes. */
+  private Batch lastBatch;
+
   /**
    * @param index null if there is none, as the time index
    */
@@ -81,6 +84,7 @@ final class BrokerSegment {
       throws IOException, LoadFailure {
     isRecovered = true;
     index = new BrokerIndex(null);
+    lastBatch = null;
     maxTimestamp = -1;
     refusedOffset = -1;
     recoveredBatches = 0;
@@ -113,6 +117,7 @@ final class BrokerSegment {
       }
     }
     sizeBytes = valid;
+    lastBatch = null;
     return offsetOfMax >= lastTimed;
   }
 
@@ -154,6 +159,7 @@ final class BrokerSegment {
   }
 
   void empty() {
+    lastBatch = null;
     sizeBytes = 0;
     highestOffset = -1;
     maxTimestamp = -1;
@@ -189,7 +195,10 @@ final class BrokerSegment {
   }
 
   private Batch lastBatch() throws IOException, LoadFailure {
-    return read(baseOffset + index.lastRelativeOffset(), sizeBytes, null);
+    if (lastBatch == null) {
+      lastBatch = read(baseOffset + index.lastRelativeOffset(), sizeBytes, null);
+    }
+    return lastBatch;
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
@@ -26,6 +27,9 @@ import org.logdiff.format.layout.PartitionDirectory;
  * PartitionMetadataReadBuffer}, Kafka 4.4.0.
  */
 final class BrokerTexts {
+  private static final Pattern COLON = Pattern.compile(":\\s+");
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
+
   private BrokerTexts() {}
 
   /** The entries of a checkpoint of a log dir; none if it is not there or a number is none. */
@@ -105,7 +109,7 @@ final class BrokerTexts {
 
   private static String value(List<String> lines, int line, Path file) throws LoadFailure {
     require(line < lines.size(), Hazard.Cause.FATAL_PARTITION_FILE, file, "it is truncated");
-    String[] words = lines.get(line).split(":\\s+");
+    String[] words = COLON.split(lines.get(line));
     require(
         words.length == 2,
         Hazard.Cause.MALFORMED_PARTITION_FILE,
@@ -131,7 +135,7 @@ final class BrokerTexts {
       throw new NumberFormatException(); // as unchecked as what new ArrayList(count) throws
     }
     for (int i = 2; i < lines.size(); i++) {
-      String[] words = lines.get(i).split("\\s+");
+      String[] words = BLANKS.split(lines.get(i));
       require(words.length == wordCount, malformed, file, "line " + (i + 1) + " is malformed");
       entry.accept(words);
     }

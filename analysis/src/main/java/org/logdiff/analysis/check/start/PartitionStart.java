@@ -129,9 +129,16 @@ public record PartitionStart(
     LoadedLog run() throws IOException;
   }
 
-  /** Empty if it goes wrong while a broker writes there: that one will start with other files. */
+  /**
+   * Empty if the start goes wrong while a broker writes to the directory, since that broker will
+   * start with other files. Few starts go wrong, so only those are replayed between two listings.
+   */
   static Optional<LoadedLog> unlessChanged(Path directory, Replay replay) throws IOException {
     try {
+      LoadedLog first = replay.run();
+      if (first.hazards().isEmpty()) {
+        return Optional.of(first);
+      }
       Optional<PartitionDirectory> before = PartitionDirectory.list(directory);
       LoadedLog log = replay.run();
       return log.hazards().isEmpty()

@@ -1,16 +1,16 @@
 package org.logdiff.analysis.compare.risk;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.cleaner.obstacle.SegmentTimes;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.TimeIndex;
 import org.logdiff.format.index.TimeIndexEntry;
-import org.logdiff.format.layout.LogFile;
-import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.layout.LogFileName;
 
 /**
  * Times as the {@code .timeindex} files have them in their last entries, without reading the logs.
@@ -24,44 +24,35 @@ final class TimeIndexTimes implements SegmentTimes {
     this.latestMs = latestMs;
   }
 
-  /**
-   * Reads them.
-   *
-   * @throws IOException if the medium fails
-   */
-  static TimeIndexTimes read(List<Replica> replicas) throws IOException {
+  static TimeIndexTimes read(List<Replica> replicas) {
     long[][] latestMs = new long[replicas.size()][];
     for (int r = 0; r < latestMs.length; r++) {
       Replica replica = replicas.get(r);
       latestMs[r] = new long[replica.segments().size()];
-      Arrays.fill(latestMs[r], NO_TIMESTAMP);
-      Optional<PartitionDirectory> directory = PartitionDirectory.list(replica.directory());
-      if (directory.isPresent()) {
-        for (SegmentFiles files : directory.get().segments()) {
-          read(replica, files, latestMs[r]);
-        }
+      for (int s = 0; s < latestMs[r].length; s++) {
+        latestMs[r][s] = lastTimestamp(replica.directory(), replica.segments().get(s));
       }
     }
     return new TimeIndexTimes(latestMs);
   }
 
-  private static void read(Replica replica, SegmentFiles files, long[] latestMs) {
-    Optional<LogFile> timeIndex = files.timeIndex();
-    int segment = replica.segmentOf(files.baseOffset());
-    if (timeIndex.isPresent()
-        && replica.segments().get(segment).baseOffset() == files.baseOffset()) {
-      latestMs[segment] = lastTimestamp(timeIndex.get());
-    }
-  }
-
-  private static long lastTimestamp(LogFile timeIndex) {
+  private static long lastTimestamp(Path directory, Segment segment) {
+    Path log = file(directory, LogFileName.Kind.LOG, segment);
     try {
-      return TimeIndex.lastEntry(timeIndex.path())
+      // Beside a .log.swap, a time index without its own log is a leftover.
+      if (!log.equals(segment.log().path()) && ReadOnlyFile.describe(log) == null) {
+        return NO_TIMESTAMP;
+      }
+      return TimeIndex.lastEntry(file(directory, LogFileName.Kind.TIME_INDEX, segment))
           .map(TimeIndexEntry::timestamp)
           .orElse(NO_TIMESTAMP);
     } catch (IOException e) {
       return NO_TIMESTAMP;
     }
+  }
+
+  private static Path file(Path directory, LogFileName.Kind kind, Segment segment) {
+    return directory.resolve(LogFileName.of(kind, segment.baseOffset()).name());
   }
 
   @Override

@@ -5,7 +5,7 @@ package org.logdiff.analysis.replica.key;
  * that a stripe's lock is taken once for much of it. It is there only after {@link #flush}.
  */
 public final class KeyUpdates {
-  /** Each thread has one. */
+  /** The size of the buffer. Each thread has one. */
   private static final int CHANGES_BYTES = 1 << 20;
 
   private final KeyTable table;
@@ -29,18 +29,26 @@ public final class KeyUpdates {
   }
 
   public KeyUpdates(KeyTable table) {
-    this(table, table::take);
+    this(table, table::take, CHANGES_BYTES);
   }
 
   public KeyUpdates(KeyNotes notes) {
-    this(notes.table(), notes::take);
+    this(notes, CHANGES_BYTES);
   }
 
-  private KeyUpdates(KeyTable table, Taker taker) {
+  /**
+   * For a log of a known size. Clearing a whole buffer takes longer than reading a small log, so
+   * the buffer is no larger than the log.
+   */
+  public KeyUpdates(KeyNotes notes, long logBytes) {
+    this(notes.table(), notes::take, (int) Math.min(CHANGES_BYTES, logBytes));
+  }
+
+  private KeyUpdates(KeyTable table, Taker taker, int bufferBytes) {
     this.table = table;
     this.taker = taker;
     count = new int[table.stripeCount()];
-    most = Math.max(1, CHANGES_BYTES / (count.length * KeyChange.WORDS * Long.BYTES));
+    most = Math.max(1, bufferBytes / (count.length * KeyChange.WORDS * Long.BYTES));
   }
 
   /** See {@link KeyTable#add}. */
