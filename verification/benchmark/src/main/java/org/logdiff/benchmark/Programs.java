@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What is run on replicas: logdiff, and what it is held against. */
 final class Programs {
@@ -17,7 +18,9 @@ final class Programs {
   static final String LOGDIFF_ONE_CORE = "one core, comparison";
   static final String LOGDIFF_TWICE = "two comparisons, one on each core";
   static final String FLOOR_ONE_CORE = "floor, one core";
+  static final String LOGDIFF_JSON = "JSON of the comparison";
   static final String CMP = "cmp";
+  static final String MD5SUM = "md5sum";
   static final String DUMP = "Kafka's dump of all";
 
   /** Of the second replica alone. */
@@ -62,6 +65,10 @@ final class Programs {
     List<Program> programs = new ArrayList<>();
     programs.add(compare);
     beside.ifPresent(launcher -> programs.add(logdiff(launcher, BESIDE, brokers)));
+    programs.add(
+        logdiff(
+            LOGDIFF_JSON,
+            Stream.concat(Stream.of(brokers), Stream.of("--json", "-")).toArray(String[]::new)));
     programs.add(compare.onOneCore(LOGDIFF_ONE_CORE));
     programs.add(compare.twiceAtOnce(LOGDIFF_TWICE));
     programs.add(floor(FLOOR_ONE_CORE, replicas.logs()).onOneCore(FLOOR_ONE_CORE));
@@ -71,9 +78,7 @@ final class Programs {
     programs.add(dump(CHECK_DUMP, replicas.logs(2), "--deep-iteration"));
     programs.add(logdiff("quick check", "check", "--quick", replicas.broker(2).toString()));
     programs.add(cmp(replicas));
-    programs.add(
-        Program.shell(
-            "sha256sum", "sha256sum -- " + Replicas.joined(replicas.logs(), " ") + " >/dev/null"));
+    programs.add(md5sum(brokers));
     programs.add(dump(DUMP, replicas.logs(), "--deep-iteration"));
     return programs;
   }
@@ -127,6 +132,14 @@ final class Programs {
     all.addAll(words);
     all.addAll(more);
     return new Program(name, all, Map.of(), Integer.MAX_VALUE);
+  }
+
+  /** Of all logs. A cluster has too many of them to name them in one command. */
+  private static Program md5sum(String[] brokers) {
+    List<String> words = new ArrayList<>(List.of("find"));
+    words.addAll(List.of(brokers));
+    words.addAll(List.of("-name", "*.log", "-exec", "md5sum", "--", "{}", "+"));
+    return new Program(MD5SUM, words, Map.of(), Integer.MAX_VALUE);
   }
 
   /** Of files of the same name, as if the replicas were equal; it stops where they differ. */
