@@ -248,6 +248,7 @@ public final class ClusterComparison {
                 request.listedFindings(),
                 request.exhibitBytes(),
                 request.manifest(),
+                request.itemized(),
                 request.config(),
                 request.ignoresIds(),
                 request.statement()),

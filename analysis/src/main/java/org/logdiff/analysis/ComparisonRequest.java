@@ -23,6 +23,9 @@ import org.logdiff.analysis.config.OperatorStatement;
  * @param config configuration given by hand
  * @param ignoresIds whether to compare what has one name although cluster or topic ids differ
  * @param statement what the operator knows of the cluster's past
+ * @param itemized whether each partition's report lists its latest transactions and the files that
+ *     were examined. No finding depends on these lists, which are most of the report of a healthy
+ *     cluster. The files are always listed for a manifest.
  */
 public record ComparisonRequest(
     List<List<Path>> directories,
@@ -37,11 +40,44 @@ public record ComparisonRequest(
     boolean namesNodes,
     GivenConfig config,
     boolean ignoresIds,
-    OperatorStatement statement) {
+    OperatorStatement statement,
+    boolean itemized) {
   public ComparisonRequest {
     directories = directories.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** With itemized reports. */
+  public ComparisonRequest(
+      List<List<Path>> directories,
+      List<String> partitions,
+      List<String> topicGlobs,
+      int threads,
+      long memoryBytes,
+      int listedFindings,
+      boolean exhibitBytes,
+      boolean manifest,
+      boolean outline,
+      boolean namesNodes,
+      GivenConfig config,
+      boolean ignoresIds,
+      OperatorStatement statement) {
+    this(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        true);
   }
 
   /** Without a statement of the operator. */
@@ -116,7 +152,8 @@ public record ComparisonRequest(
         namesNodes,
         given,
         ignored,
-        statement);
+        statement,
+        itemized);
   }
 
   /** The same with what the operator knows of the cluster's past. */
@@ -134,7 +171,8 @@ public record ComparisonRequest(
         namesNodes,
         config,
         ignoresIds,
-        stated);
+        stated,
+        itemized);
   }
 
   /** The same, of other directories. */
@@ -152,7 +190,27 @@ public record ComparisonRequest(
         namesNodes,
         config,
         ignoresIds,
-        statement);
+        statement,
+        itemized);
+  }
+
+  /** The same, with or without each partition's lists of transactions and files. */
+  public ComparisonRequest withItemized(boolean value) {
+    return new ComparisonRequest(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        value);
   }
 
   /** Places of exhibits alone, without their bytes, without a manifest or an outline. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
@@ -43,6 +44,24 @@ class SameAnswerTest {
           for (long chunkBytes : SMALL_CHUNK_BYTES) {
             ComparisonReport cut = compare(brokers, 1, MEMORY_BYTES, chunkBytes);
             assertEquals(ReportText.of(whole), ReportText.of(cut), chunkBytes + " bytes");
+          }
+        });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> withoutTheListsOfTransactionsAndFiles() {
+    return ofSamples(
+        2,
+        sample -> {
+          ComparisonRequest request = request(sample.brokers(), 1, MEMORY_BYTES);
+          ComparisonReport itemized = Comparison.run(request, Progress.NONE);
+          ComparisonReport brief = Comparison.run(request.withItemized(false), Progress.NONE);
+          assertEquals(ReportText.of(itemized), ReportText.of(brief));
+          for (int p = 0; p < brief.partitions().size(); p++) {
+            TouchedTransactions all = itemized.partitions().get(p).transactions();
+            assertEquals(
+                new TouchedTransactions(List.of(), all.listed().size() + all.notListed()),
+                brief.partitions().get(p).transactions());
           }
         });
   }

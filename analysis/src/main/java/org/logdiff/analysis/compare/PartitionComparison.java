@@ -105,7 +105,8 @@ public final class PartitionComparison implements AutoCloseable {
     evidence = scan.run();
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
-    return new PartitionFindings(evidence, scan.coordinator(), all).report(diagnosis);
+    return new PartitionFindings(evidence, scan.coordinator(), all)
+        .report(diagnosis, asked.listsTransactions());
   }
 
   private static PartitionReport with(PartitionReport report, Premises premises) {

@@ -54,7 +54,23 @@ public final class ReplicaOpener {
       List<NotExamined> notes,
       List<String> failures)
       throws IOException {
-    return open(source, isTiered, false, notes, failures);
+    return openListed(
+        source, PartitionDirectory.list(source.directory()), isTiered, notes, failures);
+  }
+
+  /**
+   * As above, for a caller that has just listed the directory.
+   *
+   * @param listing empty if the directory has vanished
+   */
+  public static Optional<Replica> openListed(
+      ReplicaSource source,
+      Optional<PartitionDirectory> listing,
+      Optional<Boolean> isTiered,
+      List<NotExamined> notes,
+      List<String> failures)
+      throws IOException {
+    return open(source, listing, isTiered, false, notes, failures);
   }
 
   /**
@@ -64,11 +80,18 @@ public final class ReplicaOpener {
    */
   public static Optional<Replica> openLean(
       ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
-    return open(source, Optional.empty(), true, notes, failures);
+    return open(
+        source,
+        PartitionDirectory.list(source.directory()),
+        Optional.empty(),
+        true,
+        notes,
+        failures);
   }
 
   private static Optional<Replica> open(
       ReplicaSource source,
+      Optional<PartitionDirectory> firstListing,
       Optional<Boolean> isTiered,
       boolean isLean,
       List<NotExamined> notes,
@@ -76,7 +99,8 @@ public final class ReplicaOpener {
       throws IOException {
     for (int attempt = 1; ; attempt++) {
       List<NotExamined> found = new ArrayList<>();
-      Optional<PartitionDirectory> directory = PartitionDirectory.list(source.directory());
+      Optional<PartitionDirectory> directory =
+          attempt == 1 ? firstListing : PartitionDirectory.list(source.directory());
       if (directory.isEmpty()) {
         notes.add(open(source, source.directory().toString(), "the directory has vanished"));
         return Optional.empty();

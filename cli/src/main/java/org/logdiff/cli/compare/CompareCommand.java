@@ -295,7 +295,8 @@ public final class CompareCommand extends ConsoleCommand {
         redact.redacts(),
         config.given(spec.commandLine()),
         ignoresIds,
-        statement.given(spec.commandLine()));
+        statement.given(spec.commandLine()),
+        output.wantsJson() || pages.wantsReport());
   }
 
   /** A mistyped command would else be reported as a missing directory. */

@@ -62,6 +62,10 @@ public class FormOptions {
       description = "Colour text: auto, always or never. Default: on a terminal.")
   private ColorMode color;
 
+  public boolean wantsJson() {
+    return json != null;
+  }
+
   public Paint paint(Console console) {
     return console.paint(color);
   }

@@ -75,7 +75,8 @@ final class ShellTree {
             name,
             session.console(),
             (request, progress) -> {
-              var report = Comparison.run(request, progress);
+              // The session may export the report as JSON or HTML later.
+              var report = Comparison.run(request.withItemized(true), progress);
               session.remember(report);
               return report;
             });

@@ -106,6 +106,14 @@ class ShellTest {
   }
 
   @Test
+  void anExportListsTheFilesOfAComparisonThatPrintedOnlyText() throws IOException {
+    Path file = folder.resolve("evidence.json");
+    Sessions.run(SAMPLE, "diff -p foo-0", "export " + file);
+    JsonNode partition = new ObjectMapper().readTree(file.toFile()).findValue("partitions").get(0);
+    assertTrue(partition.findValue("files").size() > 0, partition.toString());
+  }
+
+  @Test
   void whatIsExportedHoldsAndHasWhatWasSeenAndNoted() throws IOException {
     Path file = folder.resolve("evidence.json");
     Sessions.Result result =

@@ -19,6 +19,7 @@ import org.logdiff.analysis.transaction.ProducerProtocols;
  * @param transactionUse by the coordinators' logs; asked only if something is suspicious
  * @param siblings asked only about transactions that something suspicious depends on
  * @param mostKeys suspicious ones that are worked out
+ * @param listsTransactions whether the report lists the latest transactions, or only counts them
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
  */
 public record ScanRequest(
@@ -34,6 +35,7 @@ public record ScanRequest(
     int threads,
     PagePool memory,
     int mostKeys,
+    boolean listsTransactions,
     Function<String, LongConsumer> progress) {
 
   /** The same by the files alone. */
@@ -51,6 +53,7 @@ public record ScanRequest(
         threads,
         memory,
         mostKeys,
+        listsTransactions,
         progress);
   }
 }

@@ -70,8 +70,10 @@ public final class PartitionFindings {
 
   /**
    * @param diagnosis empty if nothing is suspicious
+   * @param listsTransactions whether to list the latest transactions, or only to count them
    */
-  public PartitionReport report(Optional<Diagnosis> diagnosis) throws IOException {
+  public PartitionReport report(Optional<Diagnosis> diagnosis, boolean listsTransactions)
+      throws IOException {
     InheritedLosses open =
         new InheritedLosses(
             replicas,
@@ -115,7 +117,9 @@ public final class PartitionFindings {
             evidence.suspects().notKept(),
             compared(),
             notes.stream().distinct().toList())
-        .with(new TransactionSummaries(context, evidence.transactions()).summaries());
+        .with(
+            new TransactionSummaries(context, evidence.transactions())
+                .summaries(listsTransactions));
   }
 
   /**

@@ -42,8 +42,11 @@ public final class TransactionSummaries {
   }
 
   /** Those whose end is lost come first; of the others, the latest. */
-  TouchedTransactions summaries() {
+  TouchedTransactions summaries(boolean areListed) {
     List<ProducerTransaction> all = transactions.ledger().transactions();
+    if (!areListed) {
+      return new TouchedTransactions(List.of(), all.size());
+    }
     List<ProducerTransaction> chosen =
         Stream.concat(losers.keySet().stream(), latest(all).filter(t -> !losers.containsKey(t)))
             .sorted(

@@ -10,6 +10,7 @@ public record JobRequest(
     int listedFindings,
     boolean exhibitBytes,
     boolean manifest,
+    boolean itemized,
     GivenConfig config,
     boolean ignoresIds,
     OperatorStatement statement) {}

@@ -120,7 +120,8 @@ public final class PartitionJob {
     List<Replica> replicas = new ArrayList<>();
     String topicId = null;
     try {
-      Map<ReplicaSource, String> ids = topicIds();
+      Map<ReplicaSource, PartitionDirectory> listings = listings();
+      Map<ReplicaSource, String> ids = topicIds(listings);
       List<ReplicaSource> placed =
           work.request().ignoresIds()
               ? sources
@@ -145,7 +146,7 @@ public final class PartitionJob {
                 null, partition.toString(), "compared although its topic ids differ", false, true));
       }
       topicId = ids.values().stream().findFirst().orElse(null);
-      open(placed, topicId, replicas);
+      open(placed, listings, topicId, replicas);
       if (replicas.size() < 2 || replicas.size() > MOST_REPLICAS) {
         failures.add(
             partition
@@ -174,7 +175,8 @@ public final class PartitionJob {
       throws IOException {
     JobRequest request = work.request();
     Witnesses witnesses = work.witnesses();
-    List<ExaminedFiles> files = files(replicas);
+    List<ExaminedFiles> files =
+        request.itemized() || request.manifest() ? files(replicas) : List.of();
     ClusterWord cluster = witnesses.clusterOf(partition, topicId, sources);
     Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
     try (PartitionComparison comparison =
@@ -192,6 +194,7 @@ public final class PartitionJob {
                 share.threads(),
                 share.memory(),
                 work.capacity().findingsThatFit(request.listedFindings()),
+                request.itemized(),
                 step -> progressOf(step, replicas)),
             work.chunkBytes(),
             notes)) {
@@ -302,7 +305,9 @@ public final class PartitionJob {
                               v.origin() == ConfigOrigin.TOPIC,
                               configuration.valueToRestore(v.key()).orElse(null)))
                   .toList(),
-              files.get(r).after(work.request().manifest(), failures)));
+              files.isEmpty()
+                  ? List.of()
+                  : files.get(r).after(work.request().manifest(), failures)));
     }
     return evidence;
   }
@@ -312,12 +317,21 @@ public final class PartitionJob {
         partition.toString(), topicId, Verdict.UNDETERMINED, List.of(), List.of(), 0, null, notes);
   }
 
-  private void open(List<ReplicaSource> placed, String topicId, List<Replica> replicas) {
+  private void open(
+      List<ReplicaSource> placed,
+      Map<ReplicaSource, PartitionDirectory> listings,
+      String topicId,
+      List<Replica> replicas) {
     TopicConfiguration configuration =
         work.witnesses().configurationOf(partition, topicId, work.request().config());
     for (ReplicaSource source : placed) {
       try {
-        ReplicaOpener.open(source, configuration.isTiered(), notes, failures)
+        ReplicaOpener.openListed(
+                source,
+                Optional.ofNullable(listings.get(source)),
+                configuration.isTiered(),
+                notes,
+                failures)
             .map(
                 replica ->
                     PartitionCoverage.withCluster(
@@ -357,19 +371,26 @@ public final class PartitionJob {
         + " --ignore-ids";
   }
 
-  /** By source; one whose files do not say is missing. */
-  private Map<ReplicaSource, String> topicIds() throws IOException {
-    Map<ReplicaSource, String> ids = new LinkedHashMap<>();
+  /** By source; one whose directory has vanished is missing. */
+  private Map<ReplicaSource, PartitionDirectory> listings() throws IOException {
+    Map<ReplicaSource, PartitionDirectory> listings = new LinkedHashMap<>();
     for (ReplicaSource source : sources) {
-      SmallFiles files = new SmallFiles(source.name(), notes, failures);
       PartitionDirectory.list(source.directory())
-          .flatMap(
-              directory ->
-                  files.decoded(
-                      directory.path().resolve(PartitionMetadata.FILE_NAME),
-                      directory::partitionMetadata))
-          .ifPresent(metadata -> ids.put(source, metadata.topicId().toString()));
+          .ifPresent(listing -> listings.put(source, listing));
     }
+    return listings;
+  }
+
+  /** By source; one whose files do not say is missing. */
+  private Map<ReplicaSource, String> topicIds(Map<ReplicaSource, PartitionDirectory> listings) {
+    Map<ReplicaSource, String> ids = new LinkedHashMap<>();
+    listings.forEach(
+        (source, directory) ->
+            new SmallFiles(source.name(), notes, failures)
+                .decoded(
+                    directory.path().resolve(PartitionMetadata.FILE_NAME),
+                    directory::partitionMetadata)
+                .ifPresent(metadata -> ids.put(source, metadata.topicId().toString())));
     return ids;
   }
 

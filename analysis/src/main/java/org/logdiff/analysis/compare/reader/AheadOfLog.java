@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.analysis.witness.PartitionEvent;
 
@@ -135,7 +136,7 @@ final class AheadOfLog {
                     ? truncations.contains(end) || !knowsElectionsAfter(position.leaderEpoch())
                     : position.offset() > end
                         && truncations.contains(end)
-                        && report.transactions().listed().isEmpty())
+                        && report.transactions().equals(TouchedTransactions.NONE))
         .map(
             end ->
                 "with leader epoch %d, but in the log that epoch ends before offset %d"
