@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.MissingReplicas;
@@ -24,7 +24,9 @@ import org.logdiff.analysis.compare.job.PartitionJob;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.compare.reader.Readers;
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
@@ -57,12 +59,25 @@ public final class ClusterComparison {
    *
    * @param report empty if there was nothing to compare
    * @param notes why not; a report has its own
+   * @param result internal: the assessment and the plan that belong to the report
    */
+  @SuppressWarnings("exports")
   public record Outcome(
       TopicPartition partition,
       Optional<PartitionReport> report,
       List<String> failures,
-      List<NotExamined> notes) {}
+      List<NotExamined> notes,
+      Optional<PartitionResult> result) {
+
+    /** Without an assessment and a plan. */
+    public Outcome(
+        TopicPartition partition,
+        Optional<PartitionReport> report,
+        List<String> failures,
+        List<NotExamined> notes) {
+      this(partition, report, failures, notes, Optional.empty());
+    }
+  }
 
   /** What came of some partitions, and what went wrong with their witnesses. */
   public record Outcomes(
@@ -205,11 +220,17 @@ public final class ClusterComparison {
     return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
-  /** With a sequel they are compared one by one, and the groups are not asked. */
+  /**
+   * With a sequel, the partitions are compared one by one, the groups are not asked, and the caller
+   * does the planning.
+   */
   Outcomes compare(
       List<TopicPartition> partitions, Progress progress, long chunkBytes, Sequel sequel) {
-    return complete(
-        examine(partitions, progress, chunkBytes, sequel, Examined.NOTHING).partitions(), sequel);
+    return planned(
+        complete(
+            examine(partitions, progress, chunkBytes, sequel, Examined.NOTHING).partitions(),
+            sequel),
+        sequel);
   }
 
   /**
@@ -309,7 +330,7 @@ public final class ClusterComparison {
       outcomes.add(
           new Outcome(
               each.partition(),
-              each.report().map(own -> withRemedies(next.next())),
+              each.report().map(own -> next.next()),
               each.failures(),
               each.notes()));
     }
@@ -325,9 +346,24 @@ public final class ClusterComparison {
     return resolver.given().fetched().isAnyUnread();
   }
 
-  private static PartitionReport withRemedies(PartitionReport report) {
-    return report.findings().isEmpty()
-        ? report
-        : report.with(report.evidence(), Remedies.addedTo(Assessment.of(report)), report.outline());
+  /** The last part of {@link #compare}: assesses and plans each partition, unless a sequel will. */
+  static Outcomes planned(Outcomes complete, Sequel sequel) {
+    return sequel != Sequel.NONE
+        ? complete
+        : new Outcomes(
+            complete.partitions().stream().map(ClusterComparison::planned).toList(),
+            complete.failures(),
+            complete.notes());
+  }
+
+  private static Outcome planned(Outcome outcome) {
+    Optional<PartitionResult> result =
+        outcome.report().map(PartitionFacts::of).map(Planner::resultOf);
+    return new Outcome(
+        outcome.partition(),
+        outcome.report().map(report -> ReleasedRecords.report(report, result.orElseThrow())),
+        outcome.failures(),
+        outcome.notes(),
+        result);
   }
 }

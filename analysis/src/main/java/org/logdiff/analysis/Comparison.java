@@ -5,11 +5,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.format.Internal;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** The main job: compares the replicas of partitions. */
@@ -19,16 +25,53 @@ public final class Comparison {
 
   /** Compares what the request names. Bad input is in the report's failures, never an exception. */
   public static ComparisonReport run(ComparisonRequest request, Progress progress) {
-    return run(request, progress, ParallelWalk.CHUNK_BYTES);
+    return result(request, progress).report();
+  }
+
+  /** The report of {@link #run}, with the assessments and the plan. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
+    return result(request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
+  }
+
+  /** The result of a report that was changed, for example by redaction. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<ComparisonReport> resultOf(ComparisonReport report) {
+    return resultOf(
+        report,
+        report.partitions().stream().map(PartitionFacts::of).map(Planner::resultOf).toList());
+  }
+
+  /** The result of a report that was put together from these outcomes. */
+  static Result<ComparisonReport> resultOf(
+      ComparisonReport report, ClusterComparison.Outcomes outcomes) {
+    return resultOf(
+        report,
+        outcomes.partitions().stream().flatMap(outcome -> outcome.result().stream()).toList());
+  }
+
+  /** A healthy partition has no say in the plan, not even in the order in which brokers start. */
+  private static Result<ComparisonReport> resultOf(
+      ComparisonReport report, List<PartitionResult> partitions) {
+    return Results.of(
+        report,
+        partitions,
+        partitions.stream()
+            .filter(
+                each ->
+                    !each.assessment().findings().isEmpty() || each.assessment().isPausedByPlan())
+            .toList());
   }
 
   /** As {@link #run(ComparisonRequest, Progress)}, cut into chunks of another size. */
   static ComparisonReport run(ComparisonRequest request, Progress progress, long chunkBytes) {
-    return run(request, progress, chunkBytes, Sequel.NONE);
+    return result(request, progress, chunkBytes, Sequel.NONE).report();
   }
 
   /** As above, with something to follow for each partition. */
-  static ComparisonReport run(
+  static Result<ComparisonReport> result(
       ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
     ClusterComparison cluster = new ClusterComparison(request);
     progress.planned(
@@ -41,7 +84,8 @@ public final class Comparison {
                 .sum());
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
-    return reportOf(cluster.failures(), cluster.notes(), outcomes, cluster.uncompared());
+    return resultOf(
+        reportOf(cluster.failures(), cluster.notes(), outcomes, cluster.uncompared()), outcomes);
   }
 
   /** Puts a report together. The first two arguments are about the directories that were given. */

@@ -11,6 +11,7 @@ import org.logdiff.analysis.ClusterComparison.Outcome;
 import org.logdiff.analysis.ClusterComparison.Uncompared;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.Scope;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -53,7 +54,7 @@ public final class ComparisonInParts {
   }
 
   /**
-   * Compares one part. It counts for the run only after {@link #accept}.
+   * Compares one part, and plans nothing. The part counts for the run only after {@link #accept}.
    *
    * @param request with the directories as they are now
    */
@@ -129,12 +130,13 @@ public final class ComparisonInParts {
   }
 
   /**
-   * Compares what belongs to no part, and gives the report of the whole run.
+   * Compares what belongs to no part, and gives the result of the whole run.
    *
    * @param request with the directories that are left
    * @param ofParts the partitions that belong to parts, even if the run has not come to all of them
    */
-  public ComparisonReport finish(
+  @SuppressWarnings("exports")
+  public Result<ComparisonReport> finish(
       ComparisonRequest request, Set<TopicPartition> ofParts, Progress progress) {
     Scope rest = Scope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
     ClusterComparison cluster = examine(request, rest, Set.of(), progress);
@@ -148,11 +150,14 @@ public final class ComparisonInParts {
               "its answer rests on what you have stated, which the given directories contradict; run logdiff again without --away and --no-unclean-election",
               true));
     }
-    ClusterComparison.Outcomes all = cluster.complete(outcomes.values(), sequel);
-    return Comparison.reportOf(
-        List.copyOf(failures),
-        leftAside.stream().distinct().filter(note -> !all.notes().contains(note)).toList(),
-        all,
-        uncompared.values().stream().flatMap(List::stream).toList());
+    ClusterComparison.Outcomes all =
+        ClusterComparison.planned(cluster.complete(outcomes.values(), sequel), sequel);
+    ComparisonReport report =
+        Comparison.reportOf(
+            List.copyOf(failures),
+            leftAside.stream().distinct().filter(note -> !all.notes().contains(note)).toList(),
+            all,
+            uncompared.values().stream().flatMap(List::stream).toList());
+    return Comparison.resultOf(report, all);
   }
 }

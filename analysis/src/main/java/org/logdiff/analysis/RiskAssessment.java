@@ -1,29 +1,32 @@
 package org.logdiff.analysis;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.risk.PartitionRiskAssessment;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 
 /** Compares the replicas of partitions, and finds what is about to be lost. */
@@ -47,9 +50,31 @@ public final class RiskAssessment {
     return run(request, progress, ParallelWalk.CHUNK_BYTES);
   }
 
+  /** The report of {@link #run}, with the assessments and the plan. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<RiskReport> result(RiskRequest request, Progress progress) {
+    return new RiskAssessment(request, request::atMs, progress).run(ParallelWalk.CHUNK_BYTES);
+  }
+
+  /** The result of a report that was changed, for example by redaction. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<RiskReport> resultOf(RiskReport report) {
+    return Results.of(
+        report, report.partitions().stream().map(risk -> resultOf(risk, risk.compared())).toList());
+  }
+
+  private static PartitionResult resultOf(PartitionRisk risk, PartitionReport compared) {
+    return Planner.resultOf(
+        PartitionFacts.of(compared)
+            .withFindings(risk.findings())
+            .withNeeded(Stream.concat(risk.atRisk().stream(), risk.kept().stream()).toList()));
+  }
+
   /** As {@link #run(RiskRequest, Progress)}, cut into chunks of another size. */
   static RiskReport run(RiskRequest request, Progress progress, long chunkBytes) {
-    return new RiskAssessment(request, request::atMs, progress).run(chunkBytes);
+    return new RiskAssessment(request, request::atMs, progress).run(chunkBytes).report();
   }
 
   /**
@@ -77,64 +102,37 @@ public final class RiskAssessment {
     /**
      * @param compared the report with which the comparison has finished
      */
-    public RiskReport report(ComparisonReport compared) {
+    @SuppressWarnings("exports")
+    public Result<RiskReport> result(ComparisonReport compared) {
       Map<String, PartitionRisk> all = Map.copyOf(assessment.risks);
       assessment.risks.clear();
       compared.partitions().stream()
           .filter(each -> !each.replicas().isEmpty() && all.containsKey(each.partition()))
           .forEach(each -> assessment.risks.put(each.partition(), all.get(each.partition())));
-      return assessment.reportOf(compared);
+      return assessment.resultOf(compared);
     }
   }
 
-  private RiskReport run(long chunkBytes) {
-    return reportOf(Comparison.run(request.comparison(), progress, chunkBytes, this::assess));
+  private Result<RiskReport> run(long chunkBytes) {
+    return resultOf(
+        Comparison.result(request.comparison(), progress, chunkBytes, this::assess).report());
   }
 
-  private RiskReport reportOf(ComparisonReport report) {
+  private Result<RiskReport> resultOf(ComparisonReport report) {
     Map<String, PartitionReport> compared = new HashMap<>();
     report.partitions().forEach(each -> compared.put(each.partition(), each));
-    return new RiskReport(
-        clock.getAsLong(),
-        answer(report),
-        risks.values().stream()
-            .map(risk -> withRemedies(risk, compared.get(risk.partition())))
-            .toList(),
-        report.failures(),
-        report.notExamined());
-  }
-
-  private PartitionRisk withRemedies(PartitionRisk risk, PartitionReport whole) {
-    Assessment assessment =
-        Assessment.of(whole.without(request.known()))
-            .withFindings(risk.findings())
-            .withNeeded(Stream.concat(risk.atRisk().stream(), risk.kept().stream()).toList());
-    Map<String, List<String>> remedies = new HashMap<>();
-    Remedies.addedTo(assessment).forEach(each -> remedies.put(each.fingerprint(), each.remedy()));
-    UnaryOperator<List<Finding>> advised =
-        findings ->
-            findings.stream()
-                .map(each -> each.withRemedy(remedies.getOrDefault(each.fingerprint(), List.of())))
-                .toList();
-    return new PartitionRisk(
-        risk.partition(),
-        risk.topicId(),
-        risk.answer(),
-        risk.replicas(),
-        risk.replicasAssigned(),
-        risk.settings(),
-        risk.atRisk(),
-        risk.atRiskNotListed(),
-        risk.kept(),
-        risk.keptNotListed(),
-        risk.held(),
-        advised.apply(risk.findings()),
-        Remedies.steps(Planner.of(assessment)),
-        risk.errorsElsewhere(),
-        risk.notExamined(),
-        advised.apply(risk.errors()),
-        risk.absent(),
-        assessment.report());
+    List<PartitionRisk> partitions = new ArrayList<>();
+    List<PartitionResult> results = new ArrayList<>();
+    for (PartitionRisk risk : risks.values()) {
+      PartitionReport unknown = compared.get(risk.partition()).without(request.known());
+      PartitionResult result = resultOf(risk, unknown);
+      results.add(result);
+      partitions.add(ReleasedRecords.risk(risk, unknown, result));
+    }
+    return Results.of(
+        new RiskReport(
+            clock.getAsLong(), answer(report), partitions, report.failures(), report.notExamined()),
+        results);
   }
 
   private void assess(

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.compare.finding.LikeliestAnswer;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
@@ -20,6 +20,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
@@ -49,20 +50,21 @@ final class RepairCheck {
   private final Map<History, List<Finding>> compared = new HashMap<>();
 
   RepairCheck(RealLife life, long seed, Knowledge knowledge) {
-    this(life, seed, knowledge, Planner.of(assessments(life.compare(knowledge), seed % 2 == 1)));
+    this(life, seed, knowledge, Planner.of(results(life.compare(knowledge), seed % 2 == 1)));
   }
 
   /**
    * @param cannotAnswer whether the operator declines any question, and so gets the steps that can
    *     lose data
    */
-  private static List<Assessment> assessments(ComparisonReport report, boolean cannotAnswer) {
+  private static List<PartitionResult> results(ComparisonReport report, boolean cannotAnswer) {
     return LikeliestAnswer.addedTo(
             report.partitions(),
             new OperatorStatement(false, Optional.empty(), cannotAnswer, List.of()))
         .stream()
         .filter(partition -> !partition.findings().isEmpty())
-        .map(Assessment::of)
+        .map(PartitionFacts::of)
+        .map(Planner::resultOf)
         .toList();
   }
 

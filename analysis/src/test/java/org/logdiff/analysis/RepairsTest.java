@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Plan;
@@ -127,9 +127,14 @@ class RepairsTest {
             new RealLife(History.history(history), 0),
             0,
             Knowledge.METADATA,
-            Planner.of(
-                Assessment.ofOne(
-                    "foo-0", new Broker("kafka2", 2), null, List.of(finding), Placement.UNKNOWN)));
+            Planner.resultOf(
+                    PartitionFacts.ofDirectory(
+                        "foo-0",
+                        new Broker("kafka2", 2),
+                        null,
+                        List.of(finding),
+                        Placement.UNKNOWN))
+                .plan());
     int onDisk = 1;
     assertTrue(
         check.problems(onDisk, Operator.Mishap.NONE, null).stream()
@@ -160,9 +165,10 @@ class RepairsTest {
                         List.of(),
                         Relief.of(1).deleting(2, 2, 2))),
                 1)
-            : Planner.of(
-                Assessment.ofOne(
-                    "__cluster_metadata-0", broker, null, List.of(damage), Placement.UNKNOWN));
+            : Planner.resultOf(
+                    PartitionFacts.ofDirectory(
+                        "__cluster_metadata-0", broker, null, List.of(damage), Placement.UNKNOWN))
+                .plan();
     RepairCheck check =
         new RepairCheck(new RealLife(History.history(history), 0), 0, Knowledge.METADATA, plan);
     assertEquals(Set.of(), check.problems(0, mishap, null));

@@ -6,9 +6,10 @@ import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
 import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
@@ -20,9 +21,9 @@ import org.logdiff.analysis.report.RecordAtRisk;
 class WholePlanTest {
   @Test
   void aBrokerDoesNotCatchUpBeforeAnotherOfItsPartitionsIsRebuilt() {
-    Assessment tooLate = assessed("k=1 | away 2 | k=- | clean 1 3");
-    Assessment inTime =
-        assessed("k=1 | away 2 | k=-")
+    PartitionFacts tooLate = compared("k=1 | away 2 | k=- | clean 1 3");
+    PartitionFacts inTime =
+        compared("k=1 | away 2 | k=-")
             .withNeeded(
                 List.of(
                     new RecordAtRisk(
@@ -41,19 +42,19 @@ class WholePlanTest {
 
   @Test
   void aWrongReplicaIsRebuiltBeforeItsBrokerIsStarted() {
-    Assessment wrong = assessed("k=1 | away 2 | k=- | clean 1 3 | back 2");
+    PartitionFacts wrong = compared("k=1 | away 2 | k=- | clean 1 3 | back 2");
     assertEquals(
         List.of(KEEP_STOPPED, REBUILD_ON_DISK),
-        doneToBroker2(wrong.withStopped(List.of(new Broker("kafka2", 2)))));
+        doneToBroker2(wrong.withAboutToStart(List.of(new Broker("kafka2", 2)))));
   }
 
-  private static Assessment assessed(String history) {
-    return Assessment.of(
+  private static PartitionFacts compared(String history) {
+    return PartitionFacts.of(
         new RealLife(History.history(history), 0).compare(Knowledge.METADATA).partitions().get(0));
   }
 
-  private static List<ActionType> doneToBroker2(Assessment... partitions) {
-    return Planner.of(List.of(partitions)).actions().stream()
+  private static List<ActionType> doneToBroker2(PartitionFacts... partitions) {
+    return Planner.of(Stream.of(partitions).map(Planner::resultOf).toList()).actions().stream()
         .filter(action -> action.broker() != null && action.broker().name().equals("kafka2"))
         .map(Action::type)
         .toList();

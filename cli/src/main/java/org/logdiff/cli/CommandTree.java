@@ -100,7 +100,7 @@ final class CommandTree {
   }
 
   private static Object comparison(Console console) {
-    return new CompareCommand(console, Comparison::run, questions());
+    return new CompareCommand(console, Comparison::result, questions());
   }
 
   private CommandTree() {}

@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
@@ -42,7 +43,7 @@ final class CommandsForShell implements CommandLineCommands {
   public CommandLine command(
       String name,
       Console console,
-      BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison) {
+      BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison) {
     return CommandTree.COMPARISON.contains(name)
         ? CommandTree.settled(
                 new CompareCommand(console, comparison, CommandTree.questions()), console)

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -84,7 +84,7 @@ class FindingPageStepsTest {
   }
 
   private static String steps(FindingKind kind) {
-    Plan plan = Planner.of(example(kind));
+    Plan plan = Planner.resultOf(example(kind)).plan();
     if (plan.steps().isEmpty()) {
       return "Nothing needs to be done.\n";
     }
@@ -148,7 +148,7 @@ class FindingPageStepsTest {
     return text.toString();
   }
 
-  private static Assessment example(FindingKind kind) {
+  private static PartitionFacts example(FindingKind kind) {
     KindMeaning meaning = KindMeaning.of(kind);
     boolean isOfAll =
         kind == FindingKind.DISPUTED_VALUE || kind == FindingKind.OPEN_ON_ALL_REPLICAS;
@@ -206,7 +206,7 @@ class FindingPageStepsTest {
                         0,
                         null))
             .toList();
-    return Assessment.of(
+    return PartitionFacts.of(
         new PartitionReport(
                 "foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
             .withBackground(PartitionBackground.NONE.withPlacement(placement)));

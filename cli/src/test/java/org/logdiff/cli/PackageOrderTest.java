@@ -32,7 +32,6 @@ class PackageOrderTest {
           "plan",
           "check",
           "compare",
-          "advice",
           ROOT,
           "usage",
           "rescue",

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -341,7 +342,10 @@ class ProgramTest {
         test.console,
         () ->
             CommandTree.settled(
-                new CompareCommand(test.console, comparison, CommandTree.questions()),
+                new CompareCommand(
+                    test.console,
+                    comparison.andThen(Comparison::resultOf),
+                    CommandTree.questions()),
                 test.console),
         Arrays.copyOf(arguments, arguments.length));
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
@@ -232,13 +233,14 @@ class TxnsCommandTest {
   void everyFieldOfTheJson(String sample, String broker) throws IOException {
     StringWriter out = new StringWriter();
     TransactionsJson.of(
-            TransactionListing.run(
-                new TransactionsRequest(
-                    List.of(CAPTURED.resolve(sample).resolve(broker)),
-                    Optional.of("foo-0"),
-                    TransactionFilter.ALL,
-                    10),
-                Progress.NONE),
+            OpenTransactionResults.of(
+                TransactionListing.run(
+                    new TransactionsRequest(
+                        List.of(CAPTURED.resolve(sample).resolve(broker)),
+                        Optional.of("foo-0"),
+                        TransactionFilter.ALL,
+                        10),
+                    Progress.NONE)),
             ToolJson.of("1.0", null, List.of("txns")))
         .write(out);
     Golden.check("json/txns-" + sample + ".json", out.toString());

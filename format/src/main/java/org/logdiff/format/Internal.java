@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type that is public only because logdiff's own packages use it. The type will not be
+ * Marks a type or method that is public only because logdiff's own packages use it. It will not be
  * removed, but it is not part of the API that docs/library.md describes, and new code should not
  * use it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Internal {}

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.ComparisonInParts;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
@@ -36,7 +37,7 @@ public final class StreamedComparison {
    * @param isKept whether a partition's replicas are still needed after the run
    * @return the report that a comparison of a whole fetch would give
    */
-  public ComparisonReport run(Predicate<PartitionReport> isKept) throws IOException {
+  public Result<ComparisonReport> run(Predicate<PartitionReport> isKept) throws IOException {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       ComparisonReport report = compare(Set.copyOf(part));
       if (Confirmation.run(fetch, report, this::compare)) {

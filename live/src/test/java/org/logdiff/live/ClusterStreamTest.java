@@ -124,7 +124,8 @@ class ClusterStreamTest {
             report -> {
               mostBytesOnDisk.accumulateAndGet(bytesOnDisk(), Math::max);
               return false;
-            });
+            })
+        .report();
   }
 
   private long bytesOnDisk() {

@@ -1,26 +1,19 @@
 package org.logdiff.analysis.assess;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionBackground;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
@@ -32,132 +25,50 @@ public final class Assessment {
   /** In place of a partition's name, for the files of a log dir itself. */
   public static final String LOG_DIR = "log dir";
 
-  private final PartitionReport report;
+  private final PartitionFacts facts;
   private final List<Finding> allFindings;
   private final List<AssessedReplica> replicas;
   private final boolean isContradictory;
-  private final List<RecordAtRisk> needed;
-  private final List<Broker> stopped;
 
-  private Assessment(PartitionReport report, List<RecordAtRisk> needed, List<Broker> stopped) {
-    this.report = report;
-    this.needed = needed;
-    this.stopped = stopped;
-    allFindings =
-        Stream.concat(report.findings().stream(), report.background().knownFindings().stream())
-            .toList();
-    ReplicaStates states = new ReplicaStates(allFindings, report.notExamined());
-    replicas = states.of(report.replicas(), isCompared());
+  private Assessment(PartitionFacts facts) {
+    this.facts = facts;
+    allFindings = facts.allFindings();
+    ReplicaStates states = new ReplicaStates(allFindings, facts.comparison().notExamined());
+    replicas = states.of(facts.replicas());
     isContradictory = states.isContradictory();
   }
 
-  public static Assessment of(PartitionReport compared) {
-    return new Assessment(compared, List.of(), List.of());
+  public static Assessment of(PartitionFacts facts) {
+    return new Assessment(facts);
   }
 
-  /**
-   * Of one replica that was examined by itself.
-   *
-   * @param partition as in {@code foo-0}; {@link #LOG_DIR} for the files of a log dir
-   * @param topicId null if unknown
-   */
-  public static Assessment ofOne(
-      String partition,
-      String topicId,
-      ReplicaSummary replica,
-      List<Finding> findings,
-      Placement placement) {
-    return of(
-        new PartitionReport(
-                partition,
-                topicId,
-                Verdict.UNDETERMINED,
-                List.of(replica),
-                findings,
-                0,
-                null,
-                List.of())
-            .withBackground(PartitionBackground.NONE.withPlacement(placement)));
-  }
-
-  /** Likewise, of a replica of which no offsets are known. */
-  public static Assessment ofOne(
-      String partition,
-      Broker broker,
-      Path directory,
-      List<Finding> findings,
-      Placement placement) {
-    return ofOne(
-        partition,
-        null,
-        new ReplicaSummary(
-            broker.name(),
-            directory,
-            broker.nodeId(),
-            null,
-            null,
-            null,
-            null,
-            null,
-            0,
-            0,
-            0,
-            null,
-            null),
-        findings,
-        placement);
-  }
-
-  /** The same of another form of its report, as a redacted one. */
-  public Assessment with(UnaryOperator<PartitionReport> change) {
-    return new Assessment(change.apply(report), needed, stopped);
-  }
-
-  /** The same with those of further findings that it does not have yet. */
-  public Assessment withFindings(List<Finding> further) {
-    Set<String> had = allFindings.stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return with(
-        own ->
-            own.withNotes(further.stream().filter(f -> !had.contains(f.fingerprint())).toList()));
-  }
-
-  /** The same, knowing the tombstones and markers that replicas still need. */
-  public Assessment withNeeded(List<RecordAtRisk> records) {
-    return new Assessment(report, List.copyOf(records), stopped);
-  }
-
-  /** The same, of brokers that somebody is about to start. */
-  public Assessment withStopped(List<Broker> brokers) {
-    return new Assessment(report, needed, List.copyOf(brokers));
-  }
-
-  /** What it is made of. */
-  public PartitionReport report() {
-    return report;
+  /** The facts that were assessed. */
+  public PartitionFacts facts() {
+    return facts;
   }
 
   /** As in {@code foo-0}. */
   public String partition() {
-    return report.partition();
+    return facts.partition();
   }
 
   /** Empty if it is about the files of a log dir, or a directory that is not in use. */
   public Optional<TopicPartition> topicPartition() {
-    return TopicPartition.parse(report.partition());
+    return TopicPartition.parse(facts.partition());
   }
 
   public String topic() {
-    return report.topic();
+    return facts.topic();
   }
 
   /** Null if unknown. */
   public String topicId() {
-    return report.topicId();
+    return facts.topicId();
   }
 
   /** Null if unknown. */
   public String clusterId() {
-    return report.background().clusterId();
+    return facts.comparison().clusterId();
   }
 
   public boolean isLogDir() {
@@ -175,12 +86,12 @@ public final class Assessment {
 
   /** Whether a replica was fetched from a running broker: only then are segment borders unknown. */
   public boolean isFetched() {
-    return report.background().coverage().unknown().stream()
+    return facts.comparison().coverage().unknown().stream()
         .anyMatch(unknown -> unknown.kind().equals("segment-borders"));
   }
 
   public boolean isCompared() {
-    return report.replicas().size() > 1;
+    return facts.replicas().size() > 1;
   }
 
   /** Whether the partition is known to have no second replica. */
@@ -194,7 +105,7 @@ public final class Assessment {
   }
 
   public Placement placement() {
-    return report.background().placement();
+    return facts.placement();
   }
 
   /** Those that were examined. */
@@ -215,6 +126,21 @@ public final class Assessment {
     return replicas(ReplicaState.CORRECT);
   }
 
+  /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */
+  public List<String> correctNames() {
+    return correct().stream().map(AssessedReplica::name).toList();
+  }
+
+  /** The sorted names of the replicas in a state. */
+  public List<String> names(ReplicaState state) {
+    return replicas(state).stream().map(AssessedReplica::name).sorted().toList();
+  }
+
+  /** Whether replicas lack something by the most likely cause, but none by every possible cause. */
+  public boolean isOnlyProbable() {
+    return replicas(ReplicaState.WRONG).isEmpty() && !lacking().isEmpty();
+  }
+
   /** Those that lack something, at least by the most likely cause. */
   public List<AssessedReplica> lacking() {
     return replicas.stream().filter(AssessedReplica::lacksSomething).toList();
@@ -222,7 +148,7 @@ public final class Assessment {
 
   /** Whether somebody is about to start its broker. */
   public boolean isAboutToStart(AssessedReplica replica) {
-    return stopped.stream().anyMatch(replica.broker()::isSame);
+    return facts.command().aboutToStart().stream().anyMatch(replica.broker()::isSame);
   }
 
   /**
@@ -241,7 +167,7 @@ public final class Assessment {
 
   /** Those that are reported. */
   public List<Finding> findings() {
-    return report.findings();
+    return facts.findings();
   }
 
   /** With those that are known and being dealt with. */
@@ -251,36 +177,36 @@ public final class Assessment {
 
   /** Tombstones and markers that a replica still needs; only {@code risk} looks for them. */
   public List<RecordAtRisk> needed() {
-    return needed;
+    return facts.command().needed();
   }
 
   /** The one that would decide which replica is correct. */
   public Optional<Premises.Question> question() {
-    return Optional.ofNullable(report.background().premises().question());
+    return Optional.ofNullable(facts.comparison().premises().question());
   }
 
   /** The lost tombstones whose keys are deleted, whichever of the possible causes is true. */
   public List<Finding> deletedKeys() {
-    return DeletedKeys.of(report.findings(), allFindings, report.replicas());
+    return DeletedKeys.of(facts.findings(), allFindings, facts.replicas());
   }
 
   /** Whether something was not examined that could change the verdict. */
   public boolean hasGaps() {
-    return report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return facts.comparison().notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
   }
 
   /** Whether there are more findings than are listed. */
   public boolean hasUnlistedFindings() {
-    return report.findingsNotListed() > 0;
+    return facts.comparison().hasUnlistedFindings();
   }
 
   /** Whether read_committed consumers of some replica stop earlier than those of another. */
   public boolean hasStuckReplica() {
-    return report.replicas().stream()
+    return facts.replicas().stream()
         .filter(replica -> replica.beyondStable() != null && replica.lastStableOffset() != null)
         .anyMatch(
             stuck ->
-                report.replicas().stream()
+                facts.replicas().stream()
                     .map(ReplicaSummary::lastStableOffset)
                     .anyMatch(other -> other != null && other > stuck.lastStableOffset()));
   }
@@ -325,8 +251,7 @@ public final class Assessment {
   }
 
   private Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {
-    return report.evidence().stream()
-        .flatMap(evidence -> evidence.configuration().stream())
+    return facts.comparison().settings().stream()
         .filter(setting -> setting.name().equals(key.kafkaName()));
   }
 }

@@ -17,7 +17,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * included, no possible cause of one and no gap in the examination speaks against it, and its log
  * goes far enough to tell.
  */
-final class ReplicaStates {
+public final class ReplicaStates {
   private final Map<String, Set<ReplicaState>> states = new HashMap<>();
   private boolean isContradictory;
   private boolean hasAlternative;
@@ -25,7 +25,7 @@ final class ReplicaStates {
   /** The highest offset at which something is missing: who ends before it cannot tell of that. */
   private long lastMissingOffset = -1;
 
-  ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
+  public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
     findings.forEach(this::weigh);
     notes.stream()
         .filter(NotExamined::leavesVerdictOpen)
@@ -36,7 +36,13 @@ final class ReplicaStates {
     return isContradictory;
   }
 
-  List<AssessedReplica> of(List<ReplicaSummary> replicas, boolean isCompared) {
+  /** The names of the replicas in a state, in the order of the replicas. */
+  public List<String> names(List<ReplicaSummary> replicas, ReplicaState state) {
+    return of(replicas).stream().filter(each -> each.is(state)).map(AssessedReplica::name).toList();
+  }
+
+  List<AssessedReplica> of(List<ReplicaSummary> replicas) {
+    boolean isCompared = replicas.size() > 1;
     long farthest =
         replicas.stream()
             .filter(replica -> of(replica.name()).isEmpty())

@@ -11,8 +11,7 @@ import org.logdiff.analysis.report.PartitionReport;
  * @param partitions every replica that was checked
  * @param failures what was asked for and could not be done
  * @param notExamined beyond what the partitions list themselves
- * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
- *     steps to the plan, and does not count for the result
+ * @param ofStarts always empty in the reports that logdiff returns
  */
 public record CheckReport(
     CheckLevel level,

@@ -8,15 +8,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.start.LogDirStart;
 import org.logdiff.analysis.check.start.StartFindings;
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
@@ -24,6 +30,7 @@ import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -34,6 +41,9 @@ public final class Checkup {
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
+  private final List<PartitionResult> ofLogDirs = new ArrayList<>();
+  private final List<PartitionResult> ofReplicas = new ArrayList<>();
+
   private Checkup(CheckRequest request, Progress progress) {
     this.request = request;
     this.progress = progress;
@@ -41,11 +51,52 @@ public final class Checkup {
 
   /** Checks what the request names. Bad input is in the report's failures, never an exception. */
   public static CheckReport run(CheckRequest request, Progress progress) {
+    return result(request, progress).report();
+  }
+
+  /** The report of {@link #run}, with the assessments and the plan. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<CheckReport> result(CheckRequest request, Progress progress) {
     return new Checkup(request, progress).run();
   }
 
+  /** The result of a report that was changed, for example by redaction. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<CheckReport> resultOf(CheckReport report) {
+    return Results.of(
+        report,
+        Stream.concat(
+                report.logDirs().stream().map(logDir -> resultOf(logDir, logDir.nodeId())),
+                report.partitions().stream()
+                    .filter(partition -> partition.replica() != null)
+                    .map(partition -> resultOf(partition, partition.placement())))
+            .toList());
+  }
+
+  private static PartitionResult resultOf(CheckedLogDir logDir, Integer nodeId) {
+    return Planner.resultOf(
+        PartitionFacts.ofDirectory(
+            Assessment.LOG_DIR,
+            new Broker(logDir.name(), nodeId),
+            logDir.path(),
+            logDir.findings(),
+            Placement.UNKNOWN));
+  }
+
+  private static PartitionResult resultOf(CheckedPartition checked, Placement placement) {
+    return Planner.resultOf(
+        PartitionFacts.ofReplica(
+            checked.partition(),
+            checked.topicId(),
+            checked.replica(),
+            checked.findings(),
+            placement));
+  }
+
   /** Replicas are checked side by side; what is found comes in their order all the same. */
-  private CheckReport run() {
+  private Result<CheckReport> run() {
     CheckTargets targets = new CheckTargets(request, notes, failures);
     targets.resolve();
     List<CheckedLogDir> logDirs = new ArrayList<>();
@@ -59,7 +110,7 @@ public final class Checkup {
     ClusterIds clusters = new ClusterIds();
     for (BrokerJob job : jobs) {
       logDirs(job.broker(), job.metadata())
-          .forEach(logDir -> logDirs.add(withRemedies(logDir, job.broker())));
+          .forEach(logDir -> logDirs.add(planned(logDir, job.broker())));
       for (ReplicaJob replica : job.replicas()) {
         failures.addAll(replica.failures());
         notes.addAll(replica.notes());
@@ -67,8 +118,7 @@ public final class Checkup {
             .checked()
             .ifPresent(
                 checked ->
-                    partitions.add(
-                        withRemedies(checked, replica.source().partition(), job.metadata())));
+                    partitions.add(planned(checked, replica.source().partition(), job.metadata())));
         replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
       absentPartitions(job).ifPresent(notes::add);
@@ -79,7 +129,9 @@ public final class Checkup {
     if (partitions.isEmpty() && failures.isEmpty() && logDirs.isEmpty()) {
       failures.add("there is nothing to check");
     }
-    return new CheckReport(request.level(), logDirs, partitions, failures, notes);
+    return Results.of(
+        new CheckReport(request.level(), logDirs, partitions, failures, notes),
+        Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
   }
 
   private static boolean isOfWholeBroker(CheckTargets.Broker broker, CheckRequest request) {
@@ -113,38 +165,30 @@ public final class Checkup {
                 false));
   }
 
-  private static CheckedLogDir withRemedies(CheckedLogDir logDir, CheckTargets.Broker broker) {
+  private CheckedLogDir planned(CheckedLogDir logDir, CheckTargets.Broker broker) {
     Integer nodeId = broker.nodeId().orElse(null);
+    PartitionResult result = resultOf(logDir, nodeId);
+    ofLogDirs.add(result);
     return new CheckedLogDir(
-        logDir.name(),
-        logDir.path(),
-        Remedies.addedTo(
-            Assessment.ofOne(
-                Assessment.LOG_DIR,
-                new Broker(logDir.name(), nodeId),
-                logDir.path(),
-                logDir.findings(),
-                Placement.UNKNOWN)),
-        nodeId);
+        logDir.name(), logDir.path(), ReleasedRecords.findings(result), nodeId);
   }
 
-  private CheckedPartition withRemedies(
+  private CheckedPartition planned(
       CheckedPartition checked, TopicPartition partition, ClusterMetadataLog metadata) {
-    if (checked.findings().isEmpty()) {
+    if (checked.replica() == null) {
       return checked;
     }
-    Placement placement = Placement.of(partition, metadata, request.config());
+    Placement placement =
+        checked.findings().isEmpty()
+            ? checked.placement()
+            : Placement.of(partition, metadata, request.config());
+    PartitionResult result = resultOf(checked, placement);
+    ofReplicas.add(result);
     return new CheckedPartition(
         checked.partition(),
         checked.topicId(),
         checked.replica(),
-        Remedies.addedTo(
-            Assessment.ofOne(
-                checked.partition(),
-                checked.topicId(),
-                checked.replica(),
-                checked.findings(),
-                placement)),
+        ReleasedRecords.findings(result),
         checked.findingsNotListed(),
         checked.notExamined(),
         placement);

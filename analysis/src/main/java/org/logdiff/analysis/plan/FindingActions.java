@@ -37,9 +37,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
@@ -76,8 +78,12 @@ final class FindingActions {
     return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
   }
 
-  /** Whether it is damage, which can be cut out of the log. */
-  static boolean isSalvageable(Finding finding) {
+  /** Whether there are findings, and all of them are damage that can be cut out of the log. */
+  static boolean areSalvageable(List<Finding> findings) {
+    return !findings.isEmpty() && findings.stream().allMatch(FindingActions::isSalvageable);
+  }
+
+  private static boolean isSalvageable(Finding finding) {
     return finding.kind() == FindingKind.DAMAGED_BATCH
         || KindMeaning.of(finding) == KindMeaning.BROKEN_FILES
         || finding.detail().hazard() != null;
@@ -128,10 +134,20 @@ final class FindingActions {
         actions.add(START_BROKER, replica, one);
       }
     } else if (replica != null || type != KEEP_STOPPED) {
-      boolean isOfPartition =
-          type == SAVE_COPIES || type == COMPARE_FIRST || type == ABORT_TRANSACTION;
-      actions.add(type, isOfPartition ? null : replica, one);
+      actions.add(type, isOfPartition(type) ? null : replica, one);
     }
+  }
+
+  void add(PartitionFacts.OpenTransaction transaction, AssessedReplica replica) {
+    for (ActionType type : ofOpenTransaction(transaction.detail())) {
+      actions
+          .add(type, isOfPartition(type) ? null : replica, List.of())
+          .at(transaction.firstOffset());
+    }
+  }
+
+  private static boolean isOfPartition(ActionType type) {
+    return type == SAVE_COPIES || type == COMPARE_FIRST || type == ABORT_TRANSACTION;
   }
 
   /** Whether the directory in which it would repair a file is made anew anyway. */
@@ -185,7 +201,7 @@ final class FindingActions {
           HIGH_WATERMARK_BEYOND_LOG_END,
           RECOVERY_POINT_BEYOND_LOG_END ->
           List.of(Note.COPY_WHEN_STOPPED);
-      case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding);
+      case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding.detail());
       case LONG_RUNNING_TRANSACTION, CLEANED_BEYOND_OPEN_TRANSACTION ->
           List.of(Note.LIST_TRANSACTIONS);
       case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH -> List.of(MOVE_PRODUCER_SNAPSHOT);
@@ -230,25 +246,25 @@ final class FindingActions {
   }
 
   /** Rows o and p. An ABORT goes to all replicas, and hides the records for good. */
-  private List<ActionType> ofOpenTransaction(Finding finding) {
+  private List<ActionType> ofOpenTransaction(Detail detail) {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
         assessment.isCompared()
             && assessment.allFindings().stream().anyMatch(KindMeaning::asksWhoIsCorrect);
-    if (doReplicasDiffer || !finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)) {
+    if (doReplicasDiffer || !detail.has(Fact.OUTCOME_WAS_SOUGHT)) {
       return List.of(Note.LIST_TRANSACTIONS);
     }
     List<ActionType> types = new ArrayList<>();
-    if (finding.detail().has(Fact.COMMITTED)) {
+    if (detail.has(Fact.COMMITTED)) {
       types.add(Note.KEEP_COMMITTED_TRANSACTION);
     }
-    if (finding.detail().has(Fact.HAS_NO_TIMEOUT)) {
+    if (detail.has(Fact.HAS_NO_TIMEOUT)) {
       types.add(Note.FINISH_TWO_PHASE_COMMIT);
-    } else if (finding.detail().has(Fact.COORDINATOR_IS_LATE)) {
+    } else if (detail.has(Fact.COORDINATOR_IS_LATE)) {
       types.add(Note.CHECK_COORDINATOR);
-    } else if (finding.detail().has(Fact.MAY_BE_RUNNING)) {
+    } else if (detail.has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);
-    } else if (finding.detail().has(Fact.MARKER_MAY_BE_ELSEWHERE)) {
+    } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE)) {
       types.add(COMPARE_FIRST);
     }
     if (!types.isEmpty()) {
@@ -257,7 +273,7 @@ final class FindingActions {
     if (assessment.isCompared() || assessment.hasOneReplica()) {
       return List.of(ABORT_TRANSACTION);
     }
-    return finding.detail().has(Fact.MARKER_WAS_WRITTEN)
+    return detail.has(Fact.MARKER_WAS_WRITTEN)
         ? List.of()
         : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
   }

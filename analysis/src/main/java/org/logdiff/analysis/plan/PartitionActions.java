@@ -27,6 +27,7 @@ final class PartitionActions {
     private final AssessedReplica replica;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final List<Long> openTransactions = new ArrayList<>();
     private final Set<String> files = new LinkedHashSet<>();
     private final Set<Precondition> further = new LinkedHashSet<>();
 
@@ -37,6 +38,11 @@ final class PartitionActions {
 
     Draft of(String... paths) {
       files.addAll(List.of(paths));
+      return this;
+    }
+
+    Draft at(long firstOffsetOfTransaction) {
+      openTransactions.add(firstOffsetOfTransaction);
       return this;
     }
 
@@ -75,6 +81,7 @@ final class PartitionActions {
               assessment,
               draft.replica,
               List.copyOf(draft.findings),
+              List.copyOf(draft.openTransactions),
               List.copyOf(draft.files),
               List.copyOf(draft.further));
       actions.add(

@@ -28,7 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
@@ -65,9 +67,20 @@ final class PartitionPlanner {
       ofNeededRecords();
       new FindingActions(assessment, actions).addAll();
     }
+    assessment.facts().command().open().forEach(this::ofOpenTransaction);
     endEarlierPause();
     holdTopicOperator();
     return actions.toList();
+  }
+
+  /** Rows e, o and p, for a transaction that {@code txns} lists as open on one replica. */
+  private void ofOpenTransaction(PartitionFacts.OpenTransaction transaction) {
+    AssessedReplica replica = assessment.replicas().get(0);
+    if (transaction.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)) {
+      repair(replica, List.of());
+      actions.add(SAVE_COPIES, null, List.of());
+    }
+    new FindingActions(assessment, actions).add(transaction, replica);
   }
 
   /**
@@ -78,9 +91,9 @@ final class PartitionPlanner {
       return;
     }
     boolean isSettled =
-        assessment.report().verdict() == Verdict.CONSISTENT
+        assessment.facts().verdict() == Verdict.CONSISTENT
             && assessment.allFindings().stream().noneMatch(this::isGrave)
-            && assessment.report().background().coverage().hasAllReplicas()
+            && assessment.facts().comparison().coverage().hasAllReplicas()
             && assessment.placement().outOfIsr().isEmpty();
     if (!isSettled) {
       actions.add(COMPARE, null, List.of());
@@ -158,7 +171,7 @@ final class PartitionPlanner {
       } else if (leavesTooFewInSync(replica)) {
         actions.add(WIDEN_ISR, null, lacks);
       }
-    } else if (lacks.stream().allMatch(FindingActions::isSalvageable)) { // f
+    } else if (FindingActions.areSalvageable(lacks)) { // f
       actions.add(FileAction.SALVAGE, replica, lacks);
       start(replica, lacks);
     } else if (assessment.hasOneReplica()) {

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -42,18 +43,26 @@ public final class Planner {
     }
   }
 
-  public static Plan of(List<Assessment> partitions) {
-    List<Action> actions = new ArrayList<>();
-    for (Assessment partition : partitions) {
-      actions.addAll(new PartitionPlanner(partition).actions());
-    }
+  /** Assesses a partition, and decides what it needs. */
+  public static PartitionResult resultOf(PartitionFacts facts) {
+    Assessment assessment = Assessment.of(facts);
+    List<Action> actions = List.copyOf(new PartitionPlanner(assessment).actions());
+    return new PartitionResult(assessment, actions, of(actions, List.of(assessment)));
+  }
+
+  /** Merges the actions that the partitions need. */
+  public static Plan of(List<PartitionResult> partitions) {
+    return partitions.size() == 1
+        ? partitions.get(0).plan()
+        : of(
+            partitions.stream().flatMap(partition -> partition.actions().stream()).toList(),
+            partitions.stream().map(PartitionResult::assessment).toList());
+  }
+
+  private static Plan of(List<Action> actions, List<Assessment> partitions) {
     return actions.isEmpty()
         ? Plan.NONE
         : new Planner(UntilAnswered.of(StartOrder.addedTo(actions, partitions))).plan();
-  }
-
-  public static Plan of(Assessment partition) {
-    return of(List.of(partition));
   }
 
   private static List<Action> merged(List<Action> actions) {
@@ -158,6 +167,7 @@ public final class Planner {
         rebuilt.replica(),
         rebuilt.findings().stream().filter(finding -> finding.key() != null).toList(),
         List.of(),
+        List.of(),
         rebuilt.preconditions());
   }
 
@@ -169,7 +179,7 @@ public final class Planner {
         && !assessment.hasUnlistedFindings()
         && !deleted.isEmpty()
         // What is left open about the replica may be more than these keys.
-        && assessment.report().notExamined().stream()
+        && assessment.facts().comparison().notExamined().stream()
             .noneMatch(note -> !note.isRemark() && target.replica().name().equals(note.replica()))
         && assessment.allFindings().stream()
             .filter(finding -> target.replica().name().equals(finding.replica()))
@@ -180,6 +190,6 @@ public final class Planner {
   private static boolean mayBeTheOnlyReplica(Target target) {
     return !target.assessment().isCompared()
         && !target.assessment().placement().isKnown()
-        && target.findings().stream().allMatch(FindingActions::isSalvageable);
+        && FindingActions.areSalvageable(target.findings());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.TopicPartition;
@@ -110,11 +111,14 @@ public final class SpacePlanner {
   private static Target target(Broker broker, Need need) {
     Path directory = need.logDir().resolve(need.directory());
     Assessment assessment =
-        Assessment.ofOne(need.directory(), broker, directory, List.of(), Placement.UNKNOWN);
+        Assessment.of(
+            PartitionFacts.ofDirectory(
+                need.directory(), broker, directory, List.of(), Placement.UNKNOWN));
     return new Target(
         assessment,
         assessment.replicas().get(0),
         need.findings(),
+        List.of(),
         need.files(),
         need.type().preconditions(),
         need.relief());

@@ -14,6 +14,8 @@ import org.logdiff.analysis.report.ReplicaSummary;
  *
  * @param replica that it is done to; null if it is done to the partition
  * @param findings that it is done for
+ * @param openTransactions the first offsets of open transactions that it is done for, if these are
+ *     not findings
  * @param files relative to the log dir, as in {@code foo-0/leader-epoch-checkpoint}
  * @param preconditions those of the action's type, and what this partition needs beyond them
  * @param relief what it frees on the disk; null unless it is done for that
@@ -22,6 +24,7 @@ public record Target(
     Assessment assessment,
     AssessedReplica replica,
     List<Finding> findings,
+    List<Long> openTransactions,
     List<String> files,
     List<Precondition> preconditions,
     Relief relief) {
@@ -29,9 +32,10 @@ public record Target(
       Assessment assessment,
       AssessedReplica replica,
       List<Finding> findings,
+      List<Long> openTransactions,
       List<String> files,
       List<Precondition> preconditions) {
-    this(assessment, replica, findings, files, preconditions, null);
+    this(assessment, replica, findings, openTransactions, files, preconditions, null);
   }
 
   /** As in {@code foo-0}. */
@@ -46,11 +50,19 @@ public record Target(
 
   long largestSourceBytes() {
     List<String> sources = sources().stream().map(AssessedReplica::name).toList();
-    return assessment.report().replicas().stream()
+    return assessment.facts().replicas().stream()
         .filter(replica -> sources.contains(replica.name()))
         .mapToLong(ReplicaSummary::bytes)
         .max()
         .orElse(0);
+  }
+
+  /** The offsets of its findings and of its open transactions. */
+  public List<Long> offsets() {
+    return Stream.concat(
+            findings.stream().map(Finding::offset).filter(Objects::nonNull),
+            openTransactions.stream())
+        .toList();
   }
 
   /** Who is to lead, and the lists for reassignments. */
@@ -69,6 +81,7 @@ public record Target(
         assessment,
         replica,
         findings,
+        openTransactions,
         files,
         Stream.concat(
                 preconditions.stream()

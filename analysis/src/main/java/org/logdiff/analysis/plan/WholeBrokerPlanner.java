@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.assess.PartitionFacts;
 
 /**
  * Joins the plan for the partitions that a command has examined with what the other partitions of
@@ -22,26 +22,25 @@ public final class WholeBrokerPlanner {
   private WholeBrokerPlanner() {}
 
   /**
+   * @param own the plan for the examined partitions alone
    * @param ofStarts what else goes wrong when the brokers start, each of one broker
    */
-  public static Plan of(List<Assessment> examined, List<PartitionReport> ofStarts) {
-    Plan own = Planner.of(examined);
-    if (ofStarts.isEmpty() || !needsRunningBrokers(own)) {
+  static Plan of(Plan own, List<PartitionResult> examined, List<PartitionFacts> ofStarts) {
+    if (!needsRunningBrokers(own)) {
       return own;
     }
-    List<Assessment> all =
+    List<PartitionResult> all =
         ofStarts.stream()
-            .map(Assessment::of)
-            .map(each -> each.withStopped(List.of(brokerOf(each))))
+            .map(each -> Planner.resultOf(each.withAboutToStart(List.of(each.firstBroker()))))
             .toList();
     Plan ofAll = Planner.of(all);
-    List<Assessment> together = new ArrayList<>(examined);
-    List<Assessment> beforehand = new ArrayList<>();
-    for (Assessment assessment : all) {
-      Broker broker = brokerOf(assessment);
+    List<PartitionResult> together = new ArrayList<>(examined);
+    List<PartitionResult> beforehand = new ArrayList<>();
+    for (PartitionResult partition : all) {
+      Broker broker = partition.assessment().facts().firstBroker();
       boolean waitsForRepair =
           isRepaired(own, broker) || has(ofAll, Set.of(REBUILD_ON_DISK), broker);
-      (waitsForRepair ? together : beforehand).add(assessment);
+      (waitsForRepair ? together : beforehand).add(partition);
     }
     return joined(Planner.of(beforehand), Planner.of(together));
   }
@@ -59,10 +58,6 @@ public final class WholeBrokerPlanner {
     repair.steps().stream().filter(step -> step.phase() != Phase.KEEP_STOPPED).forEach(steps::add);
     beforehand.steps().stream().filter(step -> step.phase() == Phase.REMARKS).forEach(steps::add);
     return new Plan(steps);
-  }
-
-  private static Broker brokerOf(Assessment ofOne) {
-    return ofOne.replicas().get(0).broker();
   }
 
   /** Whether a step starts a broker, or changes something through the running cluster. */

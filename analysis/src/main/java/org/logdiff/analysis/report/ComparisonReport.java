@@ -11,8 +11,7 @@ import java.util.Set;
  * @param notExamined beyond what the partitions list themselves, as partitions that only one
  *     directory has
  * @param otherReplicasNotCompared beyond those that the partitions count themselves
- * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
- *     steps to the plan, and does not count for the result
+ * @param ofStarts always empty in the reports that logdiff returns
  */
 public record ComparisonReport(
     Verdict verdict,

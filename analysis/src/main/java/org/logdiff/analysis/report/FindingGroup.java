@@ -2,10 +2,12 @@ package org.logdiff.analysis.report;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -114,5 +116,20 @@ public record FindingGroup(List<Finding> findings) {
             + Instant.ofEpochMilli(span.getMin())
             + " and "
             + Instant.ofEpochMilli(span.getMax());
+  }
+
+  /** The fingerprints of the findings that are known, by themselves or as members of a group. */
+  public static Set<String> knownAmong(List<Finding> findings, Set<String> known) {
+    Set<String> fingerprints = new HashSet<>();
+    findings.stream().map(Finding::fingerprint).filter(known::contains).forEach(fingerprints::add);
+    // A group was shown without the findings that were known by then.
+    for (List<Finding> shown :
+        List.of(
+            findings, findings.stream().filter(f -> !known.contains(f.fingerprint())).toList())) {
+      of(shown).stream()
+          .filter(group -> known.contains(group.fingerprint()))
+          .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));
+    }
+    return fingerprints;
   }
 }

@@ -2,8 +2,9 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 
 /**
  * What to do about a partition as a whole.
@@ -44,14 +45,7 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
 
   /** Of a partition as it is reported; null if nothing of it has to be healed. */
   public static OverallRemedy of(PartitionReport partition) {
-    if (partition.findings().stream().noneMatch(Trust::isShakenBy)) {
-      return null;
-    }
-    Trust trust = Trust.of(partition);
-    return new OverallRemedy(
-        trust.right(),
-        (trust.inWords() + " " + partition.background().premises().inWords()).strip(),
-        Remedies.actions(Planner.of(Assessment.of(partition))));
+    return ReleasedRecords.overallRemedy(Planner.resultOf(PartitionFacts.of(partition)));
   }
 
   /**
@@ -59,6 +53,6 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
    * later record of it can be out of sight or undecided.
    */
   public static List<Finding> lostDeletions(PartitionReport partition) {
-    return Assessment.of(partition).deletedKeys();
+    return Assessment.of(PartitionFacts.of(partition)).deletedKeys();
   }
 }

@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;
 
 /**
@@ -116,6 +117,17 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   public Optional<String> consequence() {
     return gravestFirst.stream()
         .findFirst()
+        .map(PartitionFacts::of)
+        .map(Assessment::of)
+        .flatMap(this::consequence);
+  }
+
+  /** The same sentence, from the assessment of the gravest partition. */
+  @Internal
+  @SuppressWarnings("exports")
+  public Optional<String> consequence(Assessment ofGravest) {
+    return gravestFirst.stream()
+        .findFirst()
         .map(Overview::rank)
         .filter(rank -> rank < CONSEQUENCES.size())
         .map(CONSEQUENCES::get)
@@ -129,11 +141,11 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
                                   .anyMatch(finding -> finding.kind() == gravest.getKey()))
                       .map(Broker::name)
                       .toList();
-              Trust trust = Trust.of(gravestFirst.get(0));
+
               return gravest
                       .getValue()
                       .replace("%s", names.isEmpty() ? "a replica" : Words.or(names))
-                  + (trust.wrong().isEmpty() && !trust.lacking().isEmpty()
+                  + (ofGravest.isOnlyProbable()
                       ? " That is the most likely cause, but not the only possible one."
                       : "");
             });
@@ -141,6 +153,7 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
 
   /** What to do at once; what partitions share is said once. */
   public List<String> now() {
-    return Remedies.urgent(Planner.of(gravestFirst.stream().map(Assessment::of).toList()));
+    return ReleasedRecords.urgent(
+        Planner.of(gravestFirst.stream().map(PartitionFacts::of).map(Planner::resultOf).toList()));
   }
 }

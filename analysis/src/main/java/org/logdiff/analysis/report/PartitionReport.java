@@ -2,7 +2,6 @@ package org.logdiff.analysis.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -184,19 +183,7 @@ public record PartitionReport(
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
   public PartitionReport without(Set<String> known) {
-    Set<String> knownFingerprints = new HashSet<>();
-    findings.stream()
-        .map(Finding::fingerprint)
-        .filter(known::contains)
-        .forEach(knownFingerprints::add);
-    // A group was shown without what was known by then.
-    for (List<Finding> shown :
-        List.of(
-            findings, findings.stream().filter(f -> !known.contains(f.fingerprint())).toList())) {
-      FindingGroup.of(shown).stream()
-          .filter(group -> known.contains(group.fingerprint()))
-          .forEach(group -> group.findings().forEach(f -> knownFingerprints.add(f.fingerprint())));
-    }
+    Set<String> knownFingerprints = FindingGroup.knownAmong(findings, known);
     List<Finding> others =
         findings.stream().filter(f -> !knownFingerprints.contains(f.fingerprint())).toList();
     return others.size() == findings.size()

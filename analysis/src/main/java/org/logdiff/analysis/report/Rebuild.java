@@ -1,6 +1,6 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.analysis.plan.words.Remedies;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;
 import org.logdiff.format.message.InternalTopic;
 
@@ -15,7 +15,7 @@ public final class Rebuild {
 
   /** The steps, as the end of a sentence. */
   public static String steps(String partition) {
-    return Remedies.rebuildOnDisk(
+    return ReleasedRecords.rebuildOnDisk(
         partition, partition.equals(InternalTopic.CLUSTER_METADATA.topic() + "-0"));
   }
 }

@@ -7,8 +7,7 @@ import java.util.List;
  *
  * @param atMs the time that it speaks about; milliseconds since 1970
  * @param failures what was asked for and could not be done
- * @param ofStarts what goes wrong in other partitions when the brokers of the plan start; it adds
- *     steps to the plan, and does not count for the result
+ * @param ofStarts always empty in the reports that logdiff returns
  */
 public record RiskReport(
     long atMs,

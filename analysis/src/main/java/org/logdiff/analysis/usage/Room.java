@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.check.start.LoadedLog;
@@ -173,14 +173,14 @@ final class Room {
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
     Map<String, List<Finding>> findings = new HashMap<>();
-    for (Assessment assessment : after.assessments()) {
-      assessment.report().findings().stream()
+    for (PartitionFacts facts : after.partitions()) {
+      facts.findings().stream()
           .filter(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
           .filter(finding -> !earlier.contains(finding.fingerprint()))
           .forEach(
               finding ->
                   findings
-                      .computeIfAbsent(assessment.partition(), none -> new ArrayList<>())
+                      .computeIfAbsent(facts.partition(), none -> new ArrayList<>())
                       .add(finding));
     }
     return findings;
@@ -211,12 +211,7 @@ final class Room {
             .flatMap(account -> account.movable.stream())
             .map(DirectoryEntry::path)
             .toList(),
-        () ->
-            new Starts(request)
-                .replay(
-                    () -> {
-                      throw new IllegalStateException("one broker is compared with none");
-                    }));
+        () -> new Starts(request).replay());
   }
 
   private static boolean isNoWorse(StartReport with, StartReport without, List<Account> moved) {

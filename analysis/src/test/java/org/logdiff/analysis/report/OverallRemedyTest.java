@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.format.Bytes;
 
@@ -49,7 +49,7 @@ class OverallRemedyTest {
   }
 
   private static List<String> types(PartitionReport partition) {
-    return Planner.of(Assessment.of(partition)).actions().stream()
+    return Planner.resultOf(PartitionFacts.of(partition)).plan().actions().stream()
         .map(action -> action.type().id())
         .toList();
   }

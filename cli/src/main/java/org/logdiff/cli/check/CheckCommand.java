@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.advice.PlannedStarts;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.check.start.PlannedStarts;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -102,28 +104,31 @@ public final class CheckCommand extends ConsoleCommand {
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
-    CheckReport found;
+    Result<CheckReport> found;
     try (ProgressLine progress = console.progress()) {
-      found = Checkup.run(request, progress);
+      found = Checkup.result(request, progress);
     }
-    found.failures().forEach(console::complain);
+    found.report().failures().forEach(console::complain);
     Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
-    CheckReport redacted =
-        redaction.of(
-            PlannedStarts.addedTo(
-                new KnownInReport(fingerprints).without(found),
-                new PlannedStarts.Given(request.paths(), request.config(), request.namesNodes()),
-                fingerprints),
-            CheckReport.class);
+    Result<CheckReport> unknown =
+        PlannedStarts.addedTo(
+            Results.revised(
+                found, new KnownInReport(fingerprints).without(found.report()), Checkup::resultOf),
+            new PlannedStarts.Given(request.paths(), request.config(), request.namesNodes()),
+            fingerprints);
     // A redacted report has fingerprints of its own.
-    CheckReport report = new KnownInReport(fingerprints).without(redacted);
+    KnownInReport inRedacted = new KnownInReport(fingerprints);
+    CheckReport report = inRedacted.without(redaction.of(unknown.report(), CheckReport.class));
+    Result<CheckReport> shown =
+        Results.revised(
+            unknown, report, inRedacted.without(redaction.ofStarts(unknown)), Checkup::resultOf);
     boolean written =
         form.write(
             console,
-            json -> CheckJson.of(report, tool(redaction)).write(json),
+            json -> CheckJson.of(shown, tool(redaction)).write(json),
             text ->
                 new CheckRenderer(form.paint(console), console.printable(), detail)
-                    .render(report, text));
+                    .render(shown, text));
     written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }

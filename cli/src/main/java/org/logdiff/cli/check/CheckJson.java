@@ -5,10 +5,10 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -33,14 +33,15 @@ public record CheckJson(
   /** No check is about a key. */
   private static final KeyDisclosure NO_KEYS = KeyDisclosure.of(false);
 
-  public static CheckJson of(CheckReport report, ToolJson tool) {
+  public static CheckJson of(Result<CheckReport> result, ToolJson tool) {
+    CheckReport report = result.report();
     return new CheckJson(
         SCHEMA,
         tool,
         report.level().name().toLowerCase(Locale.ROOT),
         report.logDirs().stream().map(LogDirJson::of).toList(),
         report.partitions().stream().map(CheckedPartitionJson::of).toList(),
-        PlanJson.of(Plans.of(report)),
+        PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

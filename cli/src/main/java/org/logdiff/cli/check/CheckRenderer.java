@@ -3,11 +3,11 @@ package org.logdiff.cli.check;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
@@ -43,10 +43,11 @@ public final class CheckRenderer {
     this.detail = detail;
   }
 
-  public void render(CheckReport report, Appendable out) throws IOException {
+  public void render(Result<CheckReport> result, Appendable out) throws IOException {
+    CheckReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(summary(report), Plans.of(report), false);
+    screen.render(summary(report), result.plan(), false);
     if (detail == Detail.VERBOSE) {
       page.blank();
       proof(report, page);

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.advice.PlannedStarts;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.check.start.PlannedStarts;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -34,6 +36,7 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
+import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
@@ -143,14 +146,14 @@ public final class CompareCommand extends ConsoleCommand {
       description = "Show the version.")
   private boolean version;
 
-  private final BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison;
+  private final BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison;
 
   /** The question that each command of the program answers, by the command's name. */
   private final Map<String, String> questions;
 
   public CompareCommand(
       Console console,
-      BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison,
+      BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison,
       Map<String, String> questions) {
     super(console);
     this.comparison = comparison;
@@ -183,15 +186,15 @@ public final class CompareCommand extends ConsoleCommand {
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      ComparisonReport report = fetched.compare(stream, request, pages::needsReplicasOf);
+      Result<ComparisonReport> result = fetched.compare(stream, request, pages::needsReplicasOf);
       return tell(
-          fetched.fetch().addedTo(request), report, fingerprints, privacy, keys, start, detail);
+          fetched.fetch().addedTo(request), result, fingerprints, privacy, keys, start, detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
   }
 
-  private ComparisonReport compare(ComparisonRequest request) {
+  private Result<ComparisonReport> compare(ComparisonRequest request) {
     try (ProgressLine progress = console.progress()) {
       return comparison.apply(request, progress);
     }
@@ -199,13 +202,13 @@ public final class CompareCommand extends ConsoleCommand {
 
   private int tell(
       ComparisonRequest request,
-      ComparisonReport compared,
+      Result<ComparisonReport> compared,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
-    ComparisonReport report = compared;
+    ComparisonReport report = compared.report();
     report.failures().forEach(console::complain);
     if (report.partitions().isEmpty()
         && !report.failures().isEmpty()
@@ -217,20 +220,25 @@ public final class CompareCommand extends ConsoleCommand {
       }
     }
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
-    ComparisonReport unknown = fingerprints.isEmpty() ? report : report.without(fingerprints);
-    unknown =
+    report = fingerprints.isEmpty() ? report : report.without(fingerprints);
+    Result<ComparisonReport> unknown =
         PlannedStarts.addedTo(
-            unknown,
+            Results.revised(compared, report, Comparison::resultOf),
             new PlannedStarts.Given(request.directories(), request.config(), request.namesNodes()),
             fingerprints);
-    evidence.unrevealed(unknown, keys).ifPresent(console::complain);
+    evidence.unrevealed(report, keys).ifPresent(console::complain);
     Redaction redaction =
         privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
-    ComparisonReport shown = redaction.of(unknown);
-    if (redact.redacts() && !fingerprints.isEmpty()) {
-      shown = shown.without(fingerprints); // a redacted report has fingerprints of its own
+    Result<ComparisonReport> shown = unknown;
+    if (redact.redacts()) { // a redacted report has fingerprints of its own, which may be known too
+      shown =
+          Results.revised(
+              unknown,
+              redaction.of(report).without(fingerprints),
+              new KnownInReport(fingerprints).without(redaction.ofStarts(unknown)),
+              Comparison::resultOf);
     }
-    return ExitStatus.of(shown).and(write(redaction, shown, keys, start, detail)).code();
+    return ExitStatus.of(shown.report()).and(write(redaction, shown, keys, start, detail)).code();
   }
 
   private static boolean isOneBroker(ComparisonRequest request) {
@@ -243,7 +251,7 @@ public final class CompareCommand extends ConsoleCommand {
 
   private ExitStatus write(
       Redaction redaction,
-      ComparisonReport shown,
+      Result<ComparisonReport> shown,
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
@@ -260,10 +268,10 @@ public final class CompareCommand extends ConsoleCommand {
                 console,
                 page -> new HtmlReport(tool(redaction), run, keys).render(shown, page),
                 script -> new RemedyScript(tool(redaction), run).render(shown, script),
-                script -> new PlanScript(tool(redaction), run).render(Plans.of(shown), script))
+                script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
-    return monitoring.write(console, shown, ExitStatus.of(shown).code()) && allWritten
+    return monitoring.write(console, shown, ExitStatus.of(shown.report()).code()) && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
   }

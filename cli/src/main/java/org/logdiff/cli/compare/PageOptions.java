@@ -2,6 +2,7 @@ package org.logdiff.cli.compare;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.console.Console;
@@ -51,15 +52,16 @@ public final class PageOptions {
    *
    * @return false if they could not all be written; this has then been complained about
    */
-  public boolean writeKeys(Console console, ComparisonReport report) {
+  public boolean writeKeys(Console console, Result<ComparisonReport> result) {
     Set<String> gaps = new LinkedHashSet<>();
     boolean written =
-        FormOptions.writeTo(keys, true, console, out -> AffectedKeys.write(report, out, gaps));
+        FormOptions.writeTo(
+            keys, true, console, out -> AffectedKeys.write(result.report(), out, gaps));
     gaps.forEach(gap -> console.complain("--keys: the list may be incomplete: " + gap));
-    return writeDisputedKeys(console, report) && written && gaps.isEmpty();
+    return writeDisputedKeys(console, result) && written && gaps.isEmpty();
   }
 
-  private boolean writeDisputedKeys(Console console, ComparisonReport report) {
+  private boolean writeDisputedKeys(Console console, Result<ComparisonReport> result) {
     Set<String> gaps = new LinkedHashSet<>();
     boolean written =
         FormOptions.writeTo(
@@ -67,7 +69,7 @@ public final class PageOptions {
             true,
             console,
             out -> {
-              if (DisputedKeys.write(report, out, gaps) == 0 && gaps.isEmpty()) {
+              if (DisputedKeys.write(result, out, gaps) == 0 && gaps.isEmpty()) {
                 console.complain(
                     "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");
               }

@@ -3,8 +3,9 @@ package org.logdiff.cli.fleet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.logdiff.analysis.ClusterComparison;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -58,13 +59,13 @@ public record FleetRow(
     }
   }
 
-  static FleetRow of(String cluster, ClusterComparison.Outcome outcome, Set<String> known) {
+  static FleetRow of(String cluster, ClusterComparison.Outcome outcome) {
     if (outcome.report().isEmpty()) {
       return without(cluster, outcome.partition().toString(), outcome.notes(), outcome.failures());
     }
-    PartitionReport report =
-        known.isEmpty() ? outcome.report().get() : outcome.report().get().without(known);
-    Optional<Brief> brief = Brief.of(report);
+    PartitionReport report = outcome.report().get();
+    PartitionResult result = outcome.result().orElseThrow();
+    Optional<Brief> brief = ReleasedRecords.brief(result);
     return new FleetRow(
         cluster,
         report.partition(),
@@ -73,7 +74,7 @@ public record FleetRow(
             : FAILED,
         report.replicas().stream().mapToLong(ReplicaSummary::bytes).sum(),
         brief.isEmpty() ? null : Overview.rank(report),
-        Overview.of(List.of(report)).consequence().orElse(null),
+        Overview.of(List.of(report)).consequence(result.assessment()).orElse(null),
         brief.map(Brief::wrong).orElse(List.of()),
         brief.map(Brief::right).orElse(List.of()),
         brief.map(Brief::now).orElse(null),

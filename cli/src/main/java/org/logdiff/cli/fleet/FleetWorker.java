@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -88,13 +92,27 @@ public final class FleetWorker {
     return result;
   }
 
+  /** A partition is assessed again only if one of its findings is known. */
+  private ClusterComparison.Outcome withoutKnown(ClusterComparison.Outcome outcome) {
+    Optional<PartitionReport> unknown =
+        outcome.report().map(report -> known.isEmpty() ? report : report.without(known));
+    return unknown.equals(outcome.report())
+        ? outcome
+        : new ClusterComparison.Outcome(
+            outcome.partition(),
+            unknown,
+            outcome.failures(),
+            outcome.notes(),
+            unknown.map(PartitionFacts::of).map(Planner::resultOf));
+  }
+
   private void compare(String name, List<TopicPartition> partitions, BundleResult into) {
     try {
       ClusterComparison.Outcomes outcomes = cluster.compare(partitions, Progress.NONE);
       into.rows()
           .addAll(
               outcomes.partitions().stream()
-                  .map(outcome -> FleetRow.of(name, outcome, known))
+                  .map(outcome -> FleetRow.of(name, withoutKnown(outcome)))
                   .toList());
       into.notes().addAll(outcomes.notes());
       into.failures().addAll(outcomes.failures());

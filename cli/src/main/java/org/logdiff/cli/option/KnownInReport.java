@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
@@ -28,6 +29,9 @@ public final class KnownInReport {
 
   /** The report without them; it says how many they were. */
   public CheckReport without(CheckReport report) {
+    if (known.isEmpty()) {
+      return report;
+    }
     List<CheckedLogDir> logDirs =
         report.logDirs().stream()
             .map(
@@ -37,16 +41,19 @@ public final class KnownInReport {
             .toList();
     List<CheckedPartition> partitions = report.partitions().stream().map(this::without).toList();
     return new CheckReport(
-        report.level(),
-        logDirs,
-        partitions,
-        report.failures(),
-        withCount(report.notExamined()),
-        report.ofStarts().stream().map(each -> each.without(known)).toList());
+        report.level(), logDirs, partitions, report.failures(), withCount(report.notExamined()));
+  }
+
+  /** The findings of the starts that a plan has, without the known ones. */
+  public List<PartitionFacts> without(List<PartitionFacts> ofStarts) {
+    return known.isEmpty() ? ofStarts : ofStarts.stream().map(each -> each.without(known)).toList();
   }
 
   /** Likewise. They get no step of the plan, but still keep a replica from being called correct. */
   public StartReport without(StartReport report) {
+    if (known.isEmpty()) {
+      return report;
+    }
     Set<Finding> kept = new HashSet<>();
     // The summary makes its groups of the findings of all brokers, and of each partition's errors.
     Map<String, List<Finding>> grouped = new HashMap<>();
@@ -73,23 +80,17 @@ public final class KnownInReport {
         report.brokers().stream()
             .map(
                 broker ->
-                    new StartReport.StartedBroker(
-                        broker.name(),
-                        broker.processStarts(),
-                        broker.logDirs(),
-                        broker.logs(),
+                    broker.with(
                         broker.findings().stream().filter(kept::contains).toList(),
                         broker.replicaErrors().stream()
                             .filter(error -> kept.contains(error.finding()))
-                            .toList(),
-                        broker.dropouts(),
-                        broker.absent()))
+                            .toList()))
             .toList(),
         report.quorum(),
         report.otherErrors().stream().filter(error -> kept.contains(error.finding())).toList(),
         report.failures(),
         withCount(report.notExamined()),
-        report.assessments().stream().map(each -> each.with(own -> own.without(hidden))).toList());
+        report.partitions().stream().map(each -> each.without(hidden)).toList());
   }
 
   private List<NotExamined> withCount(List<NotExamined> notes) {

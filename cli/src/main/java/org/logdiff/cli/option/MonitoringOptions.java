@@ -3,6 +3,7 @@ package org.logdiff.cli.option;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.output.monitoring.JUnitReport;
@@ -42,11 +43,11 @@ public final class MonitoringOptions {
    *
    * @return false if one could not be written; this has then been complained about
    */
-  public boolean write(Console console, ComparisonReport shown, int exitStatus) {
+  public boolean write(Console console, Result<ComparisonReport> shown, int exitStatus) {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(shown, runName(), exitStatus, Instant.now(), out),
+        out -> Metrics.write(shown.report(), runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(shown, out),
         out -> JUnitReport.write(shown, out));
   }

@@ -10,8 +10,10 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
-import org.logdiff.analysis.advice.PlannedStarts;
+import org.logdiff.analysis.check.start.PlannedStarts;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.RiskReport;
@@ -114,13 +116,13 @@ public final class RiskCommand extends ConsoleCommand {
 
   @Mixin private CapacityOptions capacity;
 
-  private final BiFunction<RiskRequest, Progress, RiskReport> assessment;
+  private final BiFunction<RiskRequest, Progress, Result<RiskReport>> assessment;
 
   public RiskCommand(Console console) {
-    this(console, RiskAssessment::run);
+    this(console, RiskAssessment::result);
   }
 
-  RiskCommand(Console console, BiFunction<RiskRequest, Progress, RiskReport> assessment) {
+  RiskCommand(Console console, BiFunction<RiskRequest, Progress, Result<RiskReport>> assessment) {
     super(console);
     this.assessment = assessment;
   }
@@ -149,12 +151,15 @@ public final class RiskCommand extends ConsoleCommand {
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      RiskReport report =
+      Result<RiskReport> result =
           fetched.assess(stream, request, at == null ? System::currentTimeMillis : request::atMs);
       return tell(
           new RiskRequest(
-              fetched.fetch().addedTo(given), report.atMs(), request.config(), request.known()),
-          report,
+              fetched.fetch().addedTo(given),
+              result.report().atMs(),
+              request.config(),
+              request.known()),
+          result,
           privacy,
           detail);
     } catch (IOException e) {
@@ -163,39 +168,48 @@ public final class RiskCommand extends ConsoleCommand {
   }
 
   private int assess(RiskRequest request, RedactOptions.Privacy privacy, Detail detail) {
-    RiskReport report;
+    Result<RiskReport> result;
     try (ProgressLine progress = console.progress()) {
-      report = assessment.apply(request, progress);
+      result = assessment.apply(request, progress);
     }
-    return tell(request, report, privacy, detail);
+    return tell(request, result, privacy, detail);
   }
 
   private int tell(
-      RiskRequest request, RiskReport assessed, RedactOptions.Privacy privacy, Detail detail) {
-    RiskReport report = assessed;
+      RiskRequest request,
+      Result<RiskReport> assessed,
+      RedactOptions.Privacy privacy,
+      Detail detail) {
+    RiskReport report = assessed.report();
     report.failures().forEach(console::complain);
     ComparisonRequest given = request.comparison();
-    report =
+    Result<RiskReport> result =
         PlannedStarts.addedTo(
-            report,
+            assessed,
             new PlannedStarts.Given(given.directories(), request.config(), given.namesNodes()),
             request.known());
     Redaction redaction =
         privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
     KeyDisclosure keys = new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt());
-    return ExitStatus.of(report)
-        .and(write(redaction.of(report, RiskReport.class), keys, tool(redaction), detail))
-        .code();
+    Result<RiskReport> shown =
+        Results.revised(
+            result,
+            redaction.of(report, RiskReport.class),
+            redaction.ofStarts(result),
+            RiskAssessment::resultOf);
+    return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();
   }
 
-  private ExitStatus write(RiskReport report, KeyDisclosure keys, ToolJson tool, Detail detail) {
+  private ExitStatus write(
+      Result<RiskReport> result, KeyDisclosure keys, ToolJson tool, Detail detail) {
+    RiskReport report = result.report();
     boolean written =
         output.write(
             console,
-            json -> RiskJson.of(report, tool, keys).write(json),
+            json -> RiskJson.of(result, tool, keys).write(json),
             text ->
                 new RiskRenderer(output.paint(console), console.printable(), keys, detail)
-                    .render(report, text));
+                    .render(result, text));
     written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }

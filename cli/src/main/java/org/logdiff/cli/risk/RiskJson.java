@@ -6,7 +6,7 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.OverallRemedy.Step;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -39,7 +39,8 @@ public record RiskJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-risk/1";
 
-  public static RiskJson of(RiskReport report, ToolJson tool, KeyDisclosure keys) {
+  public static RiskJson of(Result<RiskReport> result, ToolJson tool, KeyDisclosure keys) {
+    RiskReport report = result.report();
     return new RiskJson(
         SCHEMA,
         tool,
@@ -48,7 +49,7 @@ public record RiskJson(
         report.partitions().stream()
             .map(partition -> PartitionRiskJson.of(partition, report.atMs(), keys))
             .toList(),
-        PlanJson.of(Plans.of(report), keys),
+        PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -2,7 +2,7 @@ package org.logdiff.cli.risk;
 
 import java.io.IOException;
 import java.util.Comparator;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
@@ -39,10 +39,11 @@ public final class RiskRenderer {
     this.detail = detail;
   }
 
-  public void render(RiskReport report, Appendable out) throws IOException {
+  public void render(Result<RiskReport> result, Appendable out) throws IOException {
+    RiskReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(RiskSummary.of(report), Plans.of(report), false);
+    screen.render(RiskSummary.of(result), result.plan(), false);
     if (detail != Detail.VERBOSE) {
       return;
     }

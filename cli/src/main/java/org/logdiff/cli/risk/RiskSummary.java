@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
@@ -37,13 +38,13 @@ final class RiskSummary {
   private final List<Needed> soonestFirst = new ArrayList<>();
   private final Causes causes;
 
-  private RiskSummary(RiskReport report) {
-    this.report = report;
+  private RiskSummary(Result<RiskReport> result) {
+    report = result.report();
     partitions = report.partitions();
     namesPartitions = partitions.size() != 1;
     List<PlacedFinding> findings = new ArrayList<>();
     for (PartitionRisk risk : partitions) {
-      Assessment assessment = risk.compared() == null ? null : Assessment.of(risk.compared());
+      Assessment assessment = result.partition(risk.partition()).assessment();
       for (RecordAtRisk record : risk.atRisk()) {
         record.needs().forEach(need -> soonestFirst.add(new Needed(risk, record, need)));
       }
@@ -54,8 +55,8 @@ final class RiskSummary {
     causes = new Causes(findings);
   }
 
-  static Summary of(RiskReport report) {
-    return new RiskSummary(report).summary();
+  static Summary of(Result<RiskReport> result) {
+    return new RiskSummary(result).summary();
   }
 
   private Summary summary() {

@@ -5,6 +5,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.output.json.ToolJson;
@@ -19,7 +20,7 @@ public interface CommandLineCommands {
   CommandLine command(
       String name,
       Console console,
-      BiFunction<ComparisonRequest, Progress, ComparisonReport> comparison);
+      BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison);
 
   /** A command of the shell's own, with the settings that hold for all. */
   CommandLine settled(Object command, Console console);

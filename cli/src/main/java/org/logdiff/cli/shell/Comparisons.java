@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -28,11 +29,11 @@ final class Comparisons {
    *
    * @throws NotHere if there are not two brokers to compare
    */
-  ComparisonReport report() throws NotHere {
-    if (session.report().isEmpty()) {
+  Result<ComparisonReport> result() throws NotHere {
+    if (session.result().isEmpty()) {
       compare(session.position().partition().map(p -> List.of(p.toString())).orElse(List.of()));
     }
-    return session.report().orElseThrow();
+    return session.result().orElseThrow();
   }
 
   /** The last comparison if it was of this partition, else one of it. */
@@ -65,9 +66,9 @@ final class Comparisons {
             false,
             false);
     try (ProgressLine progress = session.console().progress()) {
-      ComparisonReport report = Comparison.run(request, progress);
-      report.failures().forEach(session.console()::complain);
-      session.remember(report);
+      Result<ComparisonReport> result = Comparison.result(request, progress);
+      result.report().failures().forEach(session.console()::complain);
+      session.remember(result);
     }
   }
 

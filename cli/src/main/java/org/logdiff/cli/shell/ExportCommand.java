@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.SessionJson;
@@ -43,7 +44,7 @@ final class ExportCommand extends SessionCommand {
     if (objection != null) {
       return complain(objection);
     }
-    ComparisonReport report = new Comparisons(session()).report();
+    Result<ComparisonReport> result = new Comparisons(session()).result();
     SessionRecord record = session().record();
     List<String> unread = new ArrayList<>();
     SessionJson seen =
@@ -63,7 +64,7 @@ final class ExportCommand extends SessionCommand {
                       runner.tool(),
                       RunJson.since(session().start(), session().console().hostName()),
                       KeyDisclosure.of(session().settings().showsKeys()))
-                  .render(report, seen, out));
+                  .render(result, seen, out));
     } catch (IOException e) {
       return complain("cannot write " + file + ": " + OutputFile.reason(e));
     }

@@ -32,7 +32,8 @@ final class FindingCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    List<Comparisons.Numbered> all = Comparisons.numbered(new Comparisons(session()).report());
+    List<Comparisons.Numbered> all =
+        Comparisons.numbered(new Comparisons(session()).result().report());
     List<Comparisons.Numbered> meant =
         all.stream()
             .filter(

@@ -32,7 +32,7 @@ final class FindingsCommand extends SessionCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    ComparisonReport report = new Comparisons(session()).report();
+    ComparisonReport report = new Comparisons(session()).result().report();
     ListingText listing =
         new ListingText(
             session().console().out(), session().paint(), session().console().printable());

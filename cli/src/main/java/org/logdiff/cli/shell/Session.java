@@ -14,6 +14,7 @@ import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.Neighbourhood;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.console.Console;
@@ -35,7 +36,7 @@ final class Session {
   private Supplier<List<String>> history = () -> List.copyOf(lines);
   private IntSupplier columns = () -> WIDTH;
   private Position position;
-  private Optional<ComparisonReport> report = Optional.empty();
+  private Optional<Result<ComparisonReport>> result = Optional.empty();
   private Optional<Finding> finding = Optional.empty();
   private boolean isOver;
 
@@ -135,11 +136,16 @@ final class Session {
 
   /** The last comparison's; empty before the first. */
   Optional<ComparisonReport> report() {
-    return report;
+    return result.map(Result::report);
   }
 
-  void remember(ComparisonReport compared) {
-    report = Optional.of(compared);
+  /** The result of the last comparison; empty before the first. */
+  Optional<Result<ComparisonReport>> result() {
+    return result;
+  }
+
+  void remember(Result<ComparisonReport> compared) {
+    result = Optional.of(compared);
   }
 
   /** The finding that was last looked at; empty before the first. */

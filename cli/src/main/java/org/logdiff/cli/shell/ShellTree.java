@@ -76,9 +76,9 @@ final class ShellTree {
             session.console(),
             (request, progress) -> {
               // The session may export the report as JSON or HTML later.
-              var report = Comparison.run(request.withItemized(true), progress);
-              session.remember(report);
-              return report;
+              var result = Comparison.result(request.withItemized(true), progress);
+              session.remember(result);
+              return result;
             });
   }
 }

@@ -8,6 +8,7 @@ import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.transaction.health.Fates;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
@@ -106,7 +107,7 @@ final class TxnCommand extends SessionCommand {
                     .toList()));
     new TransactionsRenderer(
             session().paint(), session().console().printable(), Detail.VERBOSE, MOST_LISTED)
-        .render(one, filter, session().console().out());
+        .render(OpenTransactionResults.of(one), filter, session().console().out());
     return report.failures().isEmpty();
   }
 

@@ -16,6 +16,8 @@ import org.logdiff.analysis.check.start.StartReport;
 import org.logdiff.analysis.check.start.StartRequest;
 import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -156,7 +158,7 @@ public final class StartCommand extends ConsoleCommand {
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      ComparisonReport compared = fetched.compare(stream, given, partition -> false);
+      ComparisonReport compared = fetched.compare(stream, given, partition -> false).report();
       stream.restoreLogEnds();
       ComparisonRequest whole = fetched.fetch().addedTo(given);
       return replay(
@@ -182,7 +184,8 @@ public final class StartCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy,
       Detail detail) {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
-    StartReport found = new Starts(request).replay(compared);
+    Result<StartReport> result = new Starts(request).result(compared);
+    StartReport found = result.report();
     found.failures().forEach(console::complain);
     Redaction redaction =
         privacy.redaction(
@@ -197,14 +200,15 @@ public final class StartCommand extends ConsoleCommand {
         redaction.of(new KnownInReport(fingerprints).without(found), StartReport.class);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted);
+    Result<StartReport> shown = Results.revised(result, report, Starts::resultOf);
     ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(
             console,
-            json -> JsonDocument.write(StartJson.of(report, tool), json),
+            json -> JsonDocument.write(StartJson.of(shown, tool), json),
             text ->
                 new StartRenderer(form.paint(console), console.printable(), detail)
-                    .render(report, text));
+                    .render(shown, text));
     isWritten &=
         monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();

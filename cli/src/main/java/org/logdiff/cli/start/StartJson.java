@@ -2,11 +2,11 @@ package org.logdiff.cli.start;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.start.Dropout;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.check.start.Recovery;
 import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
@@ -32,7 +32,8 @@ public record StartJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-start/1";
 
-  public static StartJson of(StartReport report, ToolJson tool) {
+  public static StartJson of(Result<StartReport> result, ToolJson tool) {
+    StartReport report = result.report();
     return new StartJson(
         SCHEMA,
         tool,
@@ -41,7 +42,7 @@ public record StartJson(
         report.brokers().stream().map(BrokerJson::of).toList(),
         report.quorum().stream().map(MetadataCopyJson::of).toList(),
         findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
-        PlanJson.of(Plans.of(report)),
+        PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.Plans;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.start.Dropout;
 import org.logdiff.analysis.check.start.LoadedLog;
@@ -21,6 +19,7 @@ import org.logdiff.analysis.check.start.Recovery;
 import org.logdiff.analysis.check.start.StartReport;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -66,14 +65,15 @@ public final class StartRenderer {
     this.detail = detail;
   }
 
-  public void render(StartReport report, Appendable out) throws IOException {
+  public void render(Result<StartReport> result, Appendable out) throws IOException {
+    StartReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
-    if (detail != Detail.VERBOSE && isAllSafe(report, gaps)) {
+    if (detail != Detail.VERBOSE && isAllSafe(result, gaps)) {
       Summary summary = allSafe(report, gaps);
       screen.head(summary);
-      new PlanSection(page).render(Plans.of(report), detail);
+      new PlanSection(page).render(result.plan(), detail);
       screen.foot(summary, NOT_EXAMINED_LINES, Optional.empty());
       return;
     }
@@ -91,9 +91,7 @@ public final class StartRenderer {
       screen.head(summary);
     }
     // Among brokers alone, the latest copy matters only if one must be restored.
-    boolean matters =
-        QuorumLines.hasVoter(report.quorum())
-            || report.assessments().stream().anyMatch(Assessment::isMetadataLog);
+    boolean matters = QuorumLines.hasVoter(report.quorum()) || hasFindingInMetadataLog(result);
     Optional<String> quorum = QuorumLines.inSentences(report.quorum()).filter(any -> matters);
     if (quorum.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
       if (!all.isEmpty()) {
@@ -105,7 +103,7 @@ public final class StartRenderer {
       page.blank();
       page.paragraph(2, onOtherBrokers(placed(report.otherErrors())));
     }
-    Plan plan = Plans.of(report);
+    Plan plan = result.plan();
     new PlanSection(page).render(plan, detail);
     if (detail == Detail.VERBOSE) {
       proof(report, page);
@@ -118,12 +116,17 @@ public final class StartRenderer {
     }
   }
 
-  private static boolean isAllSafe(StartReport report, NotExaminedLines gaps) {
+  private static boolean hasFindingInMetadataLog(Result<StartReport> result) {
+    return result.partitions().stream().anyMatch(each -> each.assessment().isMetadataLog());
+  }
+
+  private static boolean isAllSafe(Result<StartReport> result, NotExaminedLines gaps) {
+    StartReport report = result.report();
     return report.failures().isEmpty()
         && gaps.open().isEmpty()
         && report.otherErrors().isEmpty()
         && !report.brokers().isEmpty()
-        && report.assessments().stream().noneMatch(Assessment::isMetadataLog)
+        && !hasFindingInMetadataLog(result)
         && QuorumLines.isUneventful(report.quorum())
         && !NotExaminedLines.countKnown(report.notExamined())
         && report.brokers().stream()

@@ -3,8 +3,8 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
@@ -29,7 +29,8 @@ public record SurveyJson(
     List<String> failures,
     List<NotExaminedJson> notExamined) {
 
-  public static SurveyJson of(SurveyReport report, ToolJson tool) {
+  public static SurveyJson of(Result<SurveyReport> result, ToolJson tool) {
+    SurveyReport report = result.report();
     return new SurveyJson(
         "logdiff-survey/1",
         tool,
@@ -47,7 +48,7 @@ public record SurveyJson(
                     new OfProducerJson(
                         each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
             .toList(),
-        PlanJson.of(Plans.of(report)),
+        PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

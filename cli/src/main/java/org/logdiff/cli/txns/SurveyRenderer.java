@@ -3,8 +3,8 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -31,8 +31,9 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
   private static final int INDENT = 2;
   private static final int GROUPS_NAMED = 4;
 
-  public void render(SurveyReport report, TransactionFilter filter, Appendable out)
+  public void render(Result<SurveyReport> result, TransactionFilter filter, Appendable out)
       throws IOException {
+    SurveyReport report = result.report();
     Page page = new Page(out, paint, printable);
     if (report.partitions() > 0) {
       title(report, filter, page);
@@ -40,7 +41,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     if (report.partitions() > 0 && detail != Detail.QUIET) {
       if (filter.open() || !filter.aborted()) {
         blocked(report, page);
-        new PlanSection(page).render(Plans.of(report), detail);
+        new PlanSection(page).render(result.plan(), detail);
       }
       if (filter.aborted()) {
         aborts(report, page);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import java.util.OptionalLong;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.Seen;
@@ -40,7 +40,8 @@ public record TransactionsJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-transactions/1";
 
-  public static TransactionsJson of(TransactionsReport report, ToolJson tool) {
+  public static TransactionsJson of(Result<TransactionsReport> result, ToolJson tool) {
+    TransactionsReport report = result.report();
     return new TransactionsJson(
         SCHEMA,
         tool,
@@ -60,7 +61,7 @@ public record TransactionsJson(
             .orElse(null),
         report.fates().open().stream().map(OutlookJson::of).toList(),
         report.fates().aborts().stream().map(AbortJson::of).toList(),
-        PlanJson.of(Plans.of(report)),
+        PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
@@ -48,8 +48,9 @@ public final class TransactionsRenderer {
   /**
    * @param filter that the report was asked for with
    */
-  public void render(TransactionsReport report, TransactionFilter filter, Appendable out)
+  public void render(Result<TransactionsReport> result, TransactionFilter filter, Appendable out)
       throws IOException {
+    TransactionsReport report = result.report();
     Page page = new Page(out, paint, printable);
     if (report.replica().isPresent()) {
       title(report, page);
@@ -64,7 +65,7 @@ public final class TransactionsRenderer {
       transactions(report, filter, page);
       new TimeoutSection(page, FetchedReplica.isIn(report.replica().get().directory()))
           .render(report.fates().aborts(), detail == Detail.VERBOSE ? mostEnded : 1);
-      new PlanSection(page).render(Plans.of(report), detail);
+      new PlanSection(page).render(result.plan(), detail);
     }
     new NotExaminedSection(page, "what is listed may be wrong")
         .render(report.notExamined(), detail);

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
+import org.logdiff.analysis.plan.OpenTransactionResults;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -262,6 +264,7 @@ public final class TxnsCommand extends ConsoleCommand {
     }
     Redaction redaction = privacy.redaction(brokers, partitions.given(spec.commandLine()), found);
     SurveyReport report = redaction.of(found, SurveyReport.class);
+    Result<SurveyReport> result = OpenTransactionResults.of(report);
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
     boolean written =
         FormOptions.writeTo(
@@ -278,14 +281,14 @@ public final class TxnsCommand extends ConsoleCommand {
     written &=
         output.write(
             console,
-            json -> SurveyJson.of(report, tool(redaction)).write(json),
+            json -> SurveyJson.of(result, tool(redaction)).write(json),
             text ->
                 new SurveyRenderer(
                         output.paint(console),
                         console.printable(),
                         detail,
                         listed(detail, SURVEYED_ON_SCREEN))
-                    .render(report, filter(), text));
+                    .render(result, filter(), text));
     return (written ? status : ExitStatus.NOT_DONE).code();
   }
 
@@ -343,17 +346,18 @@ public final class TxnsCommand extends ConsoleCommand {
 
   private ExitStatus write(
       TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
+    Result<TransactionsReport> result = OpenTransactionResults.of(report);
     boolean written =
         output.write(
             console,
-            json -> TransactionsJson.of(report, tool).write(json),
+            json -> TransactionsJson.of(result, tool).write(json),
             text ->
                 new TransactionsRenderer(
                         output.paint(console),
                         console.printable(),
                         detail,
                         listed(detail, ENDED_ON_SCREEN))
-                    .render(report, request.filter(), text));
+                    .render(result, request.filter(), text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 

@@ -90,8 +90,7 @@ final class BrokerStart {
   /**
    * @param compared what the comparison says of its replicas
    */
-  StartReport.StartedBroker replay(ComparedReplicas compared, StartAssessments assessments)
-      throws IOException {
+  StartReport.StartedBroker replay(ComparedReplicas compared, StartFacts facts) throws IOException {
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -119,9 +118,8 @@ final class BrokerStart {
     requireOneIdentity();
     asLeader(served, accountForLogs());
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
-    findings.forEach(
-        (partition, found) ->
-            all.addAll(assessments.add(partition, brokerOf(found.get(0)), found)));
+    findings.forEach((partition, found) -> facts.add(partition, brokerOf(found.get(0)), found));
+    findings.values().forEach(all::addAll);
     List<StartReport.StartedLogDir> started =
         logDirs.stream()
             .map(

@@ -2,7 +2,7 @@ package org.logdiff.analysis.check.start;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -17,7 +17,7 @@ import org.logdiff.format.TopicPartition;
  * @param quorum the metadata logs of all nodes that were given
  * @param otherErrors what the comparison has found on the brokers beside
  * @param failures what was asked for and could not be done
- * @param assessments of the partitions and log dirs that have findings
+ * @param partitions the partitions and log dirs that have findings
  */
 public record StartReport(
     long atMs,
@@ -26,10 +26,10 @@ public record StartReport(
     List<ReplicaError> otherErrors,
     List<String> failures,
     List<NotExamined> notExamined,
-    List<Assessment> assessments) {
+    List<PartitionFacts> partitions) {
 
   public StartReport {
-    assessments = List.copyOf(assessments);
+    partitions = List.copyOf(partitions);
     brokers = List.copyOf(brokers);
     quorum = List.copyOf(quorum);
     otherErrors = List.copyOf(otherErrors);
@@ -71,6 +71,12 @@ public record StartReport(
       absent = List.copyOf(absent);
     }
 
+    /** The same broker with other findings and errors. */
+    public StartedBroker with(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
+      return new StartedBroker(
+          name, processStarts, logDirs, logs, otherFindings, otherErrors, dropouts, absent);
+    }
+
     /** Whether records may drop out that the evidence does not account for. */
     public boolean hasUnaccountedRecords() {
       return findings.stream()
@@ -88,6 +94,11 @@ public record StartReport(
 
   /** One of its log dirs. */
   public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}
+
+  /** The same report with other forms of its brokers. */
+  StartReport with(List<StartedBroker> others) {
+    return new StartReport(atMs, others, quorum, otherErrors, failures, notExamined, partitions);
+  }
 
   public Answer answer() {
     if (brokers.stream()

@@ -10,9 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.intake.SameNode;
@@ -37,20 +41,48 @@ public final class Starts {
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
+  /** Null until the replay has begun. */
+  private StartFacts facts;
+
   public Starts(StartRequest request) {
     this.request = request;
   }
 
   /**
-   * Bad input is in the report's failures, never an exception.
+   * Replays the starts, and plans for them. Bad input is in the report's failures, never an
+   * exception.
    *
    * @param comparison of all brokers; asked only if there are several
    */
-  public StartReport replay(Supplier<ComparisonReport> comparison) {
+  public Result<StartReport> result(Supplier<ComparisonReport> comparison) {
+    StartReport report = replay(Optional.of(comparison));
+    List<PartitionResult> partitions = partitionsOf(report);
+    return Results.of(
+        partitions.isEmpty()
+            ? report
+            : report.with(facts.withRemedies(report.brokers(), partitions)),
+        partitions);
+  }
+
+  /** The result of a report that was changed, for example by redaction. */
+  public static Result<StartReport> resultOf(StartReport report) {
+    return Results.of(report, partitionsOf(report));
+  }
+
+  private static List<PartitionResult> partitionsOf(StartReport report) {
+    return report.partitions().stream().map(Planner::resultOf).toList();
+  }
+
+  /** Only replays the starts: the replicas are not compared, and the findings get no remedies. */
+  public StartReport replay() {
+    return replay(Optional.empty());
+  }
+
+  private StartReport replay(Optional<Supplier<ComparisonReport>> comparison) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
     List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
-    List<Assessment> assessed = List.of();
+    List<PartitionFacts> partitions = List.of();
     try {
       List<Path> empty = new ArrayList<>();
       List<List<Path>> asked = found(withoutEmpty(request.brokers(), empty));
@@ -67,8 +99,8 @@ public final class Starts {
       boolean hasNewDisks = admitNewDisks(empty, brokers, cluster.metadata());
       ComparedReplicas compared =
           new ComparedReplicas(compare(cluster, comparison), cluster.metadata(), request.config());
-      StartAssessments assessments =
-          new StartAssessments(
+      facts =
+          new StartFacts(
               compared,
               request.config(),
               brokers.stream()
@@ -77,15 +109,16 @@ public final class Starts {
       for (BrokerLogDirs broker : brokers) {
         started.add(
             new BrokerStart(broker, hasNewDisks ? empty.size() : 0, cluster, request, notes)
-                .replay(compared, assessments));
+                .replay(compared, facts));
       }
-      assessed = assessments.all();
+      partitions = facts.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
       notes.addAll(compared.notes());
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
     }
-    return new StartReport(request.atMs(), started, copies, otherErrors, failures, notes, assessed);
+    return new StartReport(
+        request.atMs(), started, copies, otherErrors, failures, notes, partitions);
   }
 
   /** Takes the empty directories out, unless nothing else was given. */
@@ -218,7 +251,7 @@ public final class Starts {
   }
 
   private List<PartitionReport> compare(
-      BrokerStart.Cluster cluster, Supplier<ComparisonReport> comparison) {
+      BrokerStart.Cluster cluster, Optional<Supplier<ComparisonReport>> comparison) {
     List<BrokerLogDirs> all = cluster.nodes();
     if (all.size() == 1) {
       notes.add(
@@ -247,10 +280,10 @@ public final class Starts {
               null, "the replicas of the topics", "the nodes do not agree on the cluster", true));
       return List.of();
     }
-    if (!failures.isEmpty() || !shareAPartition(all)) {
+    if (comparison.isEmpty() || !failures.isEmpty() || !shareAPartition(all)) {
       return List.of();
     }
-    ComparisonReport report = comparison.get();
+    ComparisonReport report = comparison.orElseThrow().get();
     failures.addAll(report.failures());
     return report.partitions();
   }

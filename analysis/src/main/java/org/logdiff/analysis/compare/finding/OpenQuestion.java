@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -96,7 +97,9 @@ public final class OpenQuestion {
   /** Whether something is amiss, and no replica can be repaired from. */
   public static boolean isOpen(PartitionReport report) {
     return report.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
-        && Assessment.of(report).correct().isEmpty();
+        && new ReplicaStates(report.findings(), report.notExamined())
+            .names(report.replicas(), ReplicaState.CORRECT)
+            .isEmpty();
   }
 
   private Question ofPast(boolean asksElections, boolean asksOutages) {

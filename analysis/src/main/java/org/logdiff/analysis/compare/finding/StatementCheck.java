@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -107,7 +109,9 @@ public final class StatementCheck {
 
   /** What the files alone leave no doubt of, and what follows from the statement. */
   private static List<Finding> takingAnOutage(PartitionReport unaided, PartitionReport aided) {
-    List<String> wrong = Trust.of(unaided).wrong();
+    List<String> wrong =
+        new ReplicaStates(unaided.findings(), unaided.notExamined())
+            .names(unaided.replicas(), ReplicaState.WRONG);
     Set<String> known =
         unaided.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
     return Stream.concat(

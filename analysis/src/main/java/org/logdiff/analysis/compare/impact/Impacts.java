@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -45,7 +47,12 @@ public final class Impacts {
       impacts.addAll(ofRestores(partition, losses, isSlim));
     } else if (!losses.isEmpty()) {
       impacts.addAll(
-          new CoordinatorImpacts(partition, keys.get(), losses, Trust.of(report).right())
+          new CoordinatorImpacts(
+                  partition,
+                  keys.get(),
+                  losses,
+                  new ReplicaStates(report.findings(), report.notExamined())
+                      .names(report.replicas(), ReplicaState.CORRECT))
               .impacts());
     }
     impacts.sort(

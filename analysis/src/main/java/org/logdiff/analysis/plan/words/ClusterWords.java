@@ -10,7 +10,6 @@ import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -279,9 +278,7 @@ record ClusterWords(Subject subject) {
                         export(target)
                             .and("--isolation read_uncommitted")
                             .and(
-                                target.findings().stream()
-                                    .map(Finding::offset)
-                                    .filter(Objects::nonNull)
+                                target.offsets().stream()
                                     .sorted()
                                     .limit(1)
                                     .map(first -> "--offsets " + first + "..")
@@ -372,8 +369,8 @@ record ClusterWords(Subject subject) {
     for (Target target : subject.targets()) {
       TopicPartition partition = target.assessment().topicPartition().orElseThrow();
       find.add(TOOLS.findHanging(partition.topic(), partition.partition()));
-      target.findings().stream()
-          .map(finding -> TOOLS.abort(partition.topic(), partition.partition(), finding.offset()))
+      target.offsets().stream()
+          .map(offset -> TOOLS.abort(partition.topic(), partition.partition(), offset))
           .forEach(abort::add);
     }
     return new AdviceBuilder(

@@ -80,7 +80,7 @@ record NoteWords(Subject subject) {
                           target ->
                               ClusterWords.export(target)
                                   .and("--isolation read_uncommitted")
-                                  .and("--offsets " + target.findings().get(0).offset() + ".."))
+                                  .and("--offsets " + target.offsets().get(0) + ".."))
                       .toList())
               .build();
       case WAIT_FOR_TRANSACTION ->

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -101,7 +101,7 @@ class TransactionSurveyTest {
       throws IOException {
     SurveyReport report = survey(brokers);
     assertEquals(reason, report.blocked().get(0).worst().reason());
-    assertEquals(steps, steps(Plans.of(report)));
+    assertEquals(steps, steps(OpenTransactionResults.of(report).plan()));
     return report.blocked().get(0).worst();
   }
 
@@ -133,14 +133,14 @@ class TransactionSurveyTest {
     WrittenBroker broker =
         new WrittenBroker().timeout(3_600_000).entry(ONGOING, 0, 10).data(0, 11).goesOn(HOUR / 2);
     assertOutlook(Reason.RUNNING, WAIT, broker);
-    assertEquals(WAIT, steps(Plans.of(compare(broker))));
+    assertEquals(WAIT, steps(Comparison.resultOf(compare(broker)).plan()));
   }
 
   @Test
   void aCoordinatorThatIsLate() throws IOException {
     List<ActionType> check = List.of(Note.CHECK_COORDINATOR);
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
-    assertEquals(check, steps(Plans.of(compare(begun(2).goesOn(HOUR)))));
+    assertEquals(check, steps(Comparison.resultOf(compare(begun(2).goesOn(HOUR))).plan()));
     assertOutlook(Reason.ENDING, WAIT, begun(2).entry(PREPARE_COMMIT, 1, 12));
     assertOutlook(
         Reason.COORDINATOR_LATE,
@@ -159,7 +159,7 @@ class TransactionSurveyTest {
             .goesOn(HOUR);
     List<ActionType> finish = List.of(Note.FINISH_TWO_PHASE_COMMIT);
     assertNull(assertOutlook(Reason.NO_TIMEOUT, finish, broker).abortsAtMs());
-    assertEquals(finish, steps(Plans.of(compare(broker))));
+    assertEquals(finish, steps(Comparison.resultOf(compare(broker)).plan()));
   }
 
   @Test
@@ -212,7 +212,9 @@ class TransactionSurveyTest {
     WrittenBroker broker = ended(true).data(0, 11.5).goesOn(HOUR).coordinatorGoesOn(HOUR);
     assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker);
     assertTrue(hangsByCheck(broker));
-    assertEquals(List.of(ClusterAction.ABORT_TRANSACTION), steps(Plans.of(compare(broker))));
+    assertEquals(
+        List.of(ClusterAction.ABORT_TRANSACTION),
+        steps(Comparison.resultOf(compare(broker)).plan()));
     assertOutlook(
         Reason.LATE_DATA,
         COMPARE_AND_ABORT,
@@ -269,7 +271,7 @@ class TransactionSurveyTest {
         partition.notExamined().stream()
             .filter(note -> note.what().contains("transaction of producer"))
             .toList());
-    assertEquals(keep, steps(Plans.of(compared)));
+    assertEquals(keep, steps(Comparison.resultOf(compared).plan()));
   }
 
   @Test
@@ -315,7 +317,7 @@ class TransactionSurveyTest {
     BlockedPartition blocked = report.blocked().get(0);
     assertEquals(0, blocked.lastStableOffset());
     assertEquals(OTHER, blocked.worst().data().producerId());
-    assertEquals(COMPARE_AND_ABORT, steps(Plans.of(report)));
+    assertEquals(COMPARE_AND_ABORT, steps(OpenTransactionResults.of(report).plan()));
   }
 
   private List<AbortCause.Kind> causes(WrittenBroker broker) throws IOException {

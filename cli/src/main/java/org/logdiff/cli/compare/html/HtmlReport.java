@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Overview;
@@ -57,7 +57,8 @@ public final class HtmlReport {
   }
 
   /** Writes the page. */
-  public void render(ComparisonReport report, Appendable out) throws IOException {
+  public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
+    ComparisonReport report = result.report();
     HtmlWriter html = new HtmlWriter(out);
     html.doctype();
     html.begin("html", "lang", "en");
@@ -68,7 +69,7 @@ public final class HtmlReport {
     patterns(html);
     Overview overview = Overview.of(report.partitions());
     KeyLine keyLine = new KeyLine(new Printable(true), keys);
-    Summary summary = ComparisonSummary.of(report, keyLine);
+    Summary summary = ComparisonSummary.of(result, keyLine);
     banner(html, report, summary);
     html.begin("main");
     String gravest = summary.causes().gravest().map(PlacedFinding::partition).orElse("");
@@ -94,12 +95,12 @@ public final class HtmlReport {
             summary,
             pictured,
             pictured == null ? List.of() : numbers(1, pictured.findings().size()),
-            Plans.of(report));
+            result.plan());
     if (overview.gravestFirst().size() > 1) {
       FleetSection.write(html, overview);
     }
     overview(html, ordered, sections);
-    sections(html, ordered.subList(0, sections), keyLine);
+    sections(html, result, ordered.subList(0, sections), keyLine);
     html.begin("section");
     if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
       new NotExaminedList(html).write("h2", report.notExamined());
@@ -278,7 +279,11 @@ public final class HtmlReport {
     html.endLine();
   }
 
-  private static void sections(HtmlWriter html, List<PartitionReport> partitions, KeyLine keyLine)
+  private static void sections(
+      HtmlWriter html,
+      Result<ComparisonReport> result,
+      List<PartitionReport> partitions,
+      KeyLine keyLine)
       throws IOException {
     PartitionSection section =
         new PartitionSection(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
@@ -287,7 +292,12 @@ public final class HtmlReport {
       int findings = PartitionSection.withFirstOfGroups(partitions.get(i)).findings().size();
       List<Integer> numbers = numbers(next, findings);
       int shown = Math.max(0, Math.min(findings, MOST_FINDINGS - next + 1));
-      section.write(partitions.get(i), i + 1, numbers, shown);
+      section.write(
+          partitions.get(i),
+          result.partition(partitions.get(i).partition()),
+          i + 1,
+          numbers,
+          shown);
       next += findings;
     }
   }

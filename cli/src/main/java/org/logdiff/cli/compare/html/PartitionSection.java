@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Effect;
@@ -48,14 +50,15 @@ final class PartitionSection {
    * @param numbers of its findings on the page
    * @param shown how many of its findings are told in full
    */
-  void write(PartitionReport whole, int number, List<Integer> numbers, int shown)
+  void write(
+      PartitionReport whole, PartitionResult result, int number, List<Integer> numbers, int shown)
       throws IOException {
     PartitionReport partition = withFirstOfGroups(whole);
     html.begin("section", "class", "partition", "id", id(number));
     html.begin("h2").text(partition.partition() + " ");
     VerdictBadge.write(html, partition);
     html.endLine();
-    brief(whole);
+    brief(whole, result);
     if (number > 1 && partition.outline() != null) { // the first is on the first screen
       new OutlineFigure(html, partition).draw(numbers);
     }
@@ -378,8 +381,8 @@ final class PartitionSection {
         partition.outline());
   }
 
-  private void brief(PartitionReport partition) throws IOException {
-    Brief brief = Brief.of(partition).orElse(null);
+  private void brief(PartitionReport partition, PartitionResult result) throws IOException {
+    Brief brief = ReleasedRecords.brief(result).orElse(null);
     if (brief == null) {
       return;
     }

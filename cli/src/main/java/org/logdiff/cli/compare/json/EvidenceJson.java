@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
@@ -39,11 +39,12 @@ record EvidenceJson(
   static final String SCHEMA = "logdiff-evidence/1";
 
   static EvidenceJson of(
-      ComparisonReport report,
+      Result<ComparisonReport> result,
       ToolJson tool,
       RunJson run,
       KeyDisclosure keys,
       SessionJson session) {
+    ComparisonReport report = result.report();
     return new EvidenceJson(
         SCHEMA,
         tool,
@@ -58,8 +59,10 @@ record EvidenceJson(
                     (a, b) -> a == Verdict.INCONSISTENT || b == Verdict.CONSISTENT ? a : b)),
         report.replicasNotCompared(),
         TopicJson.of(report.partitions()),
-        report.partitions().stream().map(p -> PartitionJson.of(p, keys)).toList(),
-        PlanJson.of(Plans.of(report), keys),
+        report.partitions().stream()
+            .map(p -> PartitionJson.of(p, result.partition(p.partition()), keys))
+            .toList(),
+        PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         session);

@@ -2,6 +2,7 @@ package org.logdiff.cli.compare.json;
 
 import java.io.IOException;
 import java.io.Writer;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RunJson;
@@ -20,12 +21,13 @@ public final class JsonRenderer {
     this.keys = keys;
   }
 
-  public void render(ComparisonReport report, Writer out) throws IOException {
-    JsonDocument.write(EvidenceJson.of(report, tool, run, keys, null), out);
+  public void render(Result<ComparisonReport> result, Writer out) throws IOException {
+    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, null), out);
   }
 
   /** With what somebody has seen and noted in a shell. */
-  public void render(ComparisonReport report, SessionJson session, Writer out) throws IOException {
-    JsonDocument.write(EvidenceJson.of(report, tool, run, keys, session), out);
+  public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
+      throws IOException {
+    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, session), out);
   }
 }

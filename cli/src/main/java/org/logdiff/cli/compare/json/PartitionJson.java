@@ -3,14 +3,15 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.report.Trust;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -67,9 +68,8 @@ record PartitionJson(
     }
   }
 
-  static PartitionJson of(PartitionReport report, KeyDisclosure keys) {
-    Trust trust = Trust.of(report);
-    Optional<Brief> brief = Brief.of(report);
+  static PartitionJson of(PartitionReport report, PartitionResult result, KeyDisclosure keys) {
+    Optional<Brief> brief = ReleasedRecords.brief(result);
     Optional<TimelineEntry> since = brief.map(Brief::since);
     return new PartitionJson(
         report.partition(),
@@ -88,14 +88,14 @@ record PartitionJson(
         report.background().readers() == null
             ? null
             : report.background().readers().stream().map(ReaderJson::of).toList(),
-        OverallRemedyJson.of(OverallRemedy.of(report)),
+        OverallRemedyJson.of(ReleasedRecords.overallRemedy(result)),
         PremisesJson.of(report.background().premises()),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.background().clusterId(),
         report.topic(),
         report.number(),
-        trust.wrong(),
-        trust.right(),
+        result.assessment().names(ReplicaState.WRONG),
+        result.assessment().correctNames(),
         since.map(TimelineEntry::fromMs).orElse(null),
         since.map(TimelineEntry::statement).orElse(null),
         brief.map(Brief::now).orElse(null),

@@ -26,9 +26,9 @@ final class LeftOutKeys {
   /**
    * @param deleted the findings whose keys get a tombstone
    */
-  LeftOutKeys(Assessment partition, List<Finding> deleted) {
+  LeftOutKeys(Assessment partition, DifferingKeys differing, List<Finding> deleted) {
     this.partition = partition;
-    differing = partition.report().background().differingKeys();
+    this.differing = differing;
     for (Finding finding : partition.findings()) {
       if (finding.kind() == FindingKind.LOST_TOMBSTONE && finding.key() != null) {
         reasons.putIfAbsent(finding.key().bytes(), whyNot(finding));

@@ -3,15 +3,16 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 
@@ -26,19 +27,22 @@ public final class RemedyScript {
   }
 
   /** Writes it. */
-  public void render(ComparisonReport report, Appendable out) throws IOException {
-    List<Assessment> partitions =
-        report.partitions().stream()
-            .filter(each -> !each.findings().isEmpty())
-            .map(Assessment::of)
-            .toList();
+  public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
+    ComparisonReport report = result.report();
+    List<Assessment> partitions = new ArrayList<>();
     Tombstones tombstones = new Tombstones();
     List<String> omissions = new ArrayList<>();
     List<String> keysLeftOut = new ArrayList<>();
-    for (Assessment partition : partitions) {
+    for (PartitionReport compared : report.partitions()) {
+      if (compared.findings().isEmpty()) {
+        continue;
+      }
+      Assessment partition = result.partition(compared.partition()).assessment();
+      partitions.add(partition);
       List<Finding> deleted = partition.isInternal() ? List.of() : partition.deletedKeys();
       tombstones.add(partition, deleted);
-      LeftOutKeys leftOut = new LeftOutKeys(partition, deleted);
+      LeftOutKeys leftOut =
+          new LeftOutKeys(partition, compared.background().differingKeys(), deleted);
       omissions.addAll(leftOut.omissions());
       keysLeftOut.addAll(leftOut.lines());
     }
@@ -56,7 +60,7 @@ public final class RemedyScript {
         script.comment(note.what() + ": " + note.why());
       }
     }
-    plan(Plans.of(report), script);
+    plan(result.plan(), script);
     script.line("#");
     for (String omission : omissions) {
       script.comment("Left out: " + omission);

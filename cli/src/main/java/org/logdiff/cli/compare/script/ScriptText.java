@@ -114,7 +114,7 @@ final class ScriptText {
     table(
         "known_findings",
         partitions.stream()
-            .flatMap(each -> each.report().background().knownFindings().stream())
+            .flatMap(each -> each.facts().knownFindings().stream())
             .map(Finding::fingerprint)
             .toList());
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
@@ -44,8 +44,8 @@ public final class ComparisonSummary {
   /** Whether the first line leaves it open which partition a sentence is about. */
   private final boolean namesPartitions;
 
-  private ComparisonSummary(ComparisonReport report) {
-    this.report = report;
+  private ComparisonSummary(Result<ComparisonReport> result) {
+    report = result.report();
     partitions = report.partitions();
     unwell = Overview.of(partitions).gravestFirst();
     causes =
@@ -53,7 +53,10 @@ public final class ComparisonSummary {
             unwell.stream()
                 .flatMap(
                     each ->
-                        PlacedFinding.of(each.partition(), each.findings(), Assessment.of(each))
+                        PlacedFinding.of(
+                            each.partition(),
+                            each.findings(),
+                            result.partition(each.partition()).assessment())
                             .stream())
                 .toList());
     namesPartitions =
@@ -68,8 +71,8 @@ public final class ComparisonSummary {
    *
    * @param keys for names that were read from keys; null to leave out the sentences that have any
    */
-  public static Summary of(ComparisonReport report, KeyLine keys) {
-    return new ComparisonSummary(report).summary(keys);
+  public static Summary of(Result<ComparisonReport> result, KeyLine keys) {
+    return new ComparisonSummary(result).summary(keys);
   }
 
   private Summary summary(KeyLine keys) {

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -35,7 +37,7 @@ final class PartitionSection {
     this.findings = new FindingSection(page, keys);
   }
 
-  void renderInFull(PartitionReport partition) throws IOException {
+  void renderInFull(PartitionReport partition, PartitionResult result) throws IOException {
     page.blank();
     page.heading(
         0,
@@ -45,7 +47,7 @@ final class PartitionSection {
     for (String caveat : CoverageLines.caveats(partition.verdict(), List.of(partition))) {
       page.paragraph(2, caveat);
     }
-    Optional<Brief> brief = Brief.of(partition);
+    Optional<Brief> brief = ReleasedRecords.brief(result);
     if (brief.isPresent()) {
       render(brief.get());
     }
@@ -192,10 +194,10 @@ final class PartitionSection {
   }
 
   /** Who is wrong, and two lines for each finding or group. */
-  void renderBriefly(PartitionReport partition) throws IOException {
+  void renderBriefly(PartitionReport partition, PartitionResult result) throws IOException {
     page.blank();
     page.heading(0, Phrases.style(partition.verdict()), title(partition));
-    Optional<Brief> brief = Brief.of(partition);
+    Optional<Brief> brief = ReleasedRecords.brief(result);
     if (brief.isPresent()) {
       page.item(2, "Wrong: ", brief.get().who());
     }

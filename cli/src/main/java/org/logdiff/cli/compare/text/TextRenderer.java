@@ -6,13 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
-import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Detail;
@@ -48,17 +50,18 @@ public final class TextRenderer {
     this.showsAll = showsAll;
   }
 
-  public void render(ComparisonReport report, Appendable out) throws IOException {
+  public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
+    ComparisonReport report = result.report();
     Page page = new Page(out, paint, printable);
     KeyLine keyLine = new KeyLine(printable, keys);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(ComparisonSummary.of(report, keyLine), Plans.of(report), true);
+    screen.render(ComparisonSummary.of(result, keyLine), result.plan(), true);
     if (detail != Detail.VERBOSE) {
       return;
     }
     PartitionSection sections = new PartitionSection(page, keyLine, showsAll);
     if (report.partitions().size() == 1) {
-      sections.renderInFull(report.partitions().get(0));
+      sections.renderInFull(report.partitions().get(0), result.partitions().get(0));
     } else {
       List<PartitionReport> unwell = Overview.of(report.partitions()).gravestFirst();
       for (int i = 0; i < unwell.size(); i++) {
@@ -68,16 +71,16 @@ public final class TextRenderer {
               "The other partitions follow in brief. For their proof, add --partition T-P or --all.");
         }
         if (showsAll || i < MOST_SHOWN) {
-          sections.renderInFull(unwell.get(i));
+          sections.renderInFull(unwell.get(i), result.partition(unwell.get(i).partition()));
         } else {
-          sections.renderBriefly(unwell.get(i));
+          sections.renderBriefly(unwell.get(i), result.partition(unwell.get(i).partition()));
         }
       }
       healthy(
           report.partitions().stream().filter(PartitionSection::isWell).toList(), sections, page);
     }
     new NotExaminedSection(page).render(report.notExamined());
-    conclude(report, page);
+    conclude(result, page);
     screen.failures(report.failures());
   }
 
@@ -129,7 +132,8 @@ public final class TextRenderer {
   }
 
   /** What a reader of the last lines must know; one partition has said it all at its top. */
-  private void conclude(ComparisonReport report, Page page) throws IOException {
+  private void conclude(Result<ComparisonReport> result, Page page) throws IOException {
+    ComparisonReport report = result.report();
     List<PartitionReport> partitions = report.partitions();
     Verdict only = partitions.size() == 1 ? partitions.get(0).verdict() : null;
     boolean saidAll = only == report.verdict() && report.failures().isEmpty();
@@ -144,17 +148,18 @@ public final class TextRenderer {
     }
     verdict(report, page);
     if (partitions.size() > 1) {
-      named(Verdict.INCONSISTENT, partitions, page);
-      named(Verdict.UNDETERMINED, partitions, page);
+      named(Verdict.INCONSISTENT, result, page);
+      named(Verdict.UNDETERMINED, result, page);
       notAllExamined(partitions, page);
     }
   }
 
-  private static void named(Verdict verdict, List<PartitionReport> partitions, Page page)
+  private static void named(Verdict verdict, Result<ComparisonReport> result, Page page)
       throws IOException {
     List<String> names =
-        partitions.stream()
-            .filter(partition -> partition.verdict() == verdict)
+        result.partitions().stream()
+            .map(PartitionResult::assessment)
+            .filter(partition -> partition.facts().verdict() == verdict)
             .map(TextRenderer::withReplicas)
             .toList();
     if (!names.isEmpty()) {
@@ -179,8 +184,8 @@ public final class TextRenderer {
   }
 
   /** As in {@code foo-0 (kafka2)}: those that its errors are laid to. */
-  private static String withReplicas(PartitionReport partition) {
-    List<String> wrong = Trust.of(partition).wrong();
+  private static String withReplicas(Assessment partition) {
+    List<String> wrong = partition.names(ReplicaState.WRONG);
     return partition.partition() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
   }
 }

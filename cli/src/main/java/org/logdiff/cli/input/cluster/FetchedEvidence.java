@@ -13,6 +13,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -235,7 +236,7 @@ public final class FetchedEvidence implements AutoCloseable {
    * @param request without the fetched directories
    * @param isKept whether a partition's replicas are still needed after the comparison
    */
-  public ComparisonReport compare(
+  public Result<ComparisonReport> compare(
       ClusterStream stream, ComparisonRequest request, Predicate<PartitionReport> isKept)
       throws IOException {
     return showing(
@@ -250,14 +251,15 @@ public final class FetchedEvidence implements AutoCloseable {
    * @param request without the fetched directories
    * @param clock gives the time to speak about
    */
-  public RiskReport assess(ClusterStream stream, RiskRequest request, LongSupplier clock)
+  public Result<RiskReport> assess(ClusterStream stream, RiskRequest request, LongSupplier clock)
       throws IOException {
     RiskAssessment.InParts risks = new RiskAssessment.InParts(request, clock, reporter);
-    return risks.report(
+    return risks.result(
         showing(
-            () ->
-                new StreamedComparison(stream, risks.comparison(), request.comparison())
-                    .run(report -> false)));
+                () ->
+                    new StreamedComparison(stream, risks.comparison(), request.comparison())
+                        .run(report -> false))
+            .report());
   }
 
   /**

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -45,10 +45,11 @@ public final class DisputedKeys {
    * @param gaps is told why the list may be incomplete
    * @return how many keys were written
    */
-  public static long write(ComparisonReport report, Appendable out, Collection<String> gaps)
+  public static long write(Result<ComparisonReport> result, Appendable out, Collection<String> gaps)
       throws IOException {
+    ComparisonReport report = result.report();
     Set<String> undecided =
-        Plans.of(report).actions().stream()
+        result.plan().actions().stream()
             .filter(
                 action ->
                     action.type() == ClusterAction.DECIDE

@@ -3,7 +3,6 @@ package org.logdiff.cli.output.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
@@ -16,7 +15,6 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** What to do, as data for programs. */
@@ -144,9 +142,7 @@ public record PlanJson(
               : target.leaders().order(),
           target.files(),
           isOfKeys ? target.keys().stream().map(key -> KeyJson.of(key, keys)).toList() : List.of(),
-          isOfOffsets
-              ? target.findings().stream().map(Finding::offset).filter(Objects::nonNull).toList()
-              : List.of(),
+          isOfOffsets ? target.offsets() : List.of(),
           target.preconditions().stream().map(Precondition::id).toList(),
           target.relief() == null ? null : ReliefJson.of(target.relief()));
     }

@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
@@ -34,8 +36,13 @@ public final class JUnitReport {
    */
   private record Case(String topic, String name, String result, List<String> lines) {}
 
-  public static void write(ComparisonReport report, Writer out) throws IOException {
-    List<Case> cases = new ArrayList<>(report.partitions().stream().map(JUnitReport::of).toList());
+  public static void write(Result<ComparisonReport> result, Writer out) throws IOException {
+    ComparisonReport report = result.report();
+    List<Case> cases =
+        new ArrayList<>(
+            report.partitions().stream()
+                .map(each -> of(each, result.partition(each.partition())))
+                .toList());
     List<String> undone =
         Stream.concat(report.failures().stream(), open(report.notExamined())).toList();
     cases.add(
@@ -108,7 +115,7 @@ public final class JUnitReport {
     out.write('\n');
   }
 
-  private static Case of(PartitionReport partition) {
+  private static Case of(PartitionReport partition, PartitionResult result) {
     return new Case(
         partition.topic(),
         partition.partition(),
@@ -117,7 +124,7 @@ public final class JUnitReport {
             : partition.verdict() == Verdict.CONSISTENT ? "" : "error",
         Stream.of(
                 FindingGroup.of(partition.findings()).stream().map(JUnitReport::line),
-                Brief.of(partition).stream()
+                ReleasedRecords.brief(result).stream()
                     .flatMap(brief -> Stream.of("Wrong: " + brief.who(), "Now: " + brief.now())),
                 open(partition.notExamined()))
             .flatMap(lines -> lines)

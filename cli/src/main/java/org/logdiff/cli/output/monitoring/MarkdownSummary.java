@@ -2,8 +2,8 @@ package org.logdiff.cli.output.monitoring;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.advice.Plans;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Words;
@@ -19,8 +19,8 @@ public final class MarkdownSummary {
 
   private MarkdownSummary() {}
 
-  public static void write(ComparisonReport report, Appendable out) throws IOException {
-    Summary summary = ComparisonSummary.of(report, null);
+  public static void write(Result<ComparisonReport> result, Appendable out) throws IOException {
+    Summary summary = ComparisonSummary.of(result, null);
     BrokerMentions brokers = new BrokerMentions();
     String verdict = brokers.inProse(summary.verdict().replaceFirst("^Verdict: ", ""));
     out.append("**logdiff: " + text(verdict) + "**\n");
@@ -35,7 +35,7 @@ public final class MarkdownSummary {
       items(paragraph.points(), out);
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
-    List<Plan.Step> steps = Plans.of(report).steps();
+    List<Plan.Step> steps = result.plan().steps();
     if (!steps.isEmpty()) {
       out.append("\n**What to do** (logdiff --plan prints the checks and commands)\n\n");
     }

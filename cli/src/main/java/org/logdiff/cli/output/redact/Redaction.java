@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -81,8 +82,12 @@ public final class Redaction {
         report.partitions().stream().map(this::of).toList(),
         texts(report.failures()),
         report.notExamined().stream().map(this::of).toList(),
-        report.otherReplicasNotCompared(),
-        report.ofStarts().stream().map(this::of).toList());
+        report.otherReplicasNotCompared());
+  }
+
+  /** The findings of the starts that a plan has. */
+  public List<PartitionFacts> ofStarts(Result<?> result) {
+    return salt == null ? result.ofStarts() : result.ofStarts().stream().map(this::of).toList();
   }
 
   /** A report of {@code risk}, {@code check}, {@code start} or {@code txns}. */
@@ -100,8 +105,8 @@ public final class Redaction {
       return of(finding);
     } else if (value instanceof PartitionReport partition) {
       return of(partition);
-    } else if (value instanceof Assessment assessment) {
-      return assessment.with(this::of);
+    } else if (value instanceof PartitionFacts facts) {
+      return of(facts);
     } else if (value instanceof ReplicaSummary replica) {
       return of(replica);
     } else if (value instanceof TopicPartition partition) {
@@ -210,6 +215,31 @@ public final class Redaction {
         of(partition.background()));
   }
 
+  private PartitionFacts of(PartitionFacts facts) {
+    PartitionFacts.OfComparison comparison = facts.comparison();
+    return new PartitionFacts(
+        of(facts.partition()),
+        names.hidesTopics() ? null : facts.topicId(),
+        facts.replicas().stream().map(this::of).toList(),
+        facts.placement(),
+        facts.findings().stream().map(this::of).toList(),
+        facts.knownFindings().stream().map(this::of).toList(),
+        facts.verdict(),
+        new PartitionFacts.OfComparison(
+            null,
+            comparison.hasUnlistedFindings(),
+            comparison.notExamined().stream().map(this::of).toList(),
+            comparison.coverage().renamed(this::of),
+            comparison.settings(),
+            of(comparison.premises())),
+        facts.command());
+  }
+
+  private Premises of(Premises premises) {
+    return new Premises(
+        texts(premises.stated()), texts(premises.contradictions()), premises.question());
+  }
+
   private PartitionBackground of(PartitionBackground background) {
     return new PartitionBackground(
         background.knownFindings().stream().map(this::of).toList(),
@@ -218,10 +248,7 @@ public final class Redaction {
         background.leaders(),
         background.impacts().stream().map(this::of).toList(),
         background.coverage().renamed(this::of),
-        new Premises(
-            texts(background.premises().stated()),
-            texts(background.premises().contradictions()),
-            background.premises().question()),
+        of(background.premises()),
         background.placement(),
         background.quorum().stream().map(copy -> copy.named(of(copy.name()))).toList(),
         background.differingKeys()); // renderers hash keys, with the salt

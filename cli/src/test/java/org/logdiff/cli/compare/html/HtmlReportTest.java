@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.advice.Plans;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
@@ -72,7 +72,7 @@ class HtmlReportTest {
           .timeline()
           .forEach(entry -> assertTrue(text.contains(Times.readableIn(entry.statement()))));
     }
-    for (Action action : Plans.of(report).actionsAndAlternatives()) {
+    for (Action action : Comparison.resultOf(report).plan().actionsAndAlternatives()) {
       for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
         assertTrue(text.contains(instruction.text()), instruction.text());
         instruction.commands().forEach(command -> assertTrue(text.contains(command.text())));

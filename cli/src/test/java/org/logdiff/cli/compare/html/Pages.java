@@ -53,7 +53,7 @@ final class Pages {
             new RunJson(
                 "2026-11-30T21:00:00Z", "2026-11-30T21:00:01Z", "support", null, "17", "Linux"),
             KeyDisclosure.of(showsKeys))
-        .render(report, page);
+        .render(Comparison.resultOf(report), page);
     return page.toString();
   }
 

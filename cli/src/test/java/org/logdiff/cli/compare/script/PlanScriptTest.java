@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.advice.Plans;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
@@ -65,7 +65,7 @@ class PlanScriptTest {
   @BeforeEach
   void writeScript() throws Exception {
     tools = new StandIns(directory, cluster);
-    write("script", Plans.of(Reports.of(lostTombstone("foo"))));
+    write("script", Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan());
   }
 
   @Test
@@ -154,7 +154,7 @@ class PlanScriptTest {
     assertTrue(foo.settings.entrySet().containsAll(CompactionPause.settings(lags).entrySet()));
 
     // The second plan knows nothing of foo.
-    write("second", Plans.of(Reports.of(lostTombstone("bar"))));
+    write("second", Comparison.resultOf(Reports.of(lostTombstone("bar"))).plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
     assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
     assertEquals(before, cluster.state());
@@ -185,13 +185,15 @@ class PlanScriptTest {
         "first",
         Planner.of(
             List.of(
-                Assessment.of(lostTombstone("foo")),
-                Assessment.of(open.withBackground(open.background().withPremises(asking))))));
+                Planner.resultOf(PartitionFacts.of(lostTombstone("foo"))),
+                Planner.resultOf(
+                    PartitionFacts.of(
+                        open.withBackground(open.background().withPremises(asking)))))));
     tools.run("first", "", "--execute", SERVER).ends(1, "depends on the answer", "Who was away?");
     assertTrue(bar.settings.containsKey(MIN_LAG));
     assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("logdiff compare")));
 
-    write("second", Plans.of(Reports.of(lostTombstone("bar"))));
+    write("second", Comparison.resultOf(Reports.of(lostTombstone("bar"))).plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");
     assertEquals(before, cluster.state());
   }
@@ -281,10 +283,11 @@ class PlanScriptTest {
     PartitionReport report = lostTombstone("foo");
     write(
         "script",
-        Plans.of(
-            Reports.of(
-                report.withBackground(
-                    report.background().withPlacement(Placement.UNKNOWN.underStrimzi())))));
+        Comparison.resultOf(
+                Reports.of(
+                    report.withBackground(
+                        report.background().withPlacement(Placement.UNKNOWN.underStrimzi()))))
+            .plan());
     execute().ends(1, "pause-reconciliation=true", "Have you done it?");
     assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("kubectl")));
     tools.environment.put("TOPIC_NAMESPACE", "kafka");
@@ -321,7 +324,9 @@ class PlanScriptTest {
         new Placement(foo.replicas, List.of(1, 3), List.of(), 1, null, null, Set.of(), Map.of());
     write(
         "script",
-        Plans.of(Reports.of(report.withBackground(report.background().withPlacement(placement)))));
+        Comparison.resultOf(
+                Reports.of(report.withBackground(report.background().withPlacement(placement))))
+            .plan());
     Path logDir = Files.createDirectories(tools.file("data/foo-0")).getParent();
     Files.writeString(logDir.resolve("meta.properties"), "node.id=2\n");
     tools.environment.put("BROKER_LOG_DIR", logDir.toString());
@@ -338,7 +343,10 @@ class PlanScriptTest {
   @Test
   void itNeverAsksAboutDoingNothing() throws Exception {
     PartitionReport report = lostTombstone("foo");
-    Plan plan = Planner.of(Assessment.of(report).withStopped(List.of(new Broker("kafka2", 2))));
+    Plan plan =
+        Planner.resultOf(
+                PartitionFacts.of(report).withAboutToStart(List.of(new Broker("kafka2", 2))))
+            .plan();
     assertEquals(ClusterAction.KEEP_STOPPED, plan.actions().get(0).type());
     write("script", plan);
     String said = execute().said();
@@ -349,7 +357,8 @@ class PlanScriptTest {
   void bothScriptsPassShellcheck() throws Exception {
     assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0);
     StringWriter remedy = new StringWriter();
-    new RemedyScript(Compared.TOOL, Compared.RUN).render(Reports.of(lostTombstone("foo")), remedy);
+    new RemedyScript(Compared.TOOL, Compared.RUN)
+        .render(Comparison.resultOf(Reports.of(lostTombstone("foo"))), remedy);
     Path file = Files.writeString(tools.file("remedy"), remedy.toString());
     Process check =
         new ProcessBuilder("shellcheck", file.toString(), tools.file("script").toString())

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Reports;
@@ -268,7 +269,9 @@ class RemedyScriptTest {
             .toList();
     StringWriter script = new StringWriter();
     new RemedyScript(Compared.TOOL, Compared.RUN)
-        .render(Reports.of(Compared.of(topic, COMPARED, notListed, findings)), script);
+        .render(
+            Comparison.resultOf(Reports.of(Compared.of(topic, COMPARED, notListed, findings))),
+            script);
     Files.writeString(tools.file("script"), script.toString());
   }
 }

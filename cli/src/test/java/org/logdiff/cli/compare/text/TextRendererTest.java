@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Confidence;
@@ -338,11 +339,12 @@ class TextRendererTest {
     new TextRenderer(
             new Paint(false), new Printable(false), KeyDisclosure.of(true), Detail.VERBOSE, false)
         .render(
-            Reports.of(
-                Reports.partition(
-                    "foo-0",
-                    Verdict.INCONSISTENT,
-                    Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("é漢")))),
+            Comparison.resultOf(
+                Reports.of(
+                    Reports.partition(
+                        "foo-0",
+                        Verdict.INCONSISTENT,
+                        Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("é漢"))))),
             text);
     assertTrue(StandardCharsets.US_ASCII.newEncoder().canEncode(text), text.toString());
     assertTrue(text.toString().contains("\"\\u{e9}\\u{6f22}\""), text.toString());
@@ -365,7 +367,7 @@ class TextRendererTest {
       throws IOException {
     StringBuilder text = new StringBuilder();
     new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys), Detail.VERBOSE, false)
-        .render(report, text);
+        .render(Comparison.resultOf(report), text);
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain
         .lines()

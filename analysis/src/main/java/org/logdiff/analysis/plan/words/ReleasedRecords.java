@@ -1,37 +1,134 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OverallRemedy;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
 
-/** The plan of one partition, in the forms that the library and the documents have for remedies. */
-public final class Remedies {
+/**
+ * The one adapter from a partition's result to the records that the library and the JSON documents
+ * were released with. It reads the assessment and the plan, and decides nothing.
+ */
+public final class ReleasedRecords {
   private static final List<String> NOTHING = List.of("Nothing needs to be done.");
 
-  private Remedies() {}
+  private ReleasedRecords() {}
 
-  /** The findings of a partition, each with the steps of its plan that are done for it. */
-  public static List<Finding> addedTo(Assessment assessment) {
+  /** The reported findings of a partition, each with the steps of its plan that are done for it. */
+  public static List<Finding> findings(PartitionResult partition) {
     Map<Finding, List<String>> remedies = new IdentityHashMap<>();
-    for (Plan.Step step : Planner.of(assessment).steps()) {
+    for (Plan.Step step : partition.plan().steps()) {
       step.actions().forEach(action -> add(remedies, action, false));
       step.alternatives().forEach(action -> add(remedies, action, true));
     }
-    return assessment.findings().stream()
+    return partition.assessment().findings().stream()
         .map(finding -> finding.withRemedy(remedies.getOrDefault(finding, NOTHING)))
         .toList();
+  }
+
+  /** The report that a result was made from, with the result's {@link #findings}. */
+  public static PartitionReport report(PartitionReport report, PartitionResult partition) {
+    return partition.assessment().findings().isEmpty()
+        ? report
+        : report.with(report.evidence(), findings(partition), report.outline());
+  }
+
+  /** The risk that a result was made from, with its remedies and its comparison. */
+  public static PartitionRisk risk(
+      PartitionRisk risk, PartitionReport compared, PartitionResult partition) {
+    PartitionReport released = report(compared, partition);
+    return new PartitionRisk(
+        risk.partition(),
+        risk.topicId(),
+        risk.answer(),
+        risk.replicas(),
+        risk.replicasAssigned(),
+        risk.settings(),
+        risk.atRisk(),
+        risk.atRiskNotListed(),
+        risk.kept(),
+        risk.keptNotListed(),
+        risk.held(),
+        withRemedies(risk.findings(), released.findings()),
+        steps(partition.plan()),
+        risk.errorsElsewhere(),
+        risk.notExamined(),
+        withRemedies(risk.errors(), released.findings()),
+        risk.absent(),
+        released);
+  }
+
+  /**
+   * Gives findings the remedies of those with the same fingerprints. A finding that is known gets
+   * no remedy.
+   *
+   * @param remedied from {@link #findings}
+   */
+  public static List<Finding> withRemedies(List<Finding> findings, List<Finding> remedied) {
+    Map<String, List<String>> remedies = new HashMap<>();
+    remedied.forEach(each -> remedies.put(each.fingerprint(), each.remedy()));
+    return findings.stream()
+        .map(each -> each.withRemedy(remedies.getOrDefault(each.fingerprint(), List.of())))
+        .toList();
+  }
+
+  /** Empty if no finding is an error or leaves the verdict open. */
+  public static Optional<Brief> brief(PartitionResult partition) {
+    Assessment assessment = partition.assessment();
+    if (VerdictRule.of(assessment.findings(), List.of()) == Verdict.CONSISTENT) {
+      return Optional.empty();
+    }
+    TimelineEntry since =
+        assessment.findings().stream()
+            .filter(finding -> finding.severity() == Severity.ERROR)
+            .flatMap(finding -> finding.timeline().stream().limit(1))
+            .min(Comparator.comparingLong(TimelineEntry::fromMs))
+            .orElse(null);
+    String who = new ReplicaWords(assessment).who();
+    String premises = assessment.facts().comparison().premises().inWords();
+    return Optional.of(
+        new Brief(
+            assessment.names(ReplicaState.WRONG),
+            assessment.correctNames(),
+            premises.isEmpty() ? who : who + (who.endsWith(".") ? " " : ". ") + premises,
+            since,
+            String.join("; ", urgent(partition.plan()))));
+  }
+
+  /** Null if no finding raises the question which replica is correct. */
+  public static OverallRemedy overallRemedy(PartitionResult partition) {
+    Assessment assessment = partition.assessment();
+    if (assessment.findings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)) {
+      return null;
+    }
+    String premises = assessment.facts().comparison().premises().inWords();
+    return new OverallRemedy(
+        assessment.correctNames(),
+        (new ReplicaWords(assessment).inWords() + " " + premises).strip(),
+        actions(partition.plan()));
   }
 
   private static void add(Map<Finding, List<String>> remedies, Action action, boolean isInstead) {
@@ -77,7 +174,7 @@ public final class Remedies {
   }
 
   /** Alternatives follow what they stand for, with titles that begin with "Or". */
-  public static List<OverallRemedy.Action> actions(Plan plan) {
+  private static List<OverallRemedy.Action> actions(Plan plan) {
     List<OverallRemedy.Action> actions = new ArrayList<>();
     for (Plan.Step step : plan.steps()) {
       step.actions().forEach(action -> actions.add(action(action, false)));
@@ -90,12 +187,12 @@ public final class Remedies {
     Advice advice = PlanWords.of(action);
     return new OverallRemedy.Action(
         title(action, isInstead),
-        advice.instructions().stream().map(Remedies::step).toList(),
+        advice.instructions().stream().map(ReleasedRecords::step).toList(),
         advice.risk() == null ? "None." : advice.risk());
   }
 
   /** Each action's title, and then its instructions. */
-  public static List<OverallRemedy.Step> steps(Plan plan) {
+  private static List<OverallRemedy.Step> steps(Plan plan) {
     List<OverallRemedy.Step> steps = new ArrayList<>();
     for (Action action : plan.actions()) {
       Advice advice = PlanWords.of(action);

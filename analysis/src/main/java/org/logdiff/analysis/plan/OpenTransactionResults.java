@@ -1,67 +1,70 @@
-package org.logdiff.analysis.advice;
+package org.logdiff.analysis.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingBuilder;
-import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
 
-/** Plans for open transactions, as for the same finding of {@code check}. */
-final class OpenTransactionPlans {
-  private OpenTransactionPlans() {}
+/**
+ * The results of {@code txns}. An open transaction gets the same steps as it gets in {@code check}.
+ */
+public final class OpenTransactionResults {
+  private OpenTransactionResults() {}
 
-  static Plan of(TransactionsReport report) {
+  public static Result<TransactionsReport> of(TransactionsReport report) {
     if (report.fates().open().isEmpty()) {
-      return Plan.NONE;
+      return Results.of(report, List.of());
     }
     ListedReplica replica = report.replica().orElseThrow();
-    return of(
-        List.of(
-            new BlockedPartition(
-                report.partition().orElseThrow(),
-                replica.directory(),
-                List.of(new Broker(replica.name(), replica.nodeId().orElse(null))),
-                List.of(),
-                report.placement(),
-                replica.logEndOffset(),
-                report.fates().open(),
-                null)));
+    BlockedPartition blocked =
+        new BlockedPartition(
+            report.partition().orElseThrow(),
+            replica.directory(),
+            List.of(new Broker(replica.name(), replica.nodeId().orElse(null))),
+            List.of(),
+            report.placement(),
+            replica.logEndOffset(),
+            report.fates().open(),
+            null);
+    return Results.of(report, partitions(List.of(blocked)));
   }
 
-  /** Beside a transaction that is stuck, waiting for those that run is no step. */
-  static Plan of(List<BlockedPartition> all) {
+  public static Result<SurveyReport> of(SurveyReport report) {
+    return Results.of(report, partitions(report.blocked()));
+  }
+
+  /** If any transaction is stuck, the plan has no step that waits for the running ones. */
+  private static List<PartitionResult> partitions(List<BlockedPartition> all) {
     boolean isAnyStuck = all.stream().anyMatch(blocked -> blocked.worst().isStuck());
-    List<Assessment> assessments = new ArrayList<>();
+    List<PartitionResult> partitions = new ArrayList<>();
     for (BlockedPartition blocked : all) {
-      Broker broker = blocked.heldOn().get(0);
-      List<Finding> findings =
+      List<PartitionFacts.OpenTransaction> open =
           blocked.open().stream()
               .map(
                   outlook ->
-                      new FindingBuilder(FindingKind.HANGING_TRANSACTION, "", broker.name(), "")
-                          .at(outlook.data().firstOffset())
-                          .producerId(outlook.data().producerId())
-                          .detail(detail(outlook, blocked))
-                          .build())
-              .filter(finding -> !(isAnyStuck && finding.detail().has(Fact.MAY_BE_RUNNING)))
+                      new PartitionFacts.OpenTransaction(
+                          outlook.data().firstOffset(), detail(outlook, blocked)))
+              .filter(each -> !(isAnyStuck && each.detail().has(Fact.MAY_BE_RUNNING)))
               .toList();
-      if (!findings.isEmpty()) {
-        assessments.add(
-            Assessment.ofOne(
-                blocked.partition(), broker, blocked.directory(), findings, blocked.placement()));
+      if (!open.isEmpty()) {
+        PartitionFacts facts =
+            PartitionFacts.ofDirectory(
+                blocked.partition(),
+                blocked.heldOn().get(0),
+                blocked.directory(),
+                List.of(),
+                blocked.placement());
+        partitions.add(Planner.resultOf(facts.withOpen(open)));
       }
     }
-    return Planner.of(assessments);
+    return partitions;
   }
 
   /** An ABORT goes to all replicas, and a rebuild needs one that is not stuck. */

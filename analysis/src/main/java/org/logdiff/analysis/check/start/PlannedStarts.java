@@ -1,4 +1,4 @@
-package org.logdiff.analysis.advice;
+package org.logdiff.analysis.check.start;
 
 import static org.logdiff.analysis.assess.Hazard.Cause.DELETED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,27 +24,19 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.check.CheckReport;
-import org.logdiff.analysis.check.start.MetadataVersions;
-import org.logdiff.analysis.check.start.StartFindings;
-import org.logdiff.analysis.check.start.StartReport;
-import org.logdiff.analysis.check.start.StartRequest;
-import org.logdiff.analysis.check.start.Starts;
-import org.logdiff.analysis.check.start.TopicIdsLeftOut;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.WholeBrokerPlanner;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.slim.SlimCopies;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.PartitionRisk;
-import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -90,78 +81,41 @@ public final class PlannedStarts {
   }
 
   /**
-   * The report with what else goes wrong when the brokers of its plan start.
+   * Adds to a result what else goes wrong when the brokers of its plan start.
    *
    * @param known fingerprints of findings that need no step
    */
-  public static ComparisonReport addedTo(ComparisonReport report, Given given, Set<String> known) {
-    return new ComparisonReport(
-        report.verdict(),
-        report.partitions(),
-        report.failures(),
-        report.notExamined(),
-        report.otherReplicasNotCompared(),
-        of(Plans.of(report), among(report.partitions()), given, known));
-  }
-
-  /** Likewise. */
-  public static RiskReport addedTo(RiskReport report, Given given, Set<String> known) {
-    List<PartitionReport> compared =
-        report.partitions().stream().map(PartitionRisk::compared).filter(Objects::nonNull).toList();
-    return new RiskReport(
-        report.atMs(),
-        report.answer(),
-        report.partitions(),
-        report.failures(),
-        report.notExamined(),
-        of(Plans.of(report), among(compared), given, known));
-  }
-
-  /** Likewise. */
-  public static CheckReport addedTo(CheckReport report, Given given, Set<String> known) {
-    Set<String> checked =
-        report.partitions().stream()
-            .filter(each -> each.replica() != null)
-            .map(each -> key(each.partition(), each.replica().nodeId()))
-            .collect(Collectors.toSet());
-    return new CheckReport(
-        report.level(),
-        report.logDirs(),
-        report.partitions(),
-        report.failures(),
-        report.notExamined(),
-        of(Plans.of(report), checked, given, known));
+  public static <R> Result<R> addedTo(Result<R> result, Given given, Set<String> known) {
+    if (!WholeBrokerPlanner.needsRunningBrokers(result.plan())) {
+      return result;
+    }
+    try {
+      return Results.withStarts(
+          result, new PlannedStarts(result.plan(), examinedIn(result), known).simulate(given));
+    } catch (IOException e) {
+      return result; // the command has reported what it cannot read
+    }
   }
 
   private static String key(String partition, Integer nodeId) {
     return partition + " " + nodeId;
   }
 
-  private static Set<String> among(List<PartitionReport> compared) {
-    return compared.stream()
+  private static Set<String> examinedIn(Result<?> result) {
+    return result.partitions().stream()
+        .map(PartitionResult::assessment)
+        .filter(partition -> !partition.isLogDir())
         .flatMap(
             partition ->
                 partition.replicas().stream()
-                    .map(replica -> key(partition.partition(), replica.nodeId())))
+                    .map(replica -> key(partition.partition(), replica.broker().nodeId())))
         .collect(Collectors.toSet());
-  }
-
-  private static List<PartitionReport> of(
-      Plan plan, Set<String> examined, Given request, Set<String> known) {
-    if (!WholeBrokerPlanner.needsRunningBrokers(plan)) {
-      return List.of();
-    }
-    try {
-      return new PlannedStarts(plan, examined, known).simulate(request);
-    } catch (IOException e) {
-      return List.of(); // the command has reported what it cannot read
-    }
   }
 
   /** The directories and settings that a command was given. */
   public record Given(List<List<Path>> directories, GivenConfig config, boolean namesNodes) {}
 
-  private List<PartitionReport> simulate(Given given) throws IOException {
+  private List<PartitionFacts> simulate(Given given) throws IOException {
     List<List<Path>> started = new ArrayList<>();
     List<List<Path>> beside = new ArrayList<>();
     for (List<Path> paths : Intake.of(given.directories()).brokers()) {
@@ -185,9 +139,8 @@ public final class PlannedStarts {
                     System.currentTimeMillis(),
                     MetadataVersions.any(),
                     given.namesNodes()))
-            .replay(
-                () -> new ComparisonReport(Verdict.UNDETERMINED, List.of(), List.of(), List.of()));
-    List<PartitionReport> found = new ArrayList<>();
+            .replay();
+    List<PartitionFacts> found = new ArrayList<>();
     for (StartReport.StartedBroker broker : report.brokers()) {
       addFindingsOf(broker, report, found);
     }
@@ -234,7 +187,7 @@ public final class PlannedStarts {
   }
 
   private void addFindingsOf(
-      StartReport.StartedBroker started, StartReport report, List<PartitionReport> found)
+      StartReport.StartedBroker started, StartReport report, List<PartitionFacts> found)
       throws IOException {
     Path logDir = started.logDirs().get(0).path();
     Broker broker = brokerOf(started.name(), logDir);
@@ -253,18 +206,20 @@ public final class PlannedStarts {
     // A lost disk takes its checkpoints with it; a partial copy keeps them.
     Set<String> checkpointed = checkpointedIn(started);
     int absent = 0;
-    for (Assessment assessment : report.assessments()) {
-      if (assessment.isMetadataLog() || !assessment.replicas().get(0).broker().isSame(broker)) {
+    for (PartitionFacts facts : report.partitions()) {
+      if (facts.topic().equals(PartitionStart.METADATA_TOPIC)
+          || !facts.firstBroker().isSame(broker)) {
         continue;
       }
+      String partition = facts.partition();
       List<Finding> findings =
-          assessment.findings().stream()
-              .filter(finding -> matters(finding, assessment.partition(), broker, isDown))
+          facts.findings().stream()
+              .filter(finding -> matters(finding, partition, broker, isDown))
               .filter(finding -> !reported.contains(finding.fingerprint()))
               .toList();
-      if (assessment.isLogDir() || present.contains(assessment.partition())) {
-        add(assessment.partition(), broker, logDir, findings, assessment.placement(), found);
-      } else if (!findings.isEmpty() && !checkpointed.contains(assessment.partition())) {
+      if (partition.equals(Assessment.LOG_DIR) || present.contains(partition)) {
+        add(partition, broker, logDir, findings, facts.placement(), found);
+      } else if (!findings.isEmpty() && !checkpointed.contains(partition)) {
         absent++;
       }
     }
@@ -312,7 +267,7 @@ public final class PlannedStarts {
       Path logDir,
       List<Finding> findings,
       Placement placement,
-      List<PartitionReport> found) {
+      List<PartitionFacts> found) {
     List<Finding> unknown =
         findings.stream()
             .filter(finding -> !known.contains(finding.fingerprint()))
@@ -323,7 +278,7 @@ public final class PlannedStarts {
                         .withDetail(finding.detail().with(Detail.Fact.FOUND_FOR_PLAN, true)))
             .toList();
     if (!unknown.isEmpty()) {
-      found.add(Assessment.ofOne(partition, broker, logDir, unknown, placement).report());
+      found.add(PartitionFacts.ofDirectory(partition, broker, logDir, unknown, placement));
     }
   }
 }

@@ -1,2 +1,0 @@
-/** Joins the commands' reports to the planner. */
-package org.logdiff.analysis.advice;

@@ -1,0 +1,113 @@
+package org.logdiff.analysis.check.start;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.TopicPartition;
+
+/** Joins what the replays of starts find to what the comparison says of the same partitions. */
+final class StartFacts {
+  private final ComparedReplicas compared;
+  private final GivenConfig given;
+  private final List<Broker> started;
+
+  /** By the name of the partition. */
+  private final Map<String, PartitionFacts> ofComparison = new LinkedHashMap<>();
+
+  /** By the names of the partition and of the broker. */
+  private final Map<String, PartitionFacts> ofOne = new LinkedHashMap<>();
+
+  /** For each finding that was added, the key of its partition in one of those maps. */
+  private final Map<Finding, String> keys = new IdentityHashMap<>();
+
+  StartFacts(ComparedReplicas compared, GivenConfig given, List<Broker> started) {
+    this.compared = compared;
+    this.given = given;
+    this.started = started;
+    for (PartitionReport partition : compared.partitions()) {
+      ofComparison.put(
+          partition.partition(), PartitionFacts.of(partition).withAboutToStart(started));
+    }
+  }
+
+  /**
+   * @param partition the name of a directory, or {@link Assessment#LOG_DIR}
+   */
+  void add(String partition, Broker broker, List<Finding> findings) {
+    Optional<String> replica =
+        Stream.ofNullable(ofComparison.get(partition))
+            .flatMap(facts -> facts.replicas().stream())
+            .filter(each -> new Broker(each.name(), each.nodeId()).isSame(broker))
+            .map(ReplicaSummary::name)
+            .findFirst();
+    String key = replica.isPresent() ? partition : partition + " " + broker.name();
+    findings.forEach(finding -> keys.put(finding, key));
+    if (replica.isPresent()) {
+      List<Finding> named = findings.stream().map(each -> each.withReplica(replica.get())).toList();
+      ofComparison.put(key, ofComparison.get(key).withFindings(named));
+      return;
+    }
+    Placement placement =
+        TopicPartition.parse(partition)
+            .map(each -> Placement.of(each, compared.metadata(), given))
+            .orElse(Placement.UNKNOWN);
+    ofOne.put(
+        key,
+        PartitionFacts.ofDirectory(partition, broker, null, findings, placement)
+            .withAboutToStart(started));
+  }
+
+  /** The partitions with findings. */
+  List<PartitionFacts> all() {
+    return List.copyOf(byKey().values());
+  }
+
+  private Map<String, PartitionFacts> byKey() {
+    Map<String, PartitionFacts> all = new LinkedHashMap<>(ofOne);
+    all.putAll(ofComparison);
+    all.values().removeIf(facts -> facts.findings().isEmpty());
+    return all;
+  }
+
+  /**
+   * Gives the findings of the replays their remedies. The findings of the comparison keep theirs.
+   *
+   * @param results of {@link #all}, in the same order
+   */
+  List<StartReport.StartedBroker> withRemedies(
+      List<StartReport.StartedBroker> brokers, List<PartitionResult> results) {
+    Map<String, List<Finding>> remedied = new HashMap<>();
+    Iterator<PartitionResult> next = results.iterator();
+    byKey().keySet().forEach(key -> remedied.put(key, ReleasedRecords.findings(next.next())));
+    List<StartReport.StartedBroker> all = new ArrayList<>();
+    for (StartReport.StartedBroker broker : brokers) {
+      List<Finding> findings = new ArrayList<>();
+      Map<String, List<Finding>> replayed = new LinkedHashMap<>();
+      for (Finding finding : broker.findings()) {
+        String key = keys.get(finding);
+        (key == null ? findings : replayed.computeIfAbsent(key, any -> new ArrayList<>()))
+            .add(finding);
+      }
+      replayed.forEach(
+          (key, own) -> findings.addAll(ReleasedRecords.withRemedies(own, remedied.get(key))));
+      all.add(broker.with(findings, broker.replicaErrors()));
+    }
+    return all;
+  }
+}

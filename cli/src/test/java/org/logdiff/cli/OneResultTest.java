@@ -1,0 +1,89 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.report.Trust;
+import org.logdiff.cli.compare.CompareCommand;
+
+/** Only the commands have partitions assessed and planned. The renderers receive the result. */
+class OneResultTest {
+  private static final String RELEASED = "org.logdiff.analysis.report";
+
+  /** The renderers, by their packages or by the ends of their names. */
+  private static final Pattern RENDERER =
+      Pattern.compile(
+          "org\\.logdiff\\.cli\\.(.*\\b(output|text|html|json|script)\\..*"
+              + "|.*(Renderer|Json|Summary|Section|Page|Words|Lines|Row|Keys|Metrics))");
+
+  /** Every method from which calls lead to an assessment or to the planner. */
+  private static final Set<JavaCodeUnit> DECIDING =
+      callersOf(Assessment.class, Planner.class, SpacePlanner.class);
+
+  @Test
+  void noRendererReachesThePlanner() {
+    Set<String> deciding =
+        DECIDING.stream()
+            .map(method -> outermost(method.getOwner()).getName())
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertTrue(deciding.contains(CompareCommand.class.getName()), deciding::toString);
+    assertEquals(List.of(), deciding.stream().filter(RENDERER.asMatchPredicate()).toList());
+  }
+
+  /**
+   * Methods such as {@code Trust.of} assess a report again, and are kept for the library's users.
+   */
+  @Test
+  void theProgramDoesNotUseTheReleasedMethodsThatAssess() {
+    List<JavaCodeUnit> released = DECIDING.stream().filter(OneResultTest::isReleased).toList();
+    assertTrue(released.stream().anyMatch(method -> method.getOwner().isEquivalentTo(Trust.class)));
+    assertEquals(
+        List.of(),
+        released.stream()
+            .flatMap(method -> method.getAccessesToSelf().stream())
+            .filter(call -> !isReleased(call.getOrigin()))
+            .map(JavaAccess::getDescription)
+            .toList());
+  }
+
+  private static boolean isReleased(JavaCodeUnit method) {
+    return method.getOwner().getPackageName().equals(RELEASED);
+  }
+
+  /** Follows calls and method references backwards from the classes' constructors and factories. */
+  private static Set<JavaCodeUnit> callersOf(Class<?>... classes) {
+    Deque<JavaCodeUnit> open = new ArrayDeque<>();
+    for (Class<?> each : classes) {
+      JavaClass type = ProgramClasses.ALL.get(each);
+      open.addAll(type.getConstructors());
+      type.getMethods().stream().filter(method -> method.getName().equals("of")).forEach(open::add);
+    }
+    Set<JavaCodeUnit> callers = new HashSet<>();
+    while (!open.isEmpty()) {
+      JavaCodeUnit method = open.pop();
+      if (callers.add(method)) {
+        method.getAccessesToSelf().forEach(call -> open.add(call.getOrigin()));
+      }
+    }
+    return callers;
+  }
+
+  private static JavaClass outermost(JavaClass type) {
+    return type.getEnclosingClass().map(OneResultTest::outermost).orElse(type);
+  }
+}
