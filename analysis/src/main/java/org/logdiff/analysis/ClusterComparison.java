@@ -18,6 +18,7 @@ import org.logdiff.analysis.compare.coverage.MissingReplicas;
 import org.logdiff.analysis.compare.coverage.NamedBrokers;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.LikeliestAnswer;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.job.Capacity;
 import org.logdiff.analysis.compare.job.JobRequest;
 import org.logdiff.analysis.compare.job.PartitionJob;
@@ -234,11 +235,20 @@ public final class ClusterComparison {
   }
 
   /**
+   * What has come of one partition before the run as a whole is considered; see {@link Outcome}.
+   */
+  record Unfinished(
+      TopicPartition partition,
+      Optional<PartitionDraft> draft,
+      List<String> failures,
+      List<NotExamined> notes) {}
+
+  /**
    * Partitions that have been examined, and still lack what the run as a whole adds.
    *
    * @param contradictions how a partition refutes the operator's statement; empty if none does
    */
-  record Examined(Collection<Outcome> partitions, List<String> contradictions) {
+  record Examined(Collection<Unfinished> partitions, List<String> contradictions) {
     static final Examined NOTHING = new Examined(List.of(), List.of());
   }
 
@@ -257,11 +267,9 @@ public final class ClusterComparison {
         sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
     Capacity capacity = new Capacity(request.threads(), memory, atOnce);
     earlier.partitions().stream()
-        .flatMap(outcome -> outcome.report().stream())
+        .flatMap(each -> each.draft().stream())
         .forEach(
-            kept ->
-                capacity.keep(
-                    kept.findings().size(), kept.background().differingKeys().listed().size()));
+            kept -> capacity.keep(kept.findings().size(), kept.differingKeys().listed().size()));
     PartitionJob.Work work =
         new PartitionJob.Work(
             new JobRequest(
@@ -296,41 +304,41 @@ public final class ClusterComparison {
             : earlier.contradictions();
     WorkThreads.workOff(
         RefutedStatement.replaceDependents(jobs, contradictions), atOnce, PartitionJob::run);
-    List<Outcome> outcomes = new ArrayList<>();
+    List<Unfinished> examined = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       PartitionJob job = jobs.get(i);
-      outcomes.add(
-          new Outcome(
+      examined.add(
+          new Unfinished(
               partitions.get(i),
-              job.report(),
+              job.draft(),
               job.failures(),
-              job.report().isPresent() ? List.of() : job.notes()));
+              job.draft().isPresent() ? List.of() : job.notes()));
     }
-    return new Examined(outcomes, contradictions);
+    return new Examined(examined, contradictions);
   }
 
   /** The part of {@link #compare} that needs all partitions, and none of their replicas. */
-  Outcomes complete(Collection<Outcome> examined, Sequel sequel) {
+  Outcomes complete(Collection<Unfinished> examined, Sequel sequel) {
     List<String> failures = new ArrayList<>();
     List<NotExamined> notes = new ArrayList<>(witnesses.notes());
-    List<PartitionReport> reports =
-        examined.stream().flatMap(each -> each.report().stream()).toList();
+    // A comparison in parts completes a partition twice: with its part, and with the whole run.
+    List<PartitionDraft> drafts =
+        examined.stream().flatMap(each -> each.draft().stream()).map(PartitionDraft::copy).toList();
     if (sequel == Sequel.NONE) {
-      reports =
-          Readers.addedTo(
-              reports,
-              new GroupLogs(resolver.logDirs(), notes),
-              witnesses::eventsOf,
-              new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
+      Readers.addTo(
+          drafts,
+          new GroupLogs(resolver.logDirs(), notes),
+          draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
+          new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
     }
-    Iterator<PartitionReport> next =
-        LikeliestAnswer.addedTo(reports, request.statement()).iterator();
+    LikeliestAnswer.addTo(drafts, request.statement());
+    Iterator<PartitionDraft> next = drafts.iterator();
     List<Outcome> outcomes = new ArrayList<>();
-    for (Outcome each : examined) {
+    for (Unfinished each : examined) {
       outcomes.add(
           new Outcome(
               each.partition(),
-              each.report().map(own -> next.next()),
+              each.draft().map(own -> next.next().toReport()),
               each.failures(),
               each.notes()));
     }

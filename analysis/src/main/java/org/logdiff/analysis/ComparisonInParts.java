@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.logdiff.analysis.ClusterComparison.Examined;
-import org.logdiff.analysis.ClusterComparison.Outcome;
 import org.logdiff.analysis.ClusterComparison.Uncompared;
+import org.logdiff.analysis.ClusterComparison.Unfinished;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.plan.Result;
@@ -29,7 +29,7 @@ import org.logdiff.format.TopicPartition;
 public final class ComparisonInParts {
   private final PagePool memory;
   private final Sequel sequel;
-  private final SortedMap<TopicPartition, Outcome> outcomes = new TreeMap<>();
+  private final SortedMap<TopicPartition, Unfinished> outcomes = new TreeMap<>();
   private final SortedMap<TopicPartition, List<Uncompared>> uncompared = new TreeMap<>();
   private final Set<String> failures = new LinkedHashSet<>();
   private final Set<NotExamined> notes = new LinkedHashSet<>();
@@ -109,8 +109,8 @@ public final class ComparisonInParts {
       contradictions = last.examined().contradictions();
       outdated =
           outcomes.values().stream()
-              .filter(each -> each.report().filter(RefutedStatement::isDependent).isPresent())
-              .map(Outcome::partition)
+              .filter(each -> each.draft().filter(RefutedStatement::isDependent).isPresent())
+              .map(Unfinished::partition)
               .toList();
       outdated.forEach(outcomes::remove);
     }

@@ -12,6 +12,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.cluster.Witnesses;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.risk.PartitionRiskAssessment;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.plan.PartitionResult;
@@ -136,7 +137,7 @@ public final class RiskAssessment {
   }
 
   private void assess(
-      PartitionReport report, ExaminedPartition partition, PagePool memory, Witnesses witnesses)
+      PartitionDraft draft, ExaminedPartition partition, PagePool memory, Witnesses witnesses)
       throws java.io.IOException {
     TopicPartition name = TopicPartition.parse(partition.partition()).orElseThrow();
     TopicConfiguration configuration =
@@ -145,7 +146,7 @@ public final class RiskAssessment {
     risks.put(
         partition.partition(),
         new PartitionRiskAssessment(
-                report,
+                draft,
                 partition,
                 configuration,
                 new PartitionRiskAssessment.Options(

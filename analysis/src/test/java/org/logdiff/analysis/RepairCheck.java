@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.compare.finding.LikeliestAnswer;
-import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ConsumerView;
 import org.logdiff.analysis.model.History;
@@ -26,6 +24,8 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
 
 /**
  * Has the {@link Operator} carry out the plan for a life, and judges the cluster afterwards: no
@@ -58,14 +58,28 @@ final class RepairCheck {
    *     lose data
    */
   private static List<PartitionResult> results(ComparisonReport report, boolean cannotAnswer) {
-    return LikeliestAnswer.addedTo(
-            report.partitions(),
-            new OperatorStatement(false, Optional.empty(), cannotAnswer, List.of()))
-        .stream()
+    return report.partitions().stream()
         .filter(partition -> !partition.findings().isEmpty())
+        .map(partition -> cannotAnswer ? declined(partition) : partition)
         .map(PartitionFacts::of)
         .map(Planner::resultOf)
         .toList();
+  }
+
+  /** The report as {@code --cannot-answer} would have made it. */
+  private static PartitionReport declined(PartitionReport partition) {
+    Premises premises = partition.background().premises();
+    Premises.Question asked = premises.question();
+    if (asked == null || asked.options().isEmpty()) {
+      return partition;
+    }
+    Premises.Question declined =
+        new Premises.Question(
+            asked.text(), asked.howToFindOut(), asked.options(), true, asked.likeliest());
+    return partition.withBackground(
+        partition
+            .background()
+            .withPremises(new Premises(premises.stated(), premises.contradictions(), declined)));
   }
 
   RepairCheck(RealLife life, long seed, Knowledge knowledge, Plan plan) {

@@ -11,6 +11,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.OpenQuestion;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.PartitionFindings;
 import org.logdiff.analysis.compare.finding.StatementCheck;
 import org.logdiff.analysis.compare.served.KeyComparison;
@@ -18,7 +19,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -50,15 +50,16 @@ public final class PartitionComparison implements AutoCloseable {
    * @param refutation how another partition contradicts the statement; empty if none is known to
    * @throws IOException if the medium fails or a file shrinks while it is read
    */
-  public PartitionReport run(List<String> refutation) throws IOException {
-    PartitionReport report = judge(refutation);
-    if (report.findings().isEmpty() && evidence.details().isEmpty() && !isAnyHeldBack()) {
-      return report; // a healthy partition is not read again
+  public PartitionDraft run(List<String> refutation) throws IOException {
+    PartitionDraft draft = judge(refutation);
+    if (draft.findings().isEmpty() && evidence.details().isEmpty() && !isAnyHeldBack()) {
+      return draft; // a healthy partition is not read again
     }
     DifferingKeys keys =
         new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
             .run();
-    return report.withBackground(report.background().withDifferingKeys(keys));
+    draft.setDifferingKeys(keys);
+    return draft;
   }
 
   /** Whether a replica has a lower last stable offset than another that ends no later. */
@@ -76,8 +77,8 @@ public final class PartitionComparison implements AutoCloseable {
     return false;
   }
 
-  private PartitionReport judge(List<String> refutation) throws IOException {
-    PartitionReport unaided = judge(request.withoutStatement());
+  private PartitionDraft judge(List<String> refutation) throws IOException {
+    PartitionDraft unaided = judge(request.withoutStatement());
     Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
     if (request.statement().isEmpty()
         || !refutation.isEmpty()
@@ -85,7 +86,7 @@ public final class PartitionComparison implements AutoCloseable {
       return with(unaided, new Premises(List.of(), refutation, question));
     }
     List<OutcomeDecisions.Decision> settledUnaided = settled;
-    PartitionReport aided = judge(request);
+    PartitionDraft aided = judge(request);
     StatementCheck check = new StatementCheck(evidence);
     List<String> contradictions = check.contradictions(unaided, aided);
     if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
@@ -98,7 +99,7 @@ public final class PartitionComparison implements AutoCloseable {
             check.stated(), List.of(), new OpenQuestion(evidence, aided).find().orElse(null)));
   }
 
-  private PartitionReport judge(ScanRequest asked) throws IOException {
+  private PartitionDraft judge(ScanRequest asked) throws IOException {
     close();
     List<NotExamined> all = new ArrayList<>(notes);
     scan = new EvidenceScan(asked, walk, all);
@@ -106,11 +107,12 @@ public final class PartitionComparison implements AutoCloseable {
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
     return new PartitionFindings(evidence, scan.coordinator(), all)
-        .report(diagnosis, asked.listsTransactions());
+        .draft(diagnosis, asked.listsTransactions());
   }
 
-  private static PartitionReport with(PartitionReport report, Premises premises) {
-    return report.withBackground(report.background().withPremises(premises));
+  private static PartitionDraft with(PartitionDraft draft, Premises premises) {
+    draft.setPremises(premises);
+    return draft;
   }
 
   /**

@@ -14,8 +14,8 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
@@ -41,16 +41,31 @@ public record ReplicaStarts(
           Hazard.Cause.NO_METADATA_SNAPSHOT,
           Hazard.Cause.FOREIGN_NAME);
 
-  /** The report with these findings, and the verdict that they give. */
-  public PartitionReport addedTo(PartitionReport compared) {
+  /**
+   * What the starts add to a comparison.
+   *
+   * @param findings all findings of the partition, including those of the comparison that remain
+   * @param notes only the new notes
+   * @param quorum of the metadata log, each node's copy; else empty
+   */
+  public record Found(List<Finding> findings, List<NotExamined> notes, List<MetadataCopy> quorum) {}
+
+  /**
+   * @param compared the findings of the comparison
+   * @param notExamined the notes of the comparison
+   */
+  public Found of(
+      String partition,
+      List<ReplicaSummary> replicas,
+      List<Finding> compared,
+      List<NotExamined> notExamined) {
     List<List<Hazard>> hazards = new ArrayList<>();
     List<QuorumNode> nodes = new ArrayList<>();
-    for (ReplicaSummary replica : compared.replicas()) {
+    for (ReplicaSummary replica : replicas) {
       LogDir logDir = sourceOf(replica).logDir();
       Optional<LoadedLog> log = load(replica);
       hazards.add(
-          StartFindings.ofKnownFormats(
-              log.map(LoadedLog::hazards).orElse(List.of()), compared.notExamined()));
+          StartFindings.ofKnownFormats(log.map(LoadedLog::hazards).orElse(List.of()), notExamined));
       log.map(LoadedLog::raft)
           .map(raft -> raft.orStaticVoters(given.quorumVoters()))
           .flatMap(
@@ -72,18 +87,17 @@ public record ReplicaStarts(
                             ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
     // Records of two histories differ, and the raft layer has no unclean election to blame.
     Quorum quorum = new Quorum(nodes);
-    List<Finding> findings = StartFindings.of(quorum).map(List::of).orElse(compared.findings());
+    List<Finding> findings = StartFindings.of(quorum).map(List::of).orElse(compared);
     List<NotExamined> notes = new ArrayList<>();
     for (int r = 0; r < hazards.size(); r++) {
-      ReplicaSummary replica = compared.replicas().get(r);
+      ReplicaSummary replica = replicas.get(r);
       List<Hazard> own = new ArrayList<>(hazards.get(r));
       own.removeIf(isOfCopy);
       if (own.removeIf(TopicIdsLeftOut::explains)) {
         notes.add(TopicIdsLeftOut.note(replica.name()));
       }
       findings =
-          new StartFindings(
-                  replica.name(), Optional.ofNullable(replica.nodeId()), compared.partition())
+          new StartFindings(replica.name(), Optional.ofNullable(replica.nodeId()), partition)
               .addedTo(findings, own);
     }
     hazards.get(0).stream()
@@ -96,8 +110,7 @@ public record ReplicaStarts(
                     "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
                     false))
         .forEach(notes::add);
-    PartitionReport judged = compared.judgedBy(findings, notes);
-    return judged.withBackground(judged.background().withQuorum(quorum.copies()));
+    return new Found(findings, notes, quorum.copies());
   }
 
   private ReplicaSource sourceOf(ReplicaSummary replica) {

@@ -19,7 +19,6 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.sibling.Siblings;
@@ -270,10 +269,10 @@ public final class Witnesses {
   }
 
   /** Who led a partition when; nothing if damage may hide later changes. */
-  public List<PartitionEvent> eventsOf(PartitionReport report) {
-    return topicOf(new TopicPartition(report.topic(), report.number()), report.topicId())
+  public List<PartitionEvent> eventsOf(TopicPartition partition, String topicId) {
+    return topicOf(partition, topicId)
         .filter(topic -> metadata().isReadToTheEnd())
-        .map(topic -> topic.partitions().get(report.number()))
+        .map(topic -> topic.partitions().get(partition.partition()))
         .map(PartitionHistory::events)
         .orElse(List.of());
   }

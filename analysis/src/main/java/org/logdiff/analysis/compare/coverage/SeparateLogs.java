@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import org.logdiff.analysis.assess.Divergence;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -45,20 +45,20 @@ public final class SeparateLogs {
   }
 
   /** What to say in place of a report's findings; empty if they hold. */
-  public Optional<NotExamined> insteadOf(PartitionReport report, List<Replica> replicas)
+  public Optional<NotExamined> insteadOf(PartitionDraft draft, List<Replica> replicas)
       throws IOException {
     List<Replica> ofTopics = largestOfEach(topicIds, replicas);
     List<Replica> ofClusters = largestOfEach(clusterIds, replicas);
     boolean hasOneTopicId = ofTopics.size() == 1 && topicIds.size() >= replicas.size();
     boolean areClusters = ofClusters.size() > 1;
     List<Replica> logs = areClusters ? ofClusters : ofTopics;
-    if (report.findings().isEmpty() || hasOneTopicId || logs.size() < 2) {
+    if (draft.findings().isEmpty() || hasOneTopicId || logs.size() < 2) {
       return Optional.empty();
     }
     // A mirror's first batches may well be those of its source.
     boolean mayBeMirror =
         areClusters
-            && report.findings().stream()
+            && draft.findings().stream()
                 .anyMatch(f -> KindTable.of(f).divergence() != Divergence.NONE);
     for (Replica other : logs.subList(1, logs.size())) {
       if (mayBeMirror || !shareBatch(logs.get(0), other)) {
@@ -66,7 +66,7 @@ public final class SeparateLogs {
         return Optional.of(
             new NotExamined(
                 null,
-                report.partition(),
+                draft.partition(),
                 logs.get(0).name()
                     + " and "
                     + other.name()

@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 
 /** Where the records lie that findings are about. Outages and elections matter from there on. */
@@ -22,8 +21,8 @@ final class FindingOffsets {
   }
 
   /** Of all that raise the question who is right. */
-  static long lowest(PartitionReport report) {
-    return report.findings().stream()
+  static long lowest(PartitionDraft draft) {
+    return draft.findings().stream()
         .filter(Trust::isShakenBy)
         .mapToLong(FindingOffsets::of)
         .min()

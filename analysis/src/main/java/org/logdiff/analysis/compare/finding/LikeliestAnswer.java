@@ -15,7 +15,6 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -29,7 +28,7 @@ public final class LikeliestAnswer {
   private static final String AWAY = "--away";
   private static final String NO_UNCLEAN_ELECTION = "--no-unclean-election";
 
-  private final List<PartitionReport> reports;
+  private final List<PartitionDraft> drafts;
   private final OperatorStatement statement;
   private final Set<String> asked;
 
@@ -37,38 +36,34 @@ public final class LikeliestAnswer {
   private final boolean isContradicted;
 
   private LikeliestAnswer(
-      List<PartitionReport> reports, OperatorStatement statement, Set<String> asked) {
-    this.reports = reports;
+      List<PartitionDraft> drafts, OperatorStatement statement, Set<String> asked) {
+    this.drafts = drafts;
     this.statement = statement;
     this.asked = asked;
-    isContradicted = reports.stream().anyMatch(each -> !premises(each).contradictions().isEmpty());
+    isContradicted = drafts.stream().anyMatch(each -> !each.premises().contradictions().isEmpty());
   }
 
-  public static List<PartitionReport> addedTo(
-      List<PartitionReport> reports, OperatorStatement statement) {
+  public static void addTo(List<PartitionDraft> drafts, OperatorStatement statement) {
     Set<String> asked =
-        reports.stream()
-            .filter(report -> premises(report).question() != null)
-            .flatMap(report -> premises(report).question().options().stream())
+        drafts.stream()
+            .filter(draft -> draft.premises().question() != null)
+            .flatMap(draft -> draft.premises().question().options().stream())
             .collect(Collectors.toSet());
-    return asked.isEmpty() ? reports : new LikeliestAnswer(reports, statement, asked).added();
+    if (!asked.isEmpty()) {
+      new LikeliestAnswer(drafts, statement, asked).add();
+    }
   }
 
-  private static Premises premises(PartitionReport report) {
-    return report.background().premises();
-  }
-
-  private List<PartitionReport> added() {
+  private void add() {
     List<String> away = asked.contains(AWAY) ? brokersAway() : List.of();
     boolean wasClean = asked.contains(NO_UNCLEAN_ELECTION) && !showsUncleanElection();
     boolean isNew = !isContradicted || !isStated(away, wasClean);
     List<String> stated = stated();
-    List<PartitionReport> completed = new ArrayList<>();
-    for (PartitionReport report : reports) {
-      Premises premises = premises(report);
+
+    for (PartitionDraft draft : drafts) {
+      Premises premises = draft.premises();
       Premises.Question question = premises.question();
       if (question == null) {
-        completed.add(report);
         continue;
       }
       Premises.Answer answer =
@@ -85,13 +80,8 @@ public final class LikeliestAnswer {
               question.options(),
               statement.cannotAnswer(),
               answer);
-      completed.add(
-          report.withBackground(
-              report
-                  .background()
-                  .withPremises(new Premises(premises.stated(), premises.contradictions(), full))));
+      draft.setPremises(new Premises(premises.stated(), premises.contradictions(), full));
     }
-    return completed;
   }
 
   /** A disputed value blames nobody, so it counts only if no other finding does. */
@@ -137,9 +127,9 @@ public final class LikeliestAnswer {
    */
   private List<String> brokersOf(Function<Finding, Set<String>> blamed) {
     Set<String> brokers = new TreeSet<>();
-    for (PartitionReport report : reports) {
-      for (ReplicaSummary replica : report.replicas()) {
-        if (report.findings().stream()
+    for (PartitionDraft draft : drafts) {
+      for (ReplicaSummary replica : draft.replicas()) {
+        if (draft.findings().stream()
             .anyMatch(finding -> blamed.apply(finding).contains(replica.name()))) {
           brokers.add(idOrName(replica));
         }
@@ -153,8 +143,8 @@ public final class LikeliestAnswer {
   }
 
   private boolean showsUncleanElection() {
-    return reports.stream()
-        .flatMap(report -> report.findings().stream())
+    return drafts.stream()
+        .flatMap(draft -> draft.findings().stream())
         .anyMatch(finding -> KindTable.of(finding).divergence().provesUncleanElection());
   }
 
@@ -163,8 +153,8 @@ public final class LikeliestAnswer {
         statement.outages().orElse(List.of()).stream()
             .map(
                 outage ->
-                    reports.stream()
-                        .flatMap(report -> report.replicas().stream())
+                    drafts.stream()
+                        .flatMap(draft -> draft.replicas().stream())
                         .filter(replica -> replica.name().equals(outage.broker()))
                         .findFirst()
                         .map(LikeliestAnswer::idOrName)

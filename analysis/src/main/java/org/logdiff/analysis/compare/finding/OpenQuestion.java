@@ -9,14 +9,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises.Answer;
 import org.logdiff.analysis.report.Premises.Question;
 import org.logdiff.analysis.report.Reading;
@@ -45,7 +43,7 @@ public final class OpenQuestion {
 
   private final PartitionEvidence evidence;
   private final PartitionContext context;
-  private final PartitionReport report;
+  private final PartitionDraft draft;
   private final long lowestOffset;
 
   /** The causes that lay the fault to another replica than their finding does. */
@@ -53,13 +51,13 @@ public final class OpenQuestion {
 
   private final boolean mayBeOfElection;
 
-  public OpenQuestion(PartitionEvidence evidence, PartitionReport report) {
+  public OpenQuestion(PartitionEvidence evidence, PartitionDraft draft) {
     this.evidence = evidence;
-    this.report = report;
+    this.draft = draft;
     context = evidence.context();
-    lowestOffset = FindingOffsets.lowest(report);
+    lowestOffset = FindingOffsets.lowest(draft);
     alternatives =
-        report.findings().stream()
+        draft.findings().stream()
             .flatMap(
                 finding ->
                     finding.readings().stream()
@@ -70,14 +68,14 @@ public final class OpenQuestion {
             .toList();
     mayBeOfElection =
         has(FindingKind.POSSIBLY_COMMITTED_TAIL)
-            || report.notExamined().stream()
+            || draft.notExamined().stream()
                 .anyMatch(note -> ValueFindings.isFor(note, Story.Harmless.MAY_BE_CUT_OFF))
             || alternatives.stream().anyMatch(each -> isBy(each, LifeEvent.TAIL_CUT_OFF));
   }
 
   /** Empty if nothing is open, or if it takes other files and not an answer. */
   public Optional<Question> find() {
-    if (!isOpen(report)) {
+    if (!isOpen(draft)) {
       return Optional.empty();
     }
     boolean asksElections = !areElectionsKnown() && mayBeOfElection;
@@ -88,18 +86,16 @@ public final class OpenQuestion {
     if (has(FindingKind.CONFLICTING_RECORD) || has(FindingKind.ONLY_COPY)) {
       return Optional.of(FOR_RECORDS);
     }
-    return report.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy)
+    return draft.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy)
             || has(FindingKind.DAMAGED_BATCH)
         ? Optional.empty()
         : Optional.of(FOR_OWNER);
   }
 
   /** Whether something is amiss, and no replica can be repaired from. */
-  public static boolean isOpen(PartitionReport report) {
-    return report.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
-        && new ReplicaStates(report.findings(), report.notExamined())
-            .names(report.replicas(), ReplicaState.CORRECT)
-            .isEmpty();
+  public static boolean isOpen(PartitionDraft draft) {
+    return draft.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
+        && draft.replicasThatAre(ReplicaState.CORRECT).isEmpty();
   }
 
   private Question ofPast(boolean asksElections, boolean asksOutages) {
@@ -164,7 +160,7 @@ public final class OpenQuestion {
                             isBy(each, LifeEvent.MISLED_CLEANER)
                                 || (isBy(each, LifeEvent.AWAY) && !mayBeOfElection))
                     .map(Reading::replica),
-                report.notExamined().stream()
+                draft.notExamined().stream()
                     .filter(note -> ValueFindings.isFor(note, Story.Harmless.OUTCOME_OPEN))
                     .map(note -> note.replica()))
             .collect(Collectors.toSet());
@@ -181,7 +177,7 @@ public final class OpenQuestion {
   }
 
   private boolean has(FindingKind kind) {
-    return report.findings().stream().anyMatch(finding -> finding.kind() == kind);
+    return draft.findings().stream().anyMatch(finding -> finding.kind() == kind);
   }
 
   private static boolean isBy(Reading reading, LifeEvent event) {

@@ -34,17 +34,15 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Trust;
-import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
 
-/** Makes the report of a partition from its evidence and its diagnosis. */
+/** Makes the findings of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
   private final PartitionEvidence evidence;
   private final PartitionContext context;
@@ -72,7 +70,7 @@ public final class PartitionFindings {
    * @param diagnosis empty if nothing is suspicious
    * @param listsTransactions whether to list the latest transactions, or only to count them
    */
-  public PartitionReport report(Optional<Diagnosis> diagnosis, boolean listsTransactions)
+  public PartitionDraft draft(Optional<Diagnosis> diagnosis, boolean listsTransactions)
       throws IOException {
     InheritedLosses open =
         new InheritedLosses(
@@ -107,19 +105,18 @@ public final class PartitionFindings {
     noteKeptData();
     Set<String> fingerprints = new HashSet<>();
     findings.removeIf(finding -> !fingerprints.add(finding.fingerprint()));
-    findings.sort(PartitionReport.ORDER);
-    return new PartitionReport(
+    PartitionDraft draft =
+        new PartitionDraft(
             context.partition(),
             context.topicId(),
-            VerdictRule.of(findings, notes),
             IntStream.range(0, replicas.size()).mapToObj(this::summary).toList(),
-            findings,
             evidence.suspects().notKept(),
             compared(),
-            notes.stream().distinct().toList())
-        .with(
             new TransactionSummaries(context, evidence.transactions())
                 .summaries(listsTransactions));
+    draft.setFindings(findings);
+    draft.addNotes(notes.stream().distinct().toList());
+    return draft;
   }
 
   /**

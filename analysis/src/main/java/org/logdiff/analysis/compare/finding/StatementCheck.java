@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -17,7 +16,6 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Words;
@@ -69,7 +67,7 @@ public final class StatementCheck {
    * @param unaided the answer by the files alone
    * @param aided the answer with the statement
    */
-  public List<String> contradictions(PartitionReport unaided, PartitionReport aided) {
+  public List<String> contradictions(PartitionDraft unaided, PartitionDraft aided) {
     long lowest = FindingOffsets.lowest(unaided);
     List<Finding> blamed = takingAnOutage(unaided, aided);
     List<String> all = new ArrayList<>();
@@ -83,7 +81,7 @@ public final class StatementCheck {
   }
 
   /** A statement may choose among the causes that the files allow, and not leave none at all. */
-  private List<String> withoutCause(PartitionReport unaided, PartitionReport aided) {
+  private List<String> withoutCause(PartitionDraft unaided, PartitionDraft aided) {
     Set<String> suspected = new HashSet<>();
     for (Finding finding : unaided.findings()) {
       suspected.add(finding.replica());
@@ -108,10 +106,8 @@ public final class StatementCheck {
   }
 
   /** What the files alone leave no doubt of, and what follows from the statement. */
-  private static List<Finding> takingAnOutage(PartitionReport unaided, PartitionReport aided) {
-    List<String> wrong =
-        new ReplicaStates(unaided.findings(), unaided.notExamined())
-            .names(unaided.replicas(), ReplicaState.WRONG);
+  private static List<Finding> takingAnOutage(PartitionDraft unaided, PartitionDraft aided) {
+    List<String> wrong = unaided.replicasThatAre(ReplicaState.WRONG);
     Set<String> known =
         unaided.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
     return Stream.concat(
@@ -127,7 +123,7 @@ public final class StatementCheck {
         .toList();
   }
 
-  private Optional<String> ofElections(PartitionReport unaided, long lowest) {
+  private Optional<String> ofElections(PartitionDraft unaided, long lowest) {
     return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(lowest)).stream()
         .findFirst()
         .map(

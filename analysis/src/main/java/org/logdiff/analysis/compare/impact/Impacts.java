@@ -8,20 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.message.InternalTopic;
 
-/** Adds to a partition's report what its losses mean (docs/internal-topics.md). */
+/** Adds to a partition's draft what its losses mean (docs/internal-topics.md). */
 public final class Impacts {
   private Impacts() {}
 
@@ -29,15 +28,15 @@ public final class Impacts {
    * @param events of the partition, by the cluster's metadata
    * @throws IOException if the medium fails
    */
-  public static PartitionReport addedTo(
-      PartitionReport report, ExaminedPartition partition, List<PartitionEvent> events)
+  public static void addTo(
+      PartitionDraft draft, ExaminedPartition partition, List<PartitionEvent> events)
       throws IOException {
-    if (report.findings().isEmpty()) {
-      return report;
+    if (draft.findings().isEmpty()) {
+      return;
     }
     Path directory = partition.replicas().get(0).directory();
     boolean isSlim = SlimCopies.holding(directory).isPresent();
-    List<Loss> losses = losses(report, partition.replicas(), events);
+    List<Loss> losses = losses(draft, partition.replicas(), events);
     Optional<KeyDecoder> keys =
         InternalTopic.of(partition.topic())
             .filter(InternalTopic::isOfCoordinator)
@@ -48,33 +47,27 @@ public final class Impacts {
     } else if (!losses.isEmpty()) {
       impacts.addAll(
           new CoordinatorImpacts(
-                  partition,
-                  keys.get(),
-                  losses,
-                  new ReplicaStates(report.findings(), report.notExamined())
-                      .names(report.replicas(), ReplicaState.CORRECT))
+                  partition, keys.get(), losses, draft.replicasThatAre(ReplicaState.CORRECT))
               .impacts());
     }
     impacts.sort(
         Comparator.comparing((Impact impact) -> !impact.isLeader())
             .thenComparing(Impact::replica)
             .thenComparing(Impact::kind));
-    List<Finding> findings =
-        keys.map(decoder -> report.findings().stream().map(f -> decoded(f, decoder)).toList())
-            .orElse(report.findings());
-    return report
-        .with(report.evidence(), findings, report.outline())
-        .withBackground(report.background().withImpacts(impacts));
+    draft.setImpacts(impacts);
+    keys.ifPresent(
+        decoder ->
+            draft.setFindings(draft.findings().stream().map(f -> decoded(f, decoder)).toList()));
   }
 
   private static List<Loss> losses(
-      PartitionReport report, List<Replica> replicas, List<PartitionEvent> events) {
+      PartitionDraft draft, List<Replica> replicas, List<PartitionEvent> events) {
     int leader = events.isEmpty() ? -1 : events.get(events.size() - 1).leader();
     List<Loss> losses = new ArrayList<>();
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
       List<Finding> findings =
-          report.findings().stream()
+          draft.findings().stream()
               .filter(finding -> replica.name().equals(finding.replica()))
               .filter(finding -> Trust.needsHealing(finding) && !finding.mayBeOfIncompleteCopy())
               .filter(finding -> KindTable.of(finding).event() != LifeEvent.DAMAGE)

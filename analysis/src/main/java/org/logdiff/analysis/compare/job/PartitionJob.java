@@ -22,6 +22,7 @@ import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.ExaminedFiles;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.compare.outline.OutlineReader;
 import org.logdiff.analysis.compare.risk.UncleanedDifferences;
@@ -37,9 +38,7 @@ import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionOutline;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
-import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.sibling.SplitTransactions;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -57,7 +56,7 @@ public final class PartitionJob {
   private final boolean isOutlined;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
-  private PartitionReport report;
+  private PartitionDraft draft;
 
   /** How another partition contradicts the operator's statement; empty if none is known to. */
   private List<String> refutation = List.of();
@@ -111,8 +110,8 @@ public final class PartitionJob {
   }
 
   /** After {@link #run}; empty if there is nothing to compare. */
-  public Optional<PartitionReport> report() {
-    return Optional.ofNullable(report);
+  public Optional<PartitionDraft> draft() {
+    return Optional.ofNullable(draft);
   }
 
   /** Compares them. Bad input is in the failures, never an exception. */
@@ -153,24 +152,24 @@ public final class PartitionJob {
                 + (replicas.size() < 2
                     ? ": fewer than two replicas could be opened"
                     : ": more than " + MOST_REPLICAS + " replicas cannot be compared at once"));
-        report = empty(topicId);
+        draft = empty(topicId);
         return;
       }
       boolean isLarge =
           replicas.stream().anyMatch(replica -> replica.sizeBytes() > work.chunkBytes());
       try (Capacity.Share share = work.capacity().take(isLarge)) {
-        report = compare(replicas, topicId, new SeparateLogs(placed, ids), share);
+        draft = compare(replicas, topicId, new SeparateLogs(placed, ids), share);
       }
     } catch (IOException e) {
       failures.add(partition + ": " + Unreadable.why(e));
       notes.add(new NotExamined(null, partition.toString(), Unreadable.why(e), true));
-      report = empty(topicId);
+      draft = empty(topicId);
     } finally {
       close(replicas);
     }
   }
 
-  private PartitionReport compare(
+  private PartitionDraft compare(
       List<Replica> replicas, String topicId, SeparateLogs separate, Capacity.Share share)
       throws IOException {
     JobRequest request = work.request();
@@ -198,58 +197,55 @@ public final class PartitionJob {
                 step -> progressOf(step, replicas)),
             work.chunkBytes(),
             notes)) {
-      PartitionReport compared =
-          new ReplicaStarts(sources, witnesses.metadata(), request.config(), failures)
-              .addedTo(comparison.run(refutation));
+      PartitionDraft compared = comparison.run(refutation);
+      addStarts(compared);
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
         return empty(topicId);
       }
-      compared =
-          compared.withBackground(
-              compared
-                  .background()
-                  .withCoverage(coverage)
-                  .withPlacement(
-                      cluster.placement(partition).until(witnesses.metadata().lastRecordMs())));
-      work.capacity()
-          .keep(compared.findings().size(), compared.background().differingKeys().listed().size());
+      ExaminedPartition examined = comparison.examined();
+      compared.setCoverage(coverage);
+      work.capacity().keep(compared.findings().size(), compared.differingKeys().listed().size());
       ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
-      compared =
-          compared.with(
-              compared.evidence(), exhibits.named(compared.findings()), compared.outline());
-      work.sequel().examined(compared, comparison.examined(), share.memory(), witnesses);
-      compared = compared.withNotes(cleanersThatStandStill(comparison.examined()));
-      compared =
-          compared.withNotes(
-              new SplitTransactions(partition, comparison.examined().ledger(), witnesses.siblings())
-                  .of(compared));
-      compared = Impacts.addedTo(compared, comparison.examined(), cluster.leadership().events());
-
-      compared =
-          compared.withBackground(
-              compared
-                  .background()
-                  .withCluster(
-                      sources.stream()
-                          .flatMap(
-                              source ->
-                                  source
-                                      .logDir()
-                                      .meta()
-                                      .flatMap(MetaProperties::clusterId)
-                                      .stream())
-                          .findFirst()
-                          .orElse(null),
-                      compared.findings().isEmpty()
-                          ? List.of()
-                          : cluster.leadership().latestReigns()));
-      return compared.with(
-          evidence(compared.topicId(), replicas, files),
-          exhibits.read(compared.findings()),
-          isOutlined ? outline(comparison.examined()) : null);
+      compared.setFindings(exhibits.named(compared.findings()));
+      work.sequel().examined(compared, examined, share.memory(), witnesses);
+      compared.addFindings(cleanersThatStandStill(examined));
+      compared.addFindings(
+          new SplitTransactions(
+                  partition, topicId, compared.replicas(), examined.ledger(), witnesses.siblings())
+              .of(compared.findings()));
+      Impacts.addTo(compared, examined, cluster.leadership().events());
+      compared.setCluster(
+          clusterId(),
+          cluster.placement(partition).until(witnesses.metadata().lastRecordMs()),
+          compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
+      compared.setEvidence(evidence(topicId, replicas, files));
+      compared.setFindings(exhibits.read(compared.findings()));
+      compared.setOutline(isOutlined ? outline(examined) : null);
+      return compared;
     }
+  }
+
+  private void addStarts(PartitionDraft compared) {
+    ReplicaStarts.Found starts =
+        new ReplicaStarts(sources, work.witnesses().metadata(), work.request().config(), failures)
+            .of(
+                compared.partition(),
+                compared.replicas(),
+                compared.findings(),
+                compared.notExamined());
+    compared.setFindings(starts.findings());
+    compared.addNotes(starts.notes());
+    compared.setQuorum(starts.quorum());
+  }
+
+  /** Null if no log dir has one. */
+  private String clusterId() {
+    return sources.stream()
+        .flatMap(source -> source.logDir().meta().flatMap(MetaProperties::clusterId).stream())
+        .findFirst()
+        .orElse(null);
   }
 
   private PartitionOutline outline(ExaminedPartition examined) throws IOException {
@@ -312,9 +308,8 @@ public final class PartitionJob {
     return evidence;
   }
 
-  private PartitionReport empty(String topicId) {
-    return new PartitionReport(
-        partition.toString(), topicId, Verdict.UNDETERMINED, List.of(), List.of(), 0, null, notes);
+  private PartitionDraft empty(String topicId) {
+    return PartitionDraft.notCompared(partition.toString(), topicId, notes);
   }
 
   private void open(

@@ -2,8 +2,7 @@ package org.logdiff.analysis.compare.job;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 
 /**
  * The operator's statement is about brokers, so a partition that contradicts it refutes it for the
@@ -15,19 +14,19 @@ public final class RefutedStatement {
   /** How the first partition that contradicts the statement does so; empty if none does. */
   public static List<String> contradictionsIn(List<PartitionJob> jobs) {
     return jobs.stream()
-        .flatMap(job -> job.report().stream())
-        .filter(report -> !premises(report).contradictions().isEmpty())
+        .flatMap(job -> job.draft().stream())
+        .filter(draft -> !draft.premises().contradictions().isEmpty())
         .limit(1)
         .flatMap(
-            report ->
-                premises(report).contradictions().stream()
-                    .map(clause -> "in " + report.partition() + ", " + clause))
+            draft ->
+                draft.premises().contradictions().stream()
+                    .map(clause -> "in " + draft.partition() + ", " + clause))
         .toList();
   }
 
   /** Whether a partition's answer rests on the statement. */
-  public static boolean isDependent(PartitionReport report) {
-    return !premises(report).stated().isEmpty();
+  public static boolean isDependent(PartitionDraft draft) {
+    return !draft.premises().stated().isEmpty();
   }
 
   /**
@@ -40,15 +39,11 @@ public final class RefutedStatement {
       List<PartitionJob> jobs, List<String> contradictions) {
     List<PartitionJob> again = new ArrayList<>();
     for (int i = 0; i < jobs.size() && !contradictions.isEmpty(); i++) {
-      if (jobs.get(i).report().filter(RefutedStatement::isDependent).isPresent()) {
+      if (jobs.get(i).draft().filter(RefutedStatement::isDependent).isPresent()) {
         jobs.set(i, jobs.get(i).withoutStatement(contradictions));
         again.add(jobs.get(i));
       }
     }
     return again;
-  }
-
-  private static Premises premises(PartitionReport report) {
-    return report.background().premises();
   }
 }

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TouchedTransactions;
@@ -32,7 +32,7 @@ final class AheadOfLog {
   /** By so much the group coordinator's clock may be behind the controller's. */
   private static final long CLOCKS_APART_MS = 5_000;
 
-  private final PartitionReport report;
+  private final PartitionDraft draft;
   private final List<PartitionEvent> events;
 
   /** Of the replica with the latest leader epoch, of those the longest. */
@@ -56,25 +56,25 @@ final class AheadOfLog {
   /**
    * @param events of the partition, by the cluster's metadata
    */
-  AheadOfLog(PartitionReport report, List<PartitionEvent> events) {
-    this.report = report;
+  AheadOfLog(PartitionDraft draft, List<PartitionEvent> events) {
+    this.draft = draft;
     this.events = events;
     int newest =
-        IntStream.range(0, report.replicas().size())
+        IntStream.range(0, draft.replicas().size())
             .boxed()
             .max(
-                Comparator.<Integer>comparingInt(r -> latest(report.evidence().get(r).lineage()))
-                    .thenComparing(r -> report.replicas().get(r).logEndOffset()))
+                Comparator.<Integer>comparingInt(r -> latest(draft.evidence().get(r).lineage()))
+                    .thenComparing(r -> draft.replicas().get(r).logEndOffset()))
             .orElseThrow();
-    epochs = report.evidence().get(newest).lineage();
-    logEndOffset = report.replicas().get(newest).logEndOffset();
+    epochs = draft.evidence().get(newest).lineage();
+    logEndOffset = draft.replicas().get(newest).logEndOffset();
     for (int i = 0; i < events.size(); i++) {
       PartitionEvent event = events.get(i);
       if (i == 0 || event.leaderEpoch() > events.get(i - 1).leaderEpoch()) {
         note(event);
       }
     }
-    report.findings().stream()
+    draft.findings().stream()
         .filter(finding -> KindTable.of(finding).divergence().mayCostCommittedRecords())
         .forEach(finding -> truncations.add(finding.offset()));
   }
@@ -136,7 +136,7 @@ final class AheadOfLog {
                     ? truncations.contains(end) || !knowsElectionsAfter(position.leaderEpoch())
                     : position.offset() > end
                         && truncations.contains(end)
-                        && report.transactions().equals(TouchedTransactions.NONE))
+                        && draft.transactions().equals(TouchedTransactions.NONE))
         .map(
             end ->
                 "with leader epoch %d, but in the log that epoch ends before offset %d"
@@ -165,7 +165,7 @@ final class AheadOfLog {
     FindingKind kind = FindingKind.GROUP_AHEAD_OF_LOG;
     return new FindingBuilder(
             kind,
-            Fingerprint.of(kind, report.partition(), report.topicId(), "", null, position.offset()),
+            Fingerprint.of(kind, draft.partition(), draft.topicId(), "", null, position.offset()),
             null,
             "records that consumers had read are lost: a group committed "
                 + Passage.at(position)

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -30,7 +30,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * each finding's records.
  */
 final class PartitionReaders implements Consumer<GroupPosition> {
-  private final PartitionReport report;
+  private final PartitionDraft draft;
   private final AheadOfLog ahead;
   private final NavigableMap<Long, Integer> leaders = new TreeMap<>();
   private final NavigableMap<Long, List<WrongRecords>> wrong = new TreeMap<>();
@@ -55,17 +55,17 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     }
   }
 
-  PartitionReaders(PartitionReport report, List<PartitionEvent> events) {
-    this.report = report;
+  PartitionReaders(PartitionDraft draft, List<PartitionEvent> events) {
+    this.draft = draft;
     for (PartitionEvent event : events) {
       if (event.kind() == PartitionEvent.Kind.CREATED) {
         leaders.putIfAbsent(Long.MIN_VALUE, -1); // nobody led before the partition existed
       }
       leaders.put(event.timestampMs(), event.leader());
     }
-    ahead = new AheadOfLog(report, events);
-    for (ReplicaSummary replica : report.replicas()) {
-      report.findings().stream()
+    ahead = new AheadOfLog(draft, events);
+    for (ReplicaSummary replica : draft.replicas()) {
+      draft.findings().stream()
           .filter(finding -> replica.name().equals(finding.replica()))
           .flatMap(finding -> WrongRecords.of(finding, replica, events).stream())
           .forEach(
@@ -105,8 +105,8 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         : wrong.subMap(from, until).values().stream().flatMap(List::stream);
   }
 
-  /** The report with what was found, once all positions were shown. */
-  PartitionReport result(ExhibitReader exhibits) {
+  /** Adds the findings and the groups to the draft, after all positions were accepted. */
+  void finish(ExhibitReader exhibits) {
     List<Finding> lost =
         exhibits.read(
             groups.values().stream()
@@ -118,8 +118,8 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 .toList());
     if (wrong.isEmpty()
         && lost.isEmpty()
-        && report.replicas().stream().allMatch(replica -> holdingUp(replica).isEmpty())) {
-      return report;
+        && draft.replicas().stream().allMatch(replica -> holdingUp(replica).isEmpty())) {
+      return;
     }
     List<GroupStanding> all = new ArrayList<>();
     for (Group group : groups.values()) {
@@ -140,14 +140,15 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 null,
                 List.of(group.aheadOfLog)));
       }
-      for (ReplicaSummary replica : report.replicas()) {
+      for (ReplicaSummary replica : draft.replicas()) {
         addPassages(group, replica.name(), all);
         heldUp(group, replica).ifPresent(all::add);
       }
     }
     all.sort(Comparator.comparing(GroupStanding::standing));
     all.replaceAll(standing -> standing.with(exhibits.readAll(standing.exhibits())));
-    return report.withNotes(lost).withBackground(report.background().withReaders(all));
+    draft.addFindings(lost);
+    draft.setReaders(all);
   }
 
   private void addPassages(Group group, String replica, List<GroupStanding> all) {
@@ -198,7 +199,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   private List<Finding> holdingUp(ReplicaSummary replica) {
     return replica.beyondStable() == null
         ? List.of()
-        : report.findings().stream()
+        : draft.findings().stream()
             .filter(
                 finding ->
                     finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.ExaminedPartition;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -24,14 +25,15 @@ import org.logdiff.analysis.replica.key.KeyTable;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.walk.QuietScan;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and
@@ -70,7 +72,7 @@ public final class PartitionRiskAssessment {
       Optional<Map<Integer, OptionalLong>> outOfIsr,
       Set<String> known) {}
 
-  private final PartitionReport report;
+  private final PartitionDraft draft;
   private final ExaminedPartition partition;
   private final TopicConfiguration configuration;
   private final Options options;
@@ -79,15 +81,15 @@ public final class PartitionRiskAssessment {
   private final List<String> names;
 
   /**
-   * @param report of the comparison
+   * @param draft of the comparison
    */
   public PartitionRiskAssessment(
-      PartitionReport report,
+      PartitionDraft draft,
       ExaminedPartition partition,
       TopicConfiguration configuration,
       Options options,
       StepProgress progress) {
-    this.report = report;
+    this.draft = draft;
     this.partition = partition;
     this.configuration = configuration;
     this.options = options;
@@ -108,7 +110,7 @@ public final class PartitionRiskAssessment {
     try {
       CleanerTraces traces = new CleanerTraces(partition.replicas());
       List<ReplicaBounds> bounds =
-          new RemovalBounds(partition, report.replicas(), table, traces, steps).bounds();
+          new RemovalBounds(partition, draft.replicas(), table, traces, steps).bounds();
       NeededRecords needed = new NeededRecords(options.listed());
       if (!isCleaned()) {
         return risk(bounds, needed, 0, List.of());
@@ -176,11 +178,11 @@ public final class PartitionRiskAssessment {
     List<Finding> ofReplicas = findings(told);
     List<Finding> findings = new ArrayList<>(ofReplicas);
     findings.addAll(ofCleaners);
-    List<NotExamined> notes = new ArrayList<>(report.notExamined());
+    List<NotExamined> notes = new ArrayList<>(draft.notExamined());
     for (String note : configuration.notes()) {
       notes.add(new NotExamined(null, note, "it was passed over", false));
     }
-    Integer assigned = report.background().coverage().replicasAssigned();
+    Integer assigned = draft.coverage().replicasAssigned();
     if (isCleaned() && assigned == null) {
       notes.add(
           new NotExamined(
@@ -191,13 +193,15 @@ public final class PartitionRiskAssessment {
               false));
     }
     if (isCleaned()) {
-      UnknownEvidence.note(Stream.of(report.background().coverage())).ifPresent(notes::add);
+      UnknownEvidence.note(Stream.of(draft.coverage())).ifPresent(notes::add);
     }
     boolean isMissing = assigned != null && assigned > bounds.size();
-    PartitionReport news = report.without(options.known());
+    Set<String> known = FindingGroup.knownAmong(draft.findings(), options.known());
+    List<Finding> news =
+        draft.findings().stream().filter(each -> !known.contains(each.fingerprint())).toList();
     boolean isOpen =
         isMissing
-            || news.verdict() == Verdict.UNDETERMINED
+            || VerdictRule.of(news, draft.notExamined()) == Verdict.UNDETERMINED
             || notes.stream().anyMatch(NotExamined::leavesVerdictOpen)
             || partition.ranges().stream().anyMatch(r -> r.partsAtEnd() || !r.unknown().isEmpty());
     PartitionRisk.Answer answer =
@@ -207,7 +211,7 @@ public final class PartitionRiskAssessment {
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
     List<Finding> errors =
-        news.findings().stream()
+        news.stream()
             .filter(
                 f ->
                     f.severity() == Severity.ERROR
@@ -215,8 +219,8 @@ public final class PartitionRiskAssessment {
                         && !isLostAtStart(f))
             .toList();
     return new PartitionRisk(
-        report.partition(),
-        report.topicId(),
+        draft.partition(),
+        draft.topicId(),
         answer,
         bounds,
         assigned,
@@ -243,7 +247,7 @@ public final class PartitionRiskAssessment {
    */
   private List<Finding> findings(List<RecordAtRisk> records) {
     List<Finding> findings = new ArrayList<>();
-    for (Finding finding : report.findings()) {
+    for (Finding finding : draft.findings()) {
       boolean isListed =
           records.stream()
               .anyMatch(

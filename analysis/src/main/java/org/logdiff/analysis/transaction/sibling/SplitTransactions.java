@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.sibling;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
@@ -8,7 +9,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
@@ -19,33 +20,35 @@ import org.logdiff.format.TopicPartition;
 
 /** Tells where a lost marker has made a transaction hold in some of its partitions only. */
 public record SplitTransactions(
-    TopicPartition partition, TransactionLedger ledger, Siblings siblings) {
+    TopicPartition partition,
+    String topicId,
+    List<ReplicaSummary> replicas,
+    TransactionLedger ledger,
+    Siblings siblings) {
   private static final int MOST_ASKED = 100;
   private static final int MOST_NAMED = 5;
 
   /** One warning beside each such error. */
-  public List<Finding> of(PartitionReport report) {
-    return report.findings().stream()
+  public List<Finding> of(List<Finding> findings) {
+    return findings.stream()
         .filter(finding -> KindTable.of(finding).lack().isKnownMarker())
-        .filter(finding -> finding.producerId() != null && finding.picture() != null)
+        .filter(finding -> finding.producerId() != null && finding.fault() != null)
         .limit(MOST_ASKED)
-        .flatMap(
-            loss ->
-                loss.picture().offsetsBeforeSubject().stream()
-                    .limit(1)
-                    .flatMap(
-                        data ->
-                            ledger
-                                .partOf(loss.producerId(), data.first())
-                                .flatMap(part -> of(report, loss, part))
-                                .stream()))
+        .flatMap(loss -> transactionOf(loss).flatMap(part -> of(loss, part)).stream())
         .toList();
   }
 
-  private Optional<Finding> of(PartitionReport report, Finding loss, TransactionPart part) {
+  /** The transaction of the first record that consumers get wrongly because of the loss. */
+  private Optional<TransactionPart> transactionOf(Finding loss) {
+    return loss.fault().records().stream()
+        .map(OffsetRange::first)
+        .min(Comparator.naturalOrder())
+        .flatMap(offset -> ledger.partOf(loss.producerId(), offset));
+  }
+
+  private Optional<Finding> of(Finding loss, TransactionPart part) {
     boolean isCommit = loss.kind() == FindingKind.LOST_COMMIT_MARKER;
-    int replica =
-        report.replicas().stream().map(ReplicaSummary::name).toList().indexOf(loss.replica());
+    int replica = replicas.stream().map(ReplicaSummary::name).toList().indexOf(loss.replica());
     if (replica < 0) {
       return Optional.empty();
     }
@@ -71,9 +74,9 @@ public record SplitTransactions(
                         Fingerprint.of(
                             FindingKind.SPLIT_TRANSACTION,
                             partition.toString(),
-                            report.topicId(),
+                            topicId,
                             Fingerprint.node(
-                                Optional.ofNullable(report.replicas().get(replica).nodeId()),
+                                Optional.ofNullable(replicas.get(replica).nodeId()),
                                 loss.replica()),
                             null,
                             part.firstOffset()),

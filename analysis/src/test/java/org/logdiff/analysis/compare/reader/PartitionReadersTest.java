@@ -20,6 +20,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
@@ -68,7 +69,7 @@ class PartitionReadersTest {
     History history = History.history("a b | wait 600000 | " + change + " | c d e");
     List<PartitionEvent> events = new ArrayList<>();
     PartitionReport report = compared(history, events);
-    PartitionReaders readers = new PartitionReaders(report, hasMetadata ? events : List.of());
+    Commits readers = new Commits(report, hasMetadata ? events : List.of());
     readers.accept(
         position(
             offset, 0, isBefore ? events.get(0).timestampMs() + 300_000 : AFTER_ALL_CAPTURES_MS));
@@ -100,8 +101,8 @@ class PartitionReadersTest {
   private static PartitionReport with(String name, long offset, int leaderEpoch)
       throws IOException {
     Sample sample = Samples.named(name);
-    PartitionReaders readers =
-        new PartitionReaders(
+    Commits readers =
+        new Commits(
             Comparison.run(
                     new ComparisonRequest(
                         sample.brokers().stream().map(List::of).toList(),
@@ -138,7 +139,7 @@ class PartitionReadersTest {
     long secondLeadsMs =
         events.stream().filter(e -> e.leader() == 2).findFirst().orElseThrow().timestampMs();
     long readMs = secondLeadsMs + (leader == 2 ? 1_000_000 : -1_000_000);
-    PartitionReaders readers = new PartitionReaders(report, events);
+    Commits readers = new Commits(report, events);
     readers.accept(position(0, -1, readMs - 1000));
     readers.accept(position(5, -1, readMs));
     assertEquals(
@@ -176,8 +177,26 @@ class PartitionReadersTest {
         new Exhibit("kafka1", file, 0, 1, null, "a place"));
   }
 
-  private static PartitionReport result(PartitionReaders readers) {
-    return readers.result(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+  /** Shows commits to the readers of a partition that was compared without its groups. */
+  private static final class Commits {
+    final PartitionDraft draft;
+    final PartitionReaders readers;
+
+    Commits(PartitionReport report, List<PartitionEvent> events) {
+      draft = new PartitionDraft(report.partition(), report.topicId(), report.replicas(), 0, report.compared(), report.transactions());
+      draft.setFindings(report.findings());
+      draft.setEvidence(report.evidence());
+      readers = new PartitionReaders(draft, events);
+    }
+
+    void accept(GroupPosition position) {
+      readers.accept(position);
+    }
+  }
+
+  private static PartitionReport result(Commits commits) {
+    commits.readers.finish(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+    return commits.draft.toReport();
   }
 
   /** Broker 2 never leads after it missed the tombstone; broker 1 was restarted in between. */
@@ -192,7 +211,7 @@ class PartitionReadersTest {
                     + clocksAheadMs
                     + " | k=1 a=1 | leader 3 | away 1 | back 1 | leader 1 | wait 900000 | away 2 | k=- a=2 b=1 | clean 1 3 | back 2"),
             events);
-    PartitionReaders readers = new PartitionReaders(report, events);
+    Commits readers = new Commits(report, events);
     readers.accept(position(5, -1, events.get(events.size() - 1).timestampMs() + 1000));
     assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
   }
@@ -248,8 +267,8 @@ class PartitionReadersTest {
                                 events.get(0).timestampMs() + daysAhead * DAY_MS)),
                         List.of()))
             .toList();
-    PartitionReaders readers =
-        new PartitionReaders(report.with(report.evidence(), undated, null), List.of());
+    Commits readers =
+        new Commits(report.with(report.evidence(), undated, null), List.of());
     readers.accept(position(0, -1, events.get(0).timestampMs()));
     readers.accept(position(committed, -1, events.get(0).timestampMs() + 1000));
     assertEquals(List.of(GroupStanding.Standing.MAY_HAVE_READ), standings(readers));
@@ -264,7 +283,7 @@ class PartitionReadersTest {
             .toList());
   }
 
-  private static List<GroupStanding.Standing> standings(PartitionReaders readers) {
+  private static List<GroupStanding.Standing> standings(Commits readers) {
     return result(readers).background().readers().stream().map(GroupStanding::standing).toList();
   }
 
