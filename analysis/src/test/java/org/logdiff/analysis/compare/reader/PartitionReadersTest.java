@@ -183,7 +183,14 @@ class PartitionReadersTest {
     final PartitionReaders readers;
 
     Commits(PartitionReport report, List<PartitionEvent> events) {
-      draft = new PartitionDraft(report.partition(), report.topicId(), report.replicas(), 0, report.compared(), report.transactions());
+      draft =
+          new PartitionDraft(
+              report.partition(),
+              report.topicId(),
+              report.replicas(),
+              0,
+              report.compared(),
+              report.transactions());
       draft.setFindings(report.findings());
       draft.setEvidence(report.evidence());
       readers = new PartitionReaders(draft, events);
@@ -267,8 +274,7 @@ class PartitionReadersTest {
                                 events.get(0).timestampMs() + daysAhead * DAY_MS)),
                         List.of()))
             .toList();
-    Commits readers =
-        new Commits(report.with(report.evidence(), undated, null), List.of());
+    Commits readers = new Commits(report.with(report.evidence(), undated, null), List.of());
     readers.accept(position(0, -1, events.get(0).timestampMs()));
     readers.accept(position(committed, -1, events.get(0).timestampMs() + 1000));
     assertEquals(List.of(GroupStanding.Standing.MAY_HAVE_READ), standings(readers));
