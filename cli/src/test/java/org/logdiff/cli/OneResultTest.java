@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.cli.compare.CompareCommand;
 
@@ -59,6 +61,30 @@ class OneResultTest {
             .filter(call -> !isReleased(call.getOrigin()))
             .map(JavaAccess::getDescription)
             .toList());
+  }
+
+  @Test
+  void theAnalysisDoesNotPatchAReport() {
+    assertEquals(
+        Set.of("ReleasedRecords"),
+        callersInAnalysis(PartitionReport.class, "with|withNotes|withBackground|judgedBy"));
+  }
+
+  @Test
+  void noJudgementReadsADrawing() {
+    assertEquals(Set.of(), callersInAnalysis(Finding.class, "picture"));
+  }
+
+  /** The classes of {@code analysis}, apart from the released records, that call some methods. */
+  private static Set<String> callersInAnalysis(Class<?> owner, String methodPattern) {
+    return ProgramClasses.ALL.get(owner).getMethods().stream()
+        .filter(method -> method.getName().matches(methodPattern))
+        .flatMap(method -> method.getAccessesToSelf().stream())
+        .filter(call -> !isReleased(call.getOrigin()))
+        .map(JavaAccess::getOriginOwner)
+        .filter(caller -> caller.getPackageName().startsWith("org.logdiff.analysis"))
+        .map(JavaClass::getSimpleName)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isReleased(JavaCodeUnit method) {
