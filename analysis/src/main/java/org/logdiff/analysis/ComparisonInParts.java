@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -26,6 +27,7 @@ import org.logdiff.format.TopicPartition;
  * of a {@link Comparison} of everything. It serves the fetch from a running cluster, and is not
  * part of the library's API. For one thread at a time.
  */
+@Internal
 public final class ComparisonInParts {
   private final PagePool memory;
   private final Sequel sequel;

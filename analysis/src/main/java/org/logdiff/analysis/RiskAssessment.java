@@ -82,6 +82,7 @@ public final class RiskAssessment {
    * An assessment of replicas that are never all on the disk at once. It serves the fetch from a
    * running cluster, and is not part of the library's API.
    */
+  @Internal
   public static final class InParts {
     private final RiskAssessment assessment;
     private final ComparisonInParts comparison;

@@ -249,6 +249,14 @@ public final class ClusterFetch implements AutoCloseable {
     return asked.containsKey(partition) ? copies.directoriesOf(partition) : List.of();
   }
 
+  /** The replicas of which the span of the window has left out offsets. */
+  public List<Path> cutReplicas() {
+    return asked.keySet().stream()
+        .filter(each -> asked.get(each).isCut())
+        .flatMap(each -> replicasOf(each).stream())
+        .toList();
+  }
+
   /** How many replicas of the selected partitions were read. */
   public long replicasRead() {
     return asked.values().stream().mapToLong(result -> result.read().size()).sum();
@@ -328,7 +336,8 @@ public final class ClusterFetch implements AutoCloseable {
     TopicPartition name = partition.name();
     asked.remove(name);
     inWork.remove(name);
-    copy(partition, new ReplicaCopies.Request(plan.replicas(), window, Long.MAX_VALUE, isFirstRead))
+    boolean isCounted = isFirstRead || !window.equals(OffsetWindow.ALL);
+    copy(partition, new ReplicaCopies.Request(plan.replicas(), window, Long.MAX_VALUE, isCounted))
         .ifPresent(
             result -> {
               asked.put(name, result);
@@ -400,6 +409,7 @@ public final class ClusterFetch implements AutoCloseable {
                 null,
                 unread),
             Map.of(),
+            false,
             false,
             false));
     inWork.add(partition.name());

@@ -111,6 +111,7 @@ public final class Confirmation {
             request.memoryBytes(),
             request.listedFindings())
         .with(request.config(), request.ignoresIds())
-        .withStatement(request.statement());
+        .withStatement(request.statement())
+        .withItemized(request.itemized());
   }
 }

@@ -26,7 +26,7 @@ public record OffsetWindow(long firstOffset, long lastOffset, long span, boolean
   }
 
   /** Whether the span leaves out some of the offsets, in a log with these limits. */
-  public boolean isCutIn(long startOffset, long endOffset) {
+  boolean isCutIn(long startOffset, long endOffset) {
     long first = Math.max(startOffset, firstOffset);
     return end(endOffset) > first && end(endOffset) - first > span;
   }

@@ -44,12 +44,14 @@ final class PartitionFetch {
    * @param endOffsets by the nodes whose replicas were read, where each copy ends
    * @param isForbidden whether an ACL is why none was read
    * @param isOtherLog whether the topic was created again since it was listed
+   * @param isCut whether the span of a window has left out offsets
    */
   record Result(
       FetchManifest.Partition described,
       Map<Integer, Long> endOffsets,
       boolean isForbidden,
-      boolean isOtherLog) {
+      boolean isOtherLog,
+      boolean isCut) {
     Set<Integer> read() {
       return endOffsets.keySet();
     }
@@ -69,7 +71,8 @@ final class PartitionFetch {
               unread),
           Map.of(),
           false,
-          isOtherLog);
+          isOtherLog,
+          false);
     }
   }
 
@@ -259,7 +262,8 @@ final class PartitionFetch {
                     Map.Entry::getKey, each -> each.getValue().endOffset())),
         copies.isEmpty()
             && refusals.values().stream().anyMatch(e -> e.kind() == Refusal.Kind.NOT_AUTHORIZED),
-        isOtherLog());
+        isOtherLog(),
+        copies.values().stream().anyMatch(ReplicaFetch::isCut));
   }
 
   private List<Integer> eligibleLeaders() {

@@ -29,7 +29,7 @@ final class ReplicaCopies {
    * What to copy of a partition.
    *
    * @param mostBytes a larger replica is left out
-   * @param isPlanned whether the estimate has counted this read
+   * @param isPlanned whether this read counts for the progress
    */
   record Request(
       FetchPlan.Replicas replicas, OffsetWindow window, long mostBytes, boolean isPlanned) {}

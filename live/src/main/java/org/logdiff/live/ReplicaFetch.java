@@ -35,6 +35,7 @@ final class ReplicaFetch {
   private final int responseBytes;
   private final long startOffset;
   private final long lastWantedOffset;
+  private final boolean isCut;
   private final long endOffsetAtStart;
   private final LogWriter log;
   private final AbortedTransactions aborted = new AbortedTransactions();
@@ -76,6 +77,7 @@ final class ReplicaFetch {
     endOffsetAtStart = brokers.logEndOffset(node, partition);
     startOffset = window.firstIn(localStartOffset, endOffsetAtStart);
     lastWantedOffset = window.lastIn(localStartOffset, endOffsetAtStart);
+    isCut = window.isCutIn(localStartOffset, endOffsetAtStart);
     nextOffset = startOffset;
     log = new LogWriter(directory, startOffset);
   }
@@ -140,6 +142,11 @@ final class ReplicaFetch {
         PartitionFetch.pause(PAUSE_MS);
       }
     } while (nextOffset < highWatermark && !isPastWindow());
+  }
+
+  /** Whether a longer span of the window would give more of the log. */
+  boolean isCut() {
+    return isCut;
   }
 
   /** The offset after the last batch that has been copied. */

@@ -158,7 +158,8 @@ public final class StartCommand extends ConsoleCommand {
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      ComparisonReport compared = fetched.compare(stream, given, partition -> false).report();
+      ComparisonReport compared =
+          fetched.compare(stream, given.withItemized(false), partition -> false).report();
       stream.restoreLogEnds();
       ComparisonRequest whole = fetched.fetch().addedTo(given);
       return replay(

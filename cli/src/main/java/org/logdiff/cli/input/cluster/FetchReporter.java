@@ -28,6 +28,7 @@ final class FetchReporter implements FetchProgress {
   private long nextLineMs = FIRST_LINES_MS;
   private int donePartitions;
   private long doneBytes;
+  private boolean hasEnded;
 
   enum Mode {
     BAR,
@@ -46,6 +47,7 @@ final class FetchReporter implements FetchProgress {
     this.mode = mode;
     this.text = text;
     this.nanoClock = nanoClock;
+    startNanos = nanoClock.getAsLong();
   }
 
   @Override
@@ -73,23 +75,32 @@ final class FetchReporter implements FetchProgress {
   private void show() {
     double share = estimate == null ? 0 : share();
     bar.advanced("fetching", doneBytes, share > 0 ? (long) (doneBytes / share) : totalBytes);
-    if (estimate != null && mode == Mode.LINES && elapsedMs() >= nextLineMs) {
-      long elapsedMs = elapsedMs();
+    long elapsedMs = elapsedMs();
+    if (mode == Mode.LINES && !hasEnded && elapsedMs >= nextLineMs) {
       nextLineMs = elapsedMs + (elapsedMs < LATER_LINES_MS ? FIRST_LINES_MS : LATER_LINES_MS);
       lines.accept(
-          "Fetched %s of %s, %s%s, in %s%s."
+          "Fetched %s in %s%s."
               .formatted(
-                  EstimateText.number(Math.min(donePartitions, estimate.partitions().size())),
-                  Figures.count(estimate.partitions().size(), "partition", "partitions"),
-                  Figures.bytes(doneBytes),
-                  estimate.hasAllSizes()
-                      ? " of " + Figures.bytes(Math.max(totalBytes, doneBytes))
-                      : "",
+                  done(),
                   seconds(elapsedMs),
                   share > 0 && share < 1
                       ? "; about " + seconds((long) (elapsedMs * (1 - share) / share)) + " left"
                       : ""));
     }
+  }
+
+  /** A fetch of only some offsets has no estimate. */
+  private String done() {
+    if (estimate == null) {
+      return Figures.bytes(doneBytes);
+    }
+    int partitions = estimate.partitions().size();
+    return "%s of %s (%s%s)"
+        .formatted(
+            EstimateText.number(Math.min(donePartitions, partitions)),
+            Figures.count(partitions, "partition", "partitions"),
+            Figures.bytes(doneBytes),
+            estimate.hasAllSizes() ? " of " + Figures.bytes(Math.max(totalBytes, doneBytes)) : "");
   }
 
   /** By the bytes if their total is known, and else by the partitions. */
@@ -103,7 +114,7 @@ final class FetchReporter implements FetchProgress {
 
   /** Says what was fetched in the end, if no bar has shown it. */
   synchronized void ended() {
-    if (estimate != null && mode == Mode.LINES) {
+    if (estimate != null && mode == Mode.LINES && !hasEnded) {
       lines.accept(
           "Fetched %s (%s) in %s."
               .formatted(
@@ -111,7 +122,7 @@ final class FetchReporter implements FetchProgress {
                   Figures.bytes(doneBytes),
                   seconds(elapsedMs())));
     }
-    estimate = null;
+    hasEnded = true;
   }
 
   private long elapsedMs() {

@@ -257,7 +257,8 @@ public final class FetchedEvidence implements AutoCloseable {
     return risks.result(
         showing(
                 () ->
-                    new StreamedComparison(stream, risks.comparison(), request.comparison())
+                    new StreamedComparison(
+                            stream, risks.comparison(), request.comparison().withItemized(false))
                         .run(report -> false))
             .report());
   }
@@ -333,12 +334,13 @@ public final class FetchedEvidence implements AutoCloseable {
   /** For a command that has no request for a comparison. */
   public static ComparisonRequest comparison(List<List<Path>> given, int threads) {
     return new ComparisonRequest(
-        given,
-        List.of(),
-        List.of(),
-        threads,
-        new MemoryBudget().convert(MemoryBudget.AUTO),
-        ComparisonRequest.DEFAULT_LISTED_FINDINGS);
+            given,
+            List.of(),
+            List.of(),
+            threads,
+            new MemoryBudget().convert(MemoryBudget.AUTO),
+            ComparisonRequest.DEFAULT_LISTED_FINDINGS)
+        .withItemized(false);
   }
 
   @Override

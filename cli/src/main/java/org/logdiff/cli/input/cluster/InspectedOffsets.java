@@ -4,15 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
-import org.logdiff.format.TopicPartition;
-import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.OffsetWindow;
 
@@ -43,24 +40,11 @@ public final class InspectedOffsets {
             isLimited ? selection.limit() + 1 : Long.MAX_VALUE,
             isLimited && (selection.fromEnd() || selection.isDescending()));
     fetch.run(window);
-    while (isTooSmall(window, fetch)) {
+    while (!fetch.cutReplicas().stream().allMatch(this::hasEnough)) {
       window = window.widened(GROWTH);
       fetch.run(window);
     }
     return window;
-  }
-
-  private boolean isTooSmall(OffsetWindow window, ClusterFetch fetch) throws IOException {
-    for (TopicPartition partition : fetch.partitions().keySet()) {
-      for (Path replica : fetch.replicasOf(partition)) {
-        FetchedReplica copy =
-            FetchedReplica.in(PartitionDirectory.list(replica).orElseThrow()).orElseThrow();
-        if (window.isCutIn(copy.logStartOffset(), copy.logEndOffset()) && !hasEnough(replica)) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   /** One entry more than is shown tells whether offsets are missing before the first one shown. */

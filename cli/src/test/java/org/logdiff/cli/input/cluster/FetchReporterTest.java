@@ -75,7 +75,7 @@ class FetchReporterTest {
         "Fetching 4 replicas of 2 partitions: 4.0 GiB, of which up to 2.0 GiB at a time are in /scratch.",
         lines.get(0));
     assertEquals(
-        "Fetched 1 of 2 partitions, 2.4 GiB of 4.0 GiB, in 2 min; about 1 min 20 s left.",
+        "Fetched 1 of 2 partitions (2.4 GiB of 4.0 GiB) in 2 min; about 1 min 20 s left.",
         lines.get(7));
     assertEquals("Fetched 2 partitions (4.0 GiB) in 3 min 21 s.", lines.get(9));
   }
@@ -89,7 +89,7 @@ class FetchReporterTest {
     assertEquals(
         List.of(
             "Fetching 4 replicas of 2 partitions into /scratch. The size is not known, because an ACL is missing.",
-            "Fetched 1 of 2 partitions, 1.0 GiB, in 10 s; about 10 s left."),
+            "Fetched 1 of 2 partitions (1.0 GiB) in 10 s; about 10 s left."),
         lines);
   }
 
