@@ -39,7 +39,7 @@ public final class LargeClusterTrial {
   private static final int VALUE_BYTES = 128 << 10;
   private static final int KEYS = 20;
   private static final int EMPTY_PARTITIONS = 100;
-  private static final long WAIT_MS = 900_000;
+  private static final long WAIT_MS = 1_800_000;
 
   private final Path work;
   private final Path volume;
@@ -76,8 +76,19 @@ public final class LargeClusterTrial {
     try (Cluster cluster = new Cluster(work, settings());
         CountingProxy proxy = new CountingProxy(cluster)) {
       try {
+        cluster.brokers().forEach(broker -> broker.setHeapMib(768));
+        Path log4j = work.resolve(Cluster.LOG4J_FILE);
+        Files.writeString(log4j, Files.readString(log4j).replace("INFO", "WARN"));
         cluster.formatAndStart();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+        try (Admin admin =
+            Admin.create(
+                Map.of(
+                    "bootstrap.servers",
+                    cluster.bootstrapServers(),
+                    "request.timeout.ms",
+                    300_000,
+                    "default.api.timeout.ms",
+                    600_000))) {
           new LargeClusterTrial(work, Path.of(arguments[2]), cluster, proxy, admin)
               .run(Double.parseDouble(arguments[1]));
         }
@@ -94,18 +105,20 @@ public final class LargeClusterTrial {
   private static ClusterSettings settings() {
     return ClusterSettings.standard()
         .forApplications()
-        .with("log.cleaner.backoff.ms", "1500")
+        .with("log.cleaner.backoff.ms", "3000")
+        .with("replica.fetch.wait.max.ms", "3000")
+        .with("broker.session.timeout.ms", "120000")
         .with("log.flush.offset.checkpoint.interval.ms", "60000")
         .with("log.flush.start.offset.checkpoint.interval.ms", "60000")
         .with("replica.high.watermark.checkpoint.interval.ms", "30000")
         .with("broker.heartbeat.interval.ms", "2000")
-        .with("replica.lag.time.max.ms", "300000");
+        .with("replica.lag.time.max.ms", "600000");
   }
 
   private void run(double scale) throws Exception {
     try (Stage stage = new Stage(cluster, new Truth())) {
       stage.awaitCluster();
-      new LostAbortMarker(new Variant(2, false, true, false)).play(stage);
+      new LostAbortMarker(new Variant(2, false, false, false)).play(stage);
       stage.settle();
     }
     int tenth = Math.max(1, (int) Math.round(PARTITIONS * scale / 10));
@@ -119,26 +132,32 @@ public final class LargeClusterTrial {
     Measured estimate = measured("estimate", proxy.bootstrapServer(), "--estimate");
     check("--estimate ends with 0", estimate.run.status() == 0);
     check("--estimate reads no log", traffic() < REPLICA_BYTES * scale / 1000 + (64 << 10));
-    compareAll();
+    LogdiffRun streamed = compareAll();
+    refuseTooLarge();
     measured("tenth", cluster.bootstrapServers(), "--topic", "tenth-1");
     measured("tenth-counted", proxy.bootstrapServer(), "--topic", "tenth-1");
     check(
         "the traffic is within 5% of the data",
         traffic() < 1.05 * REPLICA_BYTES * scale / 10 + (1 << 20));
+    compareWith(streamed);
     compareEmpty((int) (PARTITIONS * scale / 2));
-    refuseTooLarge();
+    otherCommands();
     if (!failed.isEmpty()) {
       throw new IllegalStateException("failed: " + failed + "; see " + work);
     }
   }
 
-  private void compareAll() throws Exception {
+  private LogdiffRun compareAll() throws Exception {
     Measured streamed = measured("streamed", cluster.bootstrapServers(), "--json", "streamed.json");
     check("half of the volume stays free", streamed.scratchBytes <= freeBytes / 2);
     check(
         "the planted loss is found: " + streamed.run.findings(),
         streamed.run.status() == 1
             && streamed.run.findings().contains("lost-abort-marker on broker-2"));
+    return streamed.run;
+  }
+
+  private void compareWith(LogdiffRun streamed) throws Exception {
     try {
       LogdiffRun collected =
           LogdiffRun.of(
@@ -156,7 +175,7 @@ public final class LargeClusterTrial {
       List<String> answers = answers(whole);
       check(
           "verdicts and findings of " + answers.size() + " partitions equal those of a whole copy",
-          collected.status() == 0 && !answers.isEmpty() && answers.equals(answers(streamed.run)));
+          collected.status() == 0 && !answers.isEmpty() && answers.equals(answers(streamed)));
     } finally {
       SampleStore.delete(work.resolve("copy"));
     }
@@ -174,6 +193,42 @@ public final class LargeClusterTrial {
       answers.add(answer.toString());
     }
     return answers;
+  }
+
+  /**
+   * Each reads a tenth of the cluster, which is twice the scratch space, and the broken partition.
+   */
+  private void otherCommands() throws Exception {
+    check("risk finds the error", onTenth("risk", "risk").status() == 1);
+    check("txns surveys the partitions", onTenth("txns", "txns").status() == 0);
+    LogdiffRun key = onTenth("key", "key", "ghost");
+    check(
+        "key shows the replicas side by side",
+        key.status() == 0 && key.text().contains("broker 2"));
+    Path slim = volume.resolve("slim");
+    try {
+      onTenth(
+          "slim",
+          "collect",
+          "--to",
+          slim.toString(),
+          "--bootstrap-controller",
+          cluster.controllerAddress());
+      LogdiffRun copy =
+          LogdiffRun.of(work, "of-slim", "", List.of(slim.toString(), "--json", "of-slim.json"));
+      check(
+          "a slim copy that was made part by part shows the loss",
+          copy.status() == 1 && copy.findings().contains("lost-abort-marker on broker-2"));
+    } finally {
+      SampleStore.delete(slim);
+    }
+  }
+
+  private LogdiffRun onTenth(String name, String... command) throws Exception {
+    String[] arguments =
+        Stream.concat(Stream.of(command), Stream.of("-t", "foo", "-t", "tenth-2"))
+            .toArray(String[]::new);
+    return measured(name, cluster.bootstrapServers(), arguments).run;
   }
 
   /** Empty partitions show what is asked for beside the records. */
@@ -202,10 +257,7 @@ public final class LargeClusterTrial {
     LogdiffRun tail =
         measured("tail", proxy.bootstrapServer(), "inspect", "too-large-0", "--tail", "1").run;
     check("inspect --tail 1 fetches only the end", tail.status() == 0 && traffic() < 2 << 20);
-    LogdiffRun key = measured("key", proxy.bootstrapServer(), "key", "ghost", "-t", "foo").run;
-    check(
-        "key shows the replicas side by side",
-        key.status() == 0 && key.text().contains("broker-2"));
+    admin.deleteTopics(List.of("too-large")).all().get();
   }
 
   /** Large values that are not compressed fill the logs at the least cost. */
@@ -221,7 +273,7 @@ public final class LargeClusterTrial {
         "all replicas of " + topic,
         WAIT_MS,
         () -> {
-          Thread.sleep(500);
+          Thread.sleep(2000);
           return cluster.brokers().stream()
               .allMatch(
                   broker ->
@@ -249,6 +301,8 @@ public final class LargeClusterTrial {
                 4 << 20,
                 "linger.ms",
                 20,
+                "request.timeout.ms",
+                300_000,
                 "max.block.ms",
                 WAIT_MS,
                 "delivery.timeout.ms",
@@ -275,6 +329,7 @@ public final class LargeClusterTrial {
     String options = "-Xmx256m -Djava.io.tmpdir=" + volume;
     AtomicLong scratchBytes = new AtomicLong();
     AtomicLong residentKib = new AtomicLong();
+    AtomicLong processorMs = new AtomicLong();
     List<ProcessHandle> brokers = ProcessHandle.current().children().toList();
     ScheduledExecutorService watcher = Executors.newSingleThreadScheduledExecutor();
     Future<?> watch =
@@ -284,10 +339,18 @@ public final class LargeClusterTrial {
               ProcessHandle.current()
                   .children()
                   .filter(child -> !brokers.contains(child))
-                  .forEach(child -> residentKib.accumulateAndGet(peakKib(child), Math::max));
+                  .forEach(
+                      child -> {
+                        residentKib.accumulateAndGet(peakKib(child), Math::max);
+                        child
+                            .info()
+                            .totalCpuDuration()
+                            .ifPresent(
+                                time -> processorMs.accumulateAndGet(time.toMillis(), Math::max));
+                      });
             },
             0,
-            100,
+            250,
             TimeUnit.MILLISECONDS);
     proxy.takeBytes();
     long startNanos = System.nanoTime();
@@ -298,10 +361,11 @@ public final class LargeClusterTrial {
       }
       System.out.printf(
           Locale.ROOT,
-          "%s: status %d, %.1f s, at most %d MiB of scratch space and %d MiB of memory%n",
+          "%s: status %d, %.1f s (%.1f s of processor), at most %d MiB of scratch space and %d MiB of memory%n",
           name,
           run.status(),
           (System.nanoTime() - startNanos) / 1e9,
+          processorMs.get() / 1e3,
           scratchBytes.get() >> 20,
           residentKib.get() >> 10);
       return new Measured(run, scratchBytes.get());

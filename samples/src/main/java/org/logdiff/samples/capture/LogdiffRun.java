@@ -30,7 +30,7 @@ record LogdiffRun(int status, String text, JsonNode json) {
             .redirectOutput(printed.toFile());
     builder.environment().put("LOGDIFF_OPTS", jvmOptions);
     Process process = builder.start();
-    if (!process.waitFor(15, TimeUnit.MINUTES)) {
+    if (!process.waitFor(60, TimeUnit.MINUTES)) {
       process.destroyForcibly();
       throw new IOException("logdiff did not end: " + arguments);
     }

@@ -24,6 +24,7 @@ final class Node {
   private final Map<String, String> settings;
   private final KafkaRelease release;
   private final boolean isZooKeeper;
+  private int heapMib = 256;
   private Process process;
 
   Node(
@@ -63,6 +64,11 @@ final class Node {
 
   void set(Map<String, String> changed) {
     settings.putAll(changed);
+  }
+
+  /** From its next start. */
+  void setHeapMib(int heapMib) {
+    this.heapMib = heapMib;
   }
 
   /** Formats the data directory with Kafka's own tool. */
@@ -137,7 +143,7 @@ final class Node {
   private List<String> javaCommand() {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx256m",
+        "-Xmx" + heapMib + "m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-Dlog4j2.configurationFile=" + workDirectory.resolve(Cluster.LOG4J_FILE),
