@@ -23,7 +23,20 @@ record Choice(List<TopicPartition> taken, List<TopicPartition> overBudget, boole
 
   private static final int ROUTINE = Recheck.values().length;
 
-  private record Candidate(ListedPartition partition, int rank, long triedAtMs) {}
+  private record Candidate(ListedPartition partition, int rank, long lastTurnMs) {}
+
+  /**
+   * A failed comparison counts as a turn, or a topic that may not be read would always be first.
+   * But it does not count if a replica that was outside the ISR has come back since.
+   */
+  private static long lastTurnMs(PartitionState state) {
+    StoredVerdict verdict = state.verdict();
+    boolean mayWorkNow =
+        verdict.decidedAtMs() < verdict.triedAtMs()
+            && state.history().absences().stream()
+                .anyMatch(each -> each.endedMs().orElse(Long.MIN_VALUE) > verdict.triedAtMs());
+    return mayWorkNow ? verdict.decidedAtMs() : verdict.triedAtMs();
+  }
 
   /** Those that have more than one replica. */
   static List<ListedPartition> comparable(ClusterListing listing) {
@@ -60,10 +73,10 @@ record Choice(List<TopicPartition> taken, List<TopicPartition> overBudget, boole
           continue;
         }
       }
-      candidates.add(new Candidate(partition, rank, verdict.triedAtMs()));
+      candidates.add(new Candidate(partition, rank, lastTurnMs(own.get())));
     }
     candidates.sort(
-        Comparator.comparingInt(Candidate::rank).thenComparingLong(Candidate::triedAtMs));
+        Comparator.comparingInt(Candidate::rank).thenComparingLong(Candidate::lastTurnMs));
     long budgetBytes = limits.budgetBytes().orElse(Long.MAX_VALUE);
     long leftBytes = budgetBytes;
     boolean areSizesKnown = true;
