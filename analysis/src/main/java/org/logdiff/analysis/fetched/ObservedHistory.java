@@ -91,7 +91,6 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
   /** With the description that was taken when the replicas had been fetched. */
   public ObservedHistory then(FetchManifest.Partition described) {
     ObservedPeriod last = last();
-    boolean hasSameLeader = described.leaderEpoch() == last.leaderEpoch() && last.leader() >= 0;
     return then(
         ObservedPeriod.at(
             described.describedAtMs(),
@@ -102,7 +101,7 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
             last.deleteRetentionMs(),
             last.isPaused(),
             ObservedPeriod.UNKNOWN,
-            hasSameLeader ? List.of(last.leader()) : List.of()));
+            false));
   }
 
   /**

@@ -14,9 +14,8 @@ import java.util.stream.Stream;
  * @param deleteRetentionMs the topic's lowest value on any broker, or {@link #UNKNOWN}
  * @param isPaused whether compaction of the topic was paused
  * @param highWatermark as read just after the first observation, or {@link #UNKNOWN}
- * @param ranBefore the replicas whose brokers are known to have run without interruption from the
- *     last observation of the previous period to the first of this one
- * @param ranThroughout the same from the first to the last observation of this period
+ * @param hasEarlierLeaderRun whether the leader of the previous period is known to have run without
+ *     interruption from the last observation of that period to the first of this one
  */
 public record ObservedPeriod(
     long firstMs,
@@ -29,8 +28,7 @@ public record ObservedPeriod(
     long deleteRetentionMs,
     boolean isPaused,
     long highWatermark,
-    List<Integer> ranBefore,
-    List<Integer> ranThroughout) {
+    boolean hasEarlierLeaderRun) {
   public static final long UNKNOWN = -1;
 
   /** The leader of a period that was merged from periods with different leader epochs. */
@@ -39,15 +37,9 @@ public record ObservedPeriod(
   public ObservedPeriod {
     replicas = List.copyOf(replicas);
     isr = List.copyOf(isr);
-    ranBefore = List.copyOf(ranBefore);
-    ranThroughout = List.copyOf(ranThroughout);
   }
 
-  /**
-   * One observation.
-   *
-   * @param ran the replicas whose brokers have run without interruption since the previous one
-   */
+  /** One observation. */
   public static ObservedPeriod at(
       long atMs,
       int leader,
@@ -57,7 +49,7 @@ public record ObservedPeriod(
       long deleteRetentionMs,
       boolean isPaused,
       long highWatermark,
-      List<Integer> ran) {
+      boolean hasEarlierLeaderRun) {
     return new ObservedPeriod(
         atMs,
         atMs,
@@ -69,8 +61,7 @@ public record ObservedPeriod(
         deleteRetentionMs,
         isPaused,
         highWatermark,
-        ran,
-        replicas);
+        hasEarlierLeaderRun);
   }
 
   /** The order of the replicas and of the ISR makes no difference. */
@@ -98,16 +89,11 @@ public record ObservedPeriod(
         replicas.containsAll(next.replicas)
             ? replicas
             : Stream.concat(replicas.stream(), next.replicas.stream()).distinct().toList(),
-        common(isr, next.isr),
+        next.isr.containsAll(isr) ? isr : isr.stream().filter(next.isr::contains).toList(),
         Math.min(deleteRetentionMs, next.deleteRetentionMs),
         isPaused && next.isPaused,
         highWatermark,
-        ranBefore,
-        common(common(ranThroughout, next.ranBefore), next.ranThroughout));
-  }
-
-  private static List<Integer> common(List<Integer> one, List<Integer> other) {
-    return other.containsAll(one) ? one : one.stream().filter(other::contains).toList();
+        hasEarlierLeaderRun);
   }
 
   /** Whether a node should hold a replica but is not in the ISR. */

@@ -1,6 +1,5 @@
 package org.logdiff.live.state;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +56,10 @@ public final class ClusterState {
     Map<Integer, Long> runningSince = runningSince(observation);
     for (Observation.Partition seen : observation.partitions()) {
       PartitionState before = of(seen.name(), seen.topicId()).orElse(null);
-      List<Integer> ran = new ArrayList<>();
-      for (int node : before == null ? List.<Integer>of() : seen.replicas()) {
-        if (runningSince.getOrDefault(node, Long.MAX_VALUE) <= before.history().last().lastMs()) {
-          ran.add(node);
-        }
-      }
+      boolean hasEarlierLeaderRun =
+          before != null
+              && runningSince.getOrDefault(before.history().last().leader(), Long.MAX_VALUE)
+                  <= before.history().last().lastMs();
       Observation.TopicSettings settings = observation.settingsOf(seen.name());
       ObservedPeriod now =
           ObservedPeriod.at(
@@ -74,7 +71,7 @@ public final class ClusterState {
               settings.deleteRetentionMs(),
               settings.isPaused(),
               seen.highWatermark(),
-              ran.size() == seen.replicas().size() ? seen.replicas() : ran);
+              hasEarlierLeaderRun);
       partitions.put(seen.name(), next(before, seen.topicId(), now));
     }
     partitions

@@ -103,8 +103,7 @@ final class StateJson {
     out.writeNumber(period.deleteRetentionMs());
     out.writeBoolean(period.isPaused());
     out.writeNumber(period.highWatermark());
-    write(period.ranBefore(), out);
-    write(period.ranThroughout(), out);
+    out.writeBoolean(period.hasEarlierLeaderRun());
     out.writeEndArray();
   }
 
@@ -212,8 +211,7 @@ final class StateJson {
         number(),
         flag(),
         number(),
-        nodes(),
-        nodes());
+        flag());
   }
 
   private StoredVerdict verdict() throws IOException {
