@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
@@ -66,6 +67,11 @@ public final class ComparedHistory {
   }
 
   static ComparisonReport compare(List<Path> logDirs, OperatorStatement statement) {
+    return compare(logDirs, statement, GivenConfig.NONE);
+  }
+
+  static ComparisonReport compare(
+      List<Path> logDirs, OperatorStatement statement, GivenConfig config) {
     return Comparison.run(
         new ComparisonRequest(
                 logDirs.stream().map(List::of).toList(),
@@ -74,6 +80,7 @@ public final class ComparedHistory {
                 1,
                 MEMORY_BYTES,
                 LISTED_FINDINGS)
+            .with(config, false)
             .withStatement(statement),
         Progress.NONE);
   }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.Aftermath;
@@ -117,8 +118,12 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
+    return compare(knowledge, GivenConfig.NONE);
+  }
+
+  ComparisonReport compare(Knowledge knowledge, GivenConfig config) {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
-      return ComparedHistory.compare(logDirs(directory.path()), statement(knowledge));
+      return ComparedHistory.compare(logDirs(directory.path()), statement(knowledge), config);
     }
   }
 
@@ -133,7 +138,7 @@ final class RealLife {
     return logDirs(parent);
   }
 
-  private List<Path> logDirs(Path parent) {
+  List<Path> logDirs(Path parent) {
     return aftermath().replicas().stream().map(replica -> parent.resolve(name(replica))).toList();
   }
 

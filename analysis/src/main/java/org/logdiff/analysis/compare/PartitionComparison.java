@@ -10,6 +10,7 @@ import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.finding.ObservationCheck;
 import org.logdiff.analysis.compare.finding.OpenQuestion;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.PartitionFindings;
@@ -78,7 +79,17 @@ public final class PartitionComparison implements AutoCloseable {
   }
 
   private PartitionDraft judge(List<String> refutation) throws IOException {
-    PartitionDraft unaided = judge(request.withoutStatement());
+    ScanRequest asked = request;
+    PartitionDraft unaided = judge(asked.withoutStatement());
+    if (OpenQuestion.isOpen(unaided) && request.observations().history().isPresent()) {
+      PartitionDraft observed = judge(request.decidedByObservations().withoutStatement());
+      if (ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)) {
+        asked = request.decidedByObservations();
+        unaided = observed;
+      } else {
+        unaided = judge(asked.withoutStatement());
+      }
+    }
     Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
     if (request.statement().isEmpty()
         || !refutation.isEmpty()
@@ -86,7 +97,7 @@ public final class PartitionComparison implements AutoCloseable {
       return with(unaided, new Premises(List.of(), refutation, question));
     }
     List<OutcomeDecisions.Decision> settledUnaided = settled;
-    PartitionDraft aided = judge(request);
+    PartitionDraft aided = judge(asked);
     StatementCheck check = new StatementCheck(evidence);
     List<String> contradictions = check.contradictions(unaided, aided);
     if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.TopicPartition;
@@ -54,6 +55,9 @@ public final class GivenConfig implements Serializable {
 
   /** Null if no broker's file was given. */
   private ConfigScope firstFile;
+
+  /** Null without a state file. */
+  private transient ObservedHistory.Source observed;
 
   private GivenConfig() {}
 
@@ -105,12 +109,16 @@ public final class GivenConfig implements Serializable {
     if (cluster.manifests().isEmpty()) {
       return this;
     }
-    GivenConfig all = new GivenConfig();
-    settings.forEach((scope, values) -> all.of(scope).putAll(values));
-    all.partitions.putAll(partitions);
-    all.notes.addAll(notes);
-    all.firstFile = firstFile;
-    all.ofStrimzi.addAll(ofStrimzi);
+    GivenConfig all = copy();
+    if (observed != null) {
+      all.observed =
+          partition ->
+              observed(partition)
+                  .flatMap(
+                      history ->
+                          Optional.ofNullable(cluster.partitions().get(partition))
+                              .map(history::then));
+    }
     all.areBrokersOfStrimzi =
         cluster.manifests().stream()
             .anyMatch(each -> FetchManifest.STRIMZI.equals(each.operator()));
@@ -127,6 +135,28 @@ public final class GivenConfig implements Serializable {
                         now.isr(),
                         Objects.requireNonNullElse(now.elr(), List.of()),
                         now.describedAtMs())));
+    return all;
+  }
+
+  /** With what earlier runs have observed of the running cluster. */
+  public GivenConfig with(ObservedHistory.Source histories) {
+    GivenConfig all = copy();
+    all.observed = histories;
+    return all;
+  }
+
+  /** Once the fetched replicas are added, it reaches up to the time at which they were read. */
+  public Optional<ObservedHistory> observed(TopicPartition partition) {
+    return observed == null ? Optional.empty() : observed.of(partition);
+  }
+
+  private GivenConfig copy() {
+    GivenConfig all = new GivenConfig();
+    settings.forEach((scope, values) -> all.of(scope).putAll(values));
+    all.partitions.putAll(partitions);
+    all.notes.addAll(notes);
+    all.firstFile = firstFile;
+    all.ofStrimzi.addAll(ofStrimzi);
     return all;
   }
 

@@ -121,7 +121,10 @@ public final class CutOffTails {
             .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
             .toList();
     Sign ofUnknown =
-        context.knowsElectionsAfter(epoch) || context.statement().hadNoUncleanElection()
+        context.knowsElectionsAfter(epoch)
+                || context.statement().hadNoUncleanElection()
+                || context.isCutOffRuledOutByObservations(
+                    offset, losers, holders(value).boxed().toList())
             ? Sign.NONE
             : withoutMetadata(value, losers, epoch);
     // A trimmed metadata log can have one unclean election, and lack an earlier one.

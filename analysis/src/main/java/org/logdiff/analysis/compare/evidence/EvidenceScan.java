@@ -124,7 +124,8 @@ public final class EvidenceScan implements AutoCloseable {
             stable,
             beyondStable(stable),
             request.cluster(),
-            request.statement());
+            request.statement(),
+            request.observations());
     deletedSegments = new DeletedSegments(replicas, survey.events, notes);
     judgeTransactions();
     Suspects suspects =

@@ -12,8 +12,8 @@ import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Who can have missed a tombstone or a marker: by the metadata, by what the operator states, and
- * else by the traces in the files (docs/semantics.md, 5.7).
+ * Who can have missed a tombstone or a marker: by the metadata, by what the operator states, by the
+ * observations of earlier runs, and else by the traces in the files (docs/semantics.md, 5.7).
  */
 public final class Outages {
   /**
@@ -146,9 +146,32 @@ public final class Outages {
     /** The operator knows of rebuilds, which the metadata cannot rule out. */
     public Presence presence(int replica) {
       Optional<Presence> known = byMetadata(replica);
+      Optional<Presence> seen = byObservations(replica);
       return known.equals(Optional.of(Presence.IN_SYNC))
+              || seen.equals(Optional.of(Presence.IN_SYNC))
           ? Presence.IN_SYNC
-          : byStatement(replica).or(() -> known).orElseGet(() -> byTraces(replica));
+          : byStatement(replica).or(() -> known).or(() -> seen).orElseGet(() -> byTraces(replica));
+    }
+
+    /**
+     * Empty if they do not cover all the time. Otherwise the traces are not asked: a replica that
+     * can have been absent between two observations is not cleared by a lack of traces.
+     */
+    private Optional<Presence> byObservations(int r) {
+      List<Integer> node = context.nodeIds(List.of(r));
+      return observed()
+          .filter(past -> !node.isEmpty())
+          .map(
+              past ->
+                  !past.allowsMiss(node, List.of())
+                      ? Presence.IN_SYNC
+                      : context.observations().wasSeenAway(node.get(0), lowestOffset, epoch)
+                          ? Presence.AWAY
+                          : Presence.UNKNOWN);
+    }
+
+    private Optional<ObservedPast> observed() {
+      return context.observations().since(lowestOffset, epoch);
     }
 
     /** What a replica's own files show. They tell of any restart, be it ever so short. */
@@ -166,11 +189,14 @@ public final class Outages {
     }
 
     /**
-     * Whether the metadata has an order of absences and copies after which some replicas lack it
-     * and others do not. True where it does not cover all the time.
+     * Whether the metadata and the observations allow an order of absences and copies after which
+     * some replicas lack it and others do not. True where they do not cover all the time.
      */
     public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
-      return !isKnown() || isr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy));
+      return (!isKnown() || isr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy)))
+          && observed()
+              .map(past -> past.allowsMiss(context.nodeIds(suspects), context.nodeIds(notBy)))
+              .orElse(true);
     }
 
     /** Whether that is ruled out, though none of the suspects is known to have been in sync. */
@@ -192,12 +218,23 @@ public final class Outages {
       return presence(replica) == Presence.AWAY
           && (byMetadata(replica).isPresent()
               || byStatement(replica).isPresent()
+              || byObservations(replica).isPresent()
               || traces.get(replica).mayHaveStoppedInTransactionAbove(offset));
     }
 
     /** Whether the operator's list of outages rules it out for a replica. */
     public boolean isStatedInSync(int replica) {
       return byStatement(replica).equals(Optional.of(Presence.IN_SYNC));
+    }
+
+    /** Whether the observations of earlier runs rule it out for a replica. */
+    public boolean isSeenInSync(int replica) {
+      return byObservations(replica).equals(Optional.of(Presence.IN_SYNC));
+    }
+
+    /** Whether the observations of earlier runs cover all the time, and are used. */
+    public boolean isObserved() {
+      return observed().isPresent();
     }
 
     /** A replica's absences in the metadata that were long enough for certain, and late enough. */

@@ -30,6 +30,7 @@ import org.logdiff.analysis.report.Words;
  * @param beyondStable per replica: what lies at or above its last stable offset
  * @param cluster what the cluster's metadata says
  * @param statement what the operator says
+ * @param observations what earlier runs saw of the running cluster
  */
 public record PartitionContext(
     String partition,
@@ -40,7 +41,8 @@ public record PartitionContext(
     long[] lastStableOffsets,
     List<BeyondStable> beyondStable,
     ClusterWord cluster,
-    OperatorStatement statement) {
+    OperatorStatement statement,
+    Observations observations) {
 
   /**
    * Whether the metadata says that a replica was away more than once. A last time that is not over
@@ -138,6 +140,23 @@ public record PartitionContext(
   }
 
   /**
+   * Whether the observations rule out that an unclean election has cost some replicas a value that
+   * others have.
+   */
+  public boolean isCutOffRuledOutByObservations(
+      long offset, List<Integer> lacking, List<Integer> having) {
+    return observations
+        .since(offset, epochAt(offset))
+        .filter(past -> !past.allowsCutOff(nodeIds(lacking), nodeIds(having)))
+        .isPresent();
+  }
+
+  /** Of those of some replicas whose node ids are known. */
+  List<Integer> nodeIds(List<Integer> some) {
+    return some.stream().flatMap(r -> replicas.get(r).nodeId().stream()).toList();
+  }
+
+  /**
    * Whether unclean.leader.election.enable is known to have been true at some time, or to have been
    * false whenever it is known. It only ranks causes: it may have been changed before the evidence
    * begins, and an election by hand ignores it.
@@ -180,7 +199,8 @@ public record PartitionContext(
         lastStableOffsets,
         beyondStable,
         cluster,
-        statement);
+        statement,
+        observations);
   }
 
   public String name(int replica) {

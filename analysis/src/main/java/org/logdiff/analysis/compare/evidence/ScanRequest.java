@@ -32,14 +32,24 @@ public record ScanRequest(
     CoordinatorWord siblings,
     ClusterWord cluster,
     OperatorStatement statement,
+    Observations observations,
     int threads,
     PagePool memory,
     int mostKeys,
     boolean listsTransactions,
     Function<String, LongConsumer> progress) {
 
-  /** The same by the files alone. */
+  /** The same without what the operator says. */
   public ScanRequest withoutStatement() {
+    return with(OperatorStatement.NONE, observations);
+  }
+
+  /** The same, but what earlier runs have observed rules causes out. */
+  public ScanRequest decidedByObservations() {
+    return with(statement, observations.rulingOut());
+  }
+
+  private ScanRequest with(OperatorStatement stated, Observations observed) {
     return new ScanRequest(
         partition,
         topic,
@@ -49,7 +59,8 @@ public record ScanRequest(
         transactionUse,
         siblings,
         cluster,
-        OperatorStatement.NONE,
+        stated,
+        observed,
         threads,
         memory,
         mostKeys,

@@ -153,7 +153,7 @@ public final class AbsencesOfLoss {
         .replicas()
         .get(r)
         .nodeId()
-        .map(context.cluster()::absences)
+        .map(node -> absences(node, finding, r))
         .orElse(List.of())
         .stream()
         .filter(
@@ -162,6 +162,15 @@ public final class AbsencesOfLoss {
                     ? !KindMeaning.of(finding).isOfReplicaBehind() && absence.untilMs() > electedMs
                     : context.isBehind(r))
         .toList();
+  }
+
+  /** By the metadata log, or else as earlier runs have observed them. */
+  private List<ClusterWord.Absence> absences(int node, Finding finding, int r) {
+    List<ClusterWord.Absence> noted = context.cluster().absences(node);
+    long offset = FindingOffsets.of(finding);
+    return noted.isEmpty()
+        ? context.observations().absences(node, context.name(r), offset, context.epochAt(offset))
+        : noted;
   }
 
   /** When the leader epoch of the first candidate offset began; MIN_VALUE if that is not known. */

@@ -89,7 +89,7 @@ public final class PartitionFindings {
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       for (Finding loss : losses) {
-        findings.add(withChoice(withAssumption(absences.addedTo(loss))));
+        findings.add(withChoice(withObservations(withAssumption(absences.addedTo(loss)))));
       }
     }
     for (MissingSegments.Found missing : evidence.missing().found()) {
@@ -154,6 +154,21 @@ public final class PartitionFindings {
             + " did not all have an outage as well: nothing shows that they had, and "
             + finding.replica()
             + " had one";
+    return finding.inferredFrom(
+        Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
+  }
+
+  private Finding withObservations(Finding finding) {
+    if (!evidence
+        .details()
+        .orElseThrow()
+        .outages()
+        .above(FindingOffsets.of(finding))
+        .isObserved()) {
+      return finding;
+    }
+    String assumption =
+        "the leaders and ISRs in the state file are true, and delete.retention.ms was not lower between two of its observations than at them";
     return finding.inferredFrom(
         Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
   }

@@ -21,6 +21,7 @@ import org.logdiff.analysis.compare.coverage.SeparateLogs;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.ExaminedFiles;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.impact.Impacts;
@@ -190,6 +191,12 @@ public final class PartitionJob {
                 witnesses.siblings().wordFor(partition),
                 cluster,
                 request.statement(),
+                Observations.of(
+                    () ->
+                        request
+                            .config()
+                            .observed(partition)
+                            .filter(history -> history.isOfTopic(topicId))),
                 share.threads(),
                 share.memory(),
                 work.capacity().findingsThatFit(request.listedFindings()),

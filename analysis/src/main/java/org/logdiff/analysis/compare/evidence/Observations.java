@@ -1,0 +1,145 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.logdiff.analysis.fetched.ObservedAbsence;
+import org.logdiff.analysis.fetched.ObservedHistory;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+
+/**
+ * What earlier runs saw of a partition's leaders and ISR, as evidence. It only ever rules causes
+ * out, and only for records whose whole later life lies within the observed time.
+ */
+public final class Observations {
+  public static final Observations NONE = new Observations(Optional::empty, false);
+
+  /** An absence is named in a finding only if its beginning and its end are known this well. */
+  private static final long MOST_BLUR_MS = 600_000;
+
+  private final Supplier<Optional<ObservedHistory>> source;
+  private final boolean rulesOut;
+  private final Map<Integer, Optional<ObservedPast>> byFirstPeriod = new HashMap<>();
+  private boolean isRead;
+  private ObservedHistory history;
+
+  private Observations(Supplier<Optional<ObservedHistory>> source, boolean rulesOut) {
+    this.source = source;
+    this.rulesOut = rulesOut;
+  }
+
+  /**
+   * Observations that date findings and decide nothing.
+   *
+   * @param source is asked only if the replicas differ
+   */
+  public static Observations of(Supplier<Optional<ObservedHistory>> source) {
+    return new Observations(source, false);
+  }
+
+  /** The same, but they also rule causes out. */
+  public Observations rulingOut() {
+    return new Observations(this::history, true);
+  }
+
+  public synchronized Optional<ObservedHistory> history() {
+    if (!isRead) {
+      history = source.get().orElse(null);
+      isRead = true;
+    }
+    return Optional.ofNullable(history);
+  }
+
+  /**
+   * The observations since a time at which all replicas had everything that a cleaner had reached
+   * of the log from an offset on; empty if there is no such time, or if nothing is to be ruled out.
+   *
+   * @param epoch the leader epoch of that offset or of a lower one; -1 if unknown
+   */
+  synchronized Optional<ObservedPast> since(long offset, int epoch) {
+    int first = rulesOut ? firstPeriod(offset, epoch) : -1;
+    return first < 0
+        ? Optional.empty()
+        : byFirstPeriod.computeIfAbsent(
+            first,
+            any -> ObservedPast.of(history.periods().subList(first, history.periods().size())));
+  }
+
+  /**
+   * The last period at whose beginning the offset was not committed yet, or in which the replicas
+   * were compared clean; -1 if there is none.
+   */
+  private int firstPeriod(long offset, int epoch) {
+    if (history().isEmpty()) {
+      return -1;
+    }
+    List<ObservedPeriod> periods = history.periods();
+    int agreed =
+        history.agreedAtMs() == ObservedPeriod.UNKNOWN ? -1 : history.indexAt(history.agreedAtMs());
+    // After an unclean election the high watermark can be lower than before.
+    int uncommitted = -1;
+    for (int i = 0; i < periods.size() && periods.get(i).highWatermark() <= offset; i++) {
+      if (periods.get(i).highWatermark() != ObservedPeriod.UNKNOWN
+          || periods.get(i).leaderEpoch() < epoch) {
+        uncommitted = i;
+      }
+    }
+    return Math.max(agreed, uncommitted);
+  }
+
+  /** Whether a node was seen outside the ISR for long enough, since a period. */
+  boolean wasSeenAway(int node, long offset, int epoch) {
+    return !seenAbsences(node, offset, epoch).isEmpty();
+  }
+
+  private List<ObservedAbsence> seenAbsences(int node, long offset, int epoch) {
+    int first = firstPeriod(offset, epoch);
+    return first < 0
+        ? List.of()
+        : history.absences().stream()
+            .filter(each -> each.node() == node)
+            .filter(each -> each.isNewReplica() || each.mayHaveOutlastedRetention())
+            .filter(each -> each.lastMs() >= history.periods().get(first).firstMs())
+            .toList();
+  }
+
+  /**
+   * The observed absences in which a node can have missed something above an offset. Each lasts
+   * from the observation before it to the one after it. There are none unless the observations
+   * cover all the time in question, and date each of these absences well.
+   *
+   * @param name of the broker
+   */
+  public List<ClusterWord.Absence> absences(int node, String name, long offset, int epoch) {
+    List<ObservedAbsence> seen = seenAbsences(node, offset, epoch);
+    return seen.stream().allMatch(Observations::isWellDated)
+        ? seen.stream().map(each -> absence(each, name)).toList()
+        : List.of();
+  }
+
+  private static boolean isWellDated(ObservedAbsence absence) {
+    return absence.earliestMs().isPresent()
+        && absence.firstMs() - absence.sinceMs() <= MOST_BLUR_MS
+        && absence.endedMs().orElse(absence.lastMs()) - absence.lastMs() <= MOST_BLUR_MS;
+  }
+
+  private static ClusterWord.Absence absence(ObservedAbsence seen, String name) {
+    return new ClusterWord.Absence(
+        name
+            + (seen.isNewReplica() ? " was a new replica, catching up," : " was out of the ISR")
+            + " at every observation after "
+            + Instant.ofEpochMilli(seen.sinceMs())
+            + (seen.isOver()
+                ? " and before " + Instant.ofEpochMilli(seen.endedMs().getAsLong())
+                : "")
+            + ", by the state file",
+        seen.sinceMs(),
+        false,
+        seen.isOver() ? seen.endedMs().getAsLong() : null,
+        List.of(),
+        seen.isNewReplica());
+  }
+}
