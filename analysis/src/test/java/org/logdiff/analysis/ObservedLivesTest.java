@@ -34,10 +34,15 @@ class ObservedLivesTest {
   /** The model's delete.retention.ms is a second. */
   private static final long OFTEN_MS = 50;
 
-  private static final String MISSED_TOMBSTONE =
-      "replicas 3 | brokers 3 | wait 200 | k=1 | p1: begin a=1 commit | wait 200 | away 2 | k=-"
-          + " | p1: begin b=1 commit | f=1 | clean 1 3 | back 2 | wait 200"
-          + " | away 3 | back 3 | wait 200 | away 1 | back 1 | wait 200 | g=1 | wait 200";
+  /** With either beginning, the logs end up the same: see {@code OpenAnswersTest}. */
+  private static final String TWINS =
+      """
+      replicas 3 | brokers 4 | k=1 | wait 100 | %s | wait 100
+      f=1 | cut 2 | %s | f=3 | clean | back 2 | wait 100 | f=4 | clean
+      away 2 | wait 100 | back 2 | wait 100 | leader 3 | wait 100
+      away 1 | wait 100 | back 1 | wait 100 | leader 1 | wait 100
+      away 3 | wait 100 | back 3 | f=5 | clean
+      """;
 
   @Test
   void observationsAddNoHarmAndDecideMore() {
@@ -51,8 +56,9 @@ class ObservedLivesTest {
       if (without.partitions().stream().allMatch(each -> each.findings().isEmpty())) {
         continue;
       }
-      ComparisonReport often = compare(life, Optional.of(observe(life, regularly(life, OFTEN_MS))));
-      ComparisonReport seldom = compare(life, Optional.of(observe(life, atRandom(life, seed))));
+      // A step of the model takes a millisecond, where a real cluster takes minutes.
+      ComparisonReport often = compare(life, observe(life, 1, 0, 0));
+      ComparisonReport seldom = compare(life, observeAtRandom(life, seed));
       for (ComparisonReport report : List.of(often, seldom)) {
         Set<String> added = new TreeSet<>(truth.kindsOfProblems(report));
         added.removeAll(truth.kindsOfProblems(without));
@@ -71,17 +77,22 @@ class ObservedLivesTest {
 
   @Test
   void onlyObservationsWithoutALongGapDecide() {
-    RealLife life = new RealLife(History.history(MISSED_TOMBSTONE), 3);
-    TreeSet<Long> all = regularly(life, OFTEN_MS);
-    long middleMs = (all.first() + all.last()) / 2;
+    RealLife life = new RealLife(History.history(TWINS.formatted("leader 2", "k=-")), 3);
+    long middleMs = (createdMs(life) + life.aftermath().nowMs()) / 2;
 
     assertEquals(List.of(), correct(life, Optional.empty()));
-    assertEquals(List.of("kafka1", "kafka3"), correct(life, Optional.of(observe(life, all))));
-    assertEquals(
-        List.of(),
-        correct(life, Optional.of(observe(life, new TreeSet<>(Set.of(all.first(), all.last()))))));
-    assertEquals(
-        List.of(), correct(life, Optional.of(observe(life, new TreeSet<>(all.tailSet(middleMs))))));
+    assertEquals(List.of("kafka1", "kafka3"), correct(life, observe(life, OFTEN_MS, 0, 0)));
+    assertEquals(List.of(), correct(life, observe(life, 3000, 0, 0)), "long gaps");
+    assertEquals(List.of(), correct(life, observe(life, OFTEN_MS, 0, middleMs)), "a late start");
+  }
+
+  @Test
+  void anUncleanElectionIsNotTakenForAMissedTombstone() {
+    String election = "cut 2 | k=2 | clean | unclean 2 at once | back 1 3";
+    RealLife life = new RealLife(History.history(TWINS.formatted(election, "f=2")), 3);
+    for (long everyMs : List.of(1L, OFTEN_MS, 700L, 3000L, 60_000L)) {
+      assertEquals(List.of(), correct(life, observe(life, everyMs, 0, 0)), "" + everyMs);
+    }
   }
 
   private static List<String> correct(RealLife life, Optional<ObservedHistory> history) {
@@ -92,28 +103,16 @@ class ObservedLivesTest {
     return life.compare(Knowledge.NO_METADATA, GivenConfig.NONE.with(partition -> history));
   }
 
-  /** Long waits of the model get fewer observations, which only adds gaps. */
-  private static TreeSet<Long> regularly(RealLife life, long everyMs) {
-    TreeSet<Long> times = new TreeSet<>(Set.of(life.aftermath().nowMs() + 1));
-    long fromMs = createdMs(life);
-    long stepMs = Math.max(everyMs, (times.last() - fromMs) / 20_000);
-    for (long atMs = fromMs; atMs < times.last(); atMs += stepMs) {
-      times.add(atMs);
-    }
-    return times;
-  }
-
-  /** Runs that begin late, or pause now and then. */
-  private static TreeSet<Long> atRandom(RealLife life, long seed) {
+  /** Runs that begin late, or pause for a while. */
+  private static Optional<ObservedHistory> observeAtRandom(RealLife life, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    TreeSet<Long> times = regularly(life, random.nextLong(3, 900));
     List<ControllerNote> notes = life.witnessed().controllerNotes();
-    for (int pause = random.nextInt(3); pause > 0; pause--) {
-      long fromMs = notes.get(random.nextInt(notes.size())).atMs();
-      times.subSet(fromMs, fromMs + random.nextLong(3000)).clear();
-    }
-    times.add(life.aftermath().nowMs() + 1);
-    return times;
+    long fromMs = notes.get(random.nextInt(notes.size())).atMs();
+    return observe(
+        life,
+        1 + random.nextLong(1L << random.nextInt(11)),
+        fromMs,
+        fromMs + random.nextLong(3000));
   }
 
   private static long createdMs(RealLife life) {
@@ -125,32 +124,61 @@ class ObservedLivesTest {
   }
 
   /**
+   * Observes at regular times, except during a pause, and at the end. The observations between two
+   * of the controller's notes are added at once, since the model can wait for days.
+   */
+  private static Optional<ObservedHistory> observe(
+      RealLife life, long everyMs, long pauseFromMs, long pauseUntilMs) {
+    List<PartitionEvent> events = events(life);
+    long createdMs = createdMs(life);
+    long endMs = life.aftermath().nowMs() + 1;
+    TreeSet<Long> changes = new TreeSet<>(List.of(createdMs, endMs, pauseFromMs, pauseUntilMs));
+    life.witnessed().controllerNotes().forEach(note -> changes.add(note.atMs()));
+    Optional<ObservedHistory> history = Optional.empty();
+    for (long fromMs : changes.subSet(createdMs, endMs)) {
+      long firstMs = fromMs + Math.floorMod(createdMs - fromMs, everyMs);
+      long untilMs = changes.higher(fromMs) - 1;
+      long lastMs = untilMs - Math.floorMod(untilMs - createdMs, everyMs);
+      if (firstMs <= lastMs && (fromMs < pauseFromMs || fromMs >= pauseUntilMs)) {
+        history = with(history, life, events, firstMs, lastMs, everyMs);
+      }
+    }
+    return with(history, life, events, endMs, endMs, everyMs);
+  }
+
+  /**
    * The high watermark is only known at the partition's creation; later, the leader epoch tells.
    */
-  private static ObservedHistory observe(RealLife life, TreeSet<Long> times) {
-    List<PartitionEvent> events = events(life);
-    List<ControllerNote> notes = life.witnessed().controllerNotes();
-    ObservedHistory history = null;
-    for (long atMs : times) {
-      PartitionEvent state = events.get(0);
-      for (PartitionEvent event : events) {
-        state = event.timestampMs() <= atMs ? event : state;
-      }
-      ObservedPeriod now =
-          ObservedPeriod.at(
-              atMs,
-              state.leader(),
-              state.leaderEpoch(),
-              state.replicas(),
-              state.isr(),
-              retentionMs(life, atMs),
-              false,
-              atMs == createdMs(life) ? 0 : ObservedPeriod.UNKNOWN,
-              history != null
-                  && hasRun(notes, history.last().leader(), history.last().lastMs(), atMs));
-      history = history == null ? ObservedHistory.startingWith(null, now) : history.then(now);
+  private static Optional<ObservedHistory> with(
+      Optional<ObservedHistory> before,
+      RealLife life,
+      List<PartitionEvent> events,
+      long firstMs,
+      long lastMs,
+      long everyMs) {
+    PartitionEvent state = events.get(0);
+    for (PartitionEvent event : events) {
+      state = event.timestampMs() <= firstMs ? event : state;
     }
-    return history;
+    List<ControllerNote> notes = life.witnessed().controllerNotes();
+    ObservedPeriod now =
+        new ObservedPeriod(
+            firstMs,
+            lastMs,
+            firstMs == lastMs ? 0 : everyMs,
+            state.leader(),
+            state.leaderEpoch(),
+            state.replicas(),
+            state.isr(),
+            retentionMs(life, firstMs),
+            false,
+            firstMs == createdMs(life) ? 0 : ObservedPeriod.UNKNOWN,
+            before
+                .map(ObservedHistory::last)
+                .filter(last -> hasRun(notes, last.leader(), last.lastMs(), firstMs))
+                .isPresent());
+    return Optional.of(
+        before.map(history -> history.then(now)).orElse(ObservedHistory.startingWith(null, now)));
   }
 
   private static List<PartitionEvent> events(RealLife life) {

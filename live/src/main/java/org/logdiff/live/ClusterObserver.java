@@ -16,8 +16,6 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.state.Observation;
-import org.logdiff.live.state.OpenTransactions;
 
 /**
  * Observes a running cluster without reading a record. The number of requests grows with the
@@ -46,6 +44,13 @@ public final class ClusterObserver implements AutoCloseable {
   public static ClusterObserver of(ClientSettings settings) throws IOException {
     return new ClusterObserver(
         new KafkaBulkWire(new KafkaWire(settings)), System::currentTimeMillis);
+  }
+
+  /** One observation, over connections of its own. */
+  public static Observation once(ClientSettings settings, PartitionSelection selection, GivenConfig given) throws IOException {
+    try (ClusterObserver observer = of(settings)) {
+      return observer.observe(selection, given);
+    }
   }
 
   /**

@@ -15,10 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.state.Observation;
-import org.logdiff.live.state.OpenTransactions;
-import org.logdiff.live.state.OpenTransactions.Transaction;
-import org.logdiff.live.state.OpenTransactions.Unanswered;
+import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.OpenTransactions.Unanswered;
 
 /**
  * Finds the transactions that are open on one replica and have ended on another.

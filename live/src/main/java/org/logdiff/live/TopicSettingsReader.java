@@ -21,7 +21,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.live.state.Observation.TopicSettings;
+import org.logdiff.live.Observation.TopicSettings;
 
 /** Reads the settings that decide when a topic's tombstones and markers are removed. */
 final class TopicSettingsReader {

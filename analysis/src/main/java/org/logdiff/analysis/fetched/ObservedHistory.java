@@ -1,9 +1,11 @@
 package org.logdiff.analysis.fetched;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -60,32 +62,32 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
         gapMs < LONGEST_GAP_IN_PERIOD_MS
             && (last.deleteRetentionMs() == ObservedPeriod.UNKNOWN
                 || gapMs < last.deleteRetentionMs() / 2);
-    // Where all gaps are long, as with a nightly run alone, nothing is lost by joining them.
-    boolean isGapUsual = gapMs / 2 <= last.longestGapMs() && last.longestGapMs() / 2 <= gapMs;
     List<ObservedPeriod> all = new ArrayList<>(periods);
-    if (last.hasSameStateAs(observation)
-        && (isGapShort || (isGapUsual && last.longestGapMs() >= last.deleteRetentionMs()))) {
+    if (isGapShort && last.hasSameStateAs(observation)) {
       all.set(all.size() - 1, last.mergedWith(observation));
     } else {
       all.add(observation);
     }
     if (all.size() > MOST_PERIODS) {
-      mergeShortestPair(all);
+      mergeOnePair(all);
     }
     return new ObservedHistory(topicId, all, agreedAtMs);
   }
 
-  /** The last period is the present state, and stays exact. */
-  private static void mergeShortestPair(List<ObservedPeriod> all) {
-    int shortest = 0;
-    for (int i = 1; i < all.size() - 2; i++) {
-      if (all.get(i + 1).lastMs() - all.get(i).firstMs()
-          < all.get(shortest + 1).lastMs() - all.get(shortest).firstMs()) {
-        shortest = i;
-      }
-    }
-    ObservedPeriod second = all.remove(shortest + 1);
-    all.set(shortest, all.get(shortest).mergedWith(second));
+  /**
+   * Merges the two periods that lose the least by it: two in one state, or else the two that last
+   * the shortest time. The last period is the present state, and stays exact.
+   */
+  private static void mergeOnePair(List<ObservedPeriod> all) {
+    int first =
+        IntStream.range(0, all.size() - 2)
+            .boxed()
+            .min(
+                Comparator.comparing((Integer i) -> !all.get(i).hasSameStateAs(all.get(i + 1)))
+                    .thenComparingLong(i -> all.get(i + 1).lastMs() - all.get(i).firstMs()))
+            .orElseThrow();
+    ObservedPeriod second = all.remove(first + 1);
+    all.set(first, all.get(first).mergedWith(second));
   }
 
   /** With the description that was taken when the replicas had been fetched. */

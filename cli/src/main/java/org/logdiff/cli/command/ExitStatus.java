@@ -7,6 +7,7 @@ import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
@@ -91,16 +92,19 @@ public enum ExitStatus {
 
   /** The status of an assessment by itself, before anything was written. */
   public static ExitStatus of(RiskReport report) {
-    ExitStatus status =
-        switch (report.answer()) {
-          case AT_RISK -> ERROR_FOUND;
-          case UNDETERMINED -> UNDETERMINED;
-          case NOT_AT_RISK -> CLEAN;
-        };
+    ExitStatus status = of(report.answer());
     if (report.partitions().stream().anyMatch(partition -> partition.errorsElsewhere() > 0)) {
       status = ERROR_FOUND;
     }
     return report.failures().isEmpty() ? status : status.and(NOT_DONE);
+  }
+
+  public static ExitStatus of(PartitionRisk.Answer answer) {
+    return switch (answer) {
+      case AT_RISK -> ERROR_FOUND;
+      case UNDETERMINED -> UNDETERMINED;
+      case NOT_AT_RISK -> CLEAN;
+    };
   }
 
   /** The status of a replayed start by itself, before anything was written. */

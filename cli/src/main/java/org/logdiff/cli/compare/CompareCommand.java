@@ -1,5 +1,11 @@
 package org.logdiff.cli.compare;
 
+import java.util.Optional;
+import org.logdiff.cli.option.StateOption;
+import org.logdiff.cli.output.monitoring.ShownState;
+import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateSchedule;
+import org.logdiff.live.state.StateSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +54,6 @@ import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
-import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,6 +100,10 @@ public final class CompareCommand extends ConsoleCommand {
   @Mixin private PartitionOptions partitions;
 
   @Mixin private ClusterOptions cluster;
+
+  @Mixin private StateOption state;
+
+  @Mixin private ScheduleOptions schedule;
 
   @Option(
       names = "--ignore-ids",
@@ -171,9 +180,11 @@ public final class CompareCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
     KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
+    StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();
     if (!cluster.isGiven(spec.commandLine())) {
-      return tell(request, compare(request), fingerprints, privacy, keys, start, detail);
+      return tell(request, compare(request), Optional.empty(), fingerprints, privacy, keys, start, detail);
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
@@ -182,13 +193,14 @@ public final class CompareCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.plan(
                 cluster, partitions.given(spec.commandLine()), request.directories()))) {
-      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+      StateRun run = StateRun.begin(stateFile, limits, () -> cluster.brokers(spec.commandLine()), request, cluster.wantsEstimate());
+      ClusterStream stream = fetched.stream(run.schedule());
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      Result<ComparisonReport> result = fetched.compare(stream, request, pages::needsReplicasOf);
+      Result<ComparisonReport> result = fetched.compare(stream, run.request(), pages::needsReplicasOf);
       return tell(
-          fetched.fetch().addedTo(request), result, fingerprints, privacy, keys, start, detail);
+          fetched.fetch().addedTo(request), result, run.finish(result.report(), fingerprints), fingerprints, privacy, keys, start, detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -203,6 +215,7 @@ public final class CompareCommand extends ConsoleCommand {
   private int tell(
       ComparisonRequest request,
       Result<ComparisonReport> compared,
+ Optional<StateSummary> remembered,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
@@ -238,7 +251,11 @@ public final class CompareCommand extends ConsoleCommand {
               new KnownInReport(fingerprints).without(redaction.ofStarts(unknown)),
               Comparison::resultOf);
     }
-    return ExitStatus.of(shown.report()).and(write(redaction, shown, keys, start, detail)).code();
+    if (remembered.isPresent()) {
+      shown = Results.revised(shown, remembered.get().appliedTo(shown.report()), Comparison::resultOf);
+    }
+    Optional<ShownState> earlier = remembered.map(all -> new ShownState(all, !redact.redacts()));
+    return ExitStatus.of(shown.report()).and(write(redaction, shown, earlier, keys, start, detail)).code();
   }
 
   private static boolean isOneBroker(ComparisonRequest request) {
@@ -252,6 +269,7 @@ public final class CompareCommand extends ConsoleCommand {
   private ExitStatus write(
       Redaction redaction,
       Result<ComparisonReport> shown,
+ Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
@@ -259,10 +277,10 @@ public final class CompareCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> new JsonRenderer(tool(redaction), run, keys).render(shown, json),
+            json -> new JsonRenderer(tool(redaction), run, keys).render(shown, remembered, json),
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
-                    .render(shown, text));
+                    .render(shown, remembered, text));
     boolean allWritten =
         pages.write(
                 console,
@@ -271,7 +289,7 @@ public final class CompareCommand extends ConsoleCommand {
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
-    return monitoring.write(console, shown, ExitStatus.of(shown.report()).code()) && allWritten
+    return monitoring.write(console, shown, remembered, ExitStatus.of(shown.report()).code()) && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
   }

@@ -16,6 +16,15 @@ public final class MemorySize implements ITypeConverter<Long> {
 
   @Override
   public Long convert(String text) {
+    long bytes = bytes(text);
+    if (bytes < SMALLEST) {
+      throw new TypeConversionException("'" + text + "' is less than 1m");
+    }
+    return bytes;
+  }
+
+  /** Any number of bytes, however small. */
+  public static long bytes(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (!size.matches()) {
       throw new TypeConversionException("'" + text + "' is not a size such as 512m or 2g");
@@ -24,9 +33,6 @@ public final class MemorySize implements ITypeConverter<Long> {
     long count = Long.parseLong(size.group(1));
     if (count > Long.MAX_VALUE >> shift) {
       throw new TypeConversionException("'" + text + "' is too large");
-    }
-    if (count << shift < SMALLEST) {
-      throw new TypeConversionException("'" + text + "' is less than 1m");
     }
     return count << shift;
   }

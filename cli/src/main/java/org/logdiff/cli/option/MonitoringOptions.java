@@ -1,5 +1,7 @@
 package org.logdiff.cli.option;
 
+import java.util.Optional;
+import org.logdiff.cli.output.monitoring.ShownState;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -43,21 +45,27 @@ public final class MonitoringOptions {
    *
    * @return false if one could not be written; this has then been complained about
    */
-  public boolean write(Console console, Result<ComparisonReport> shown, int exitStatus) {
+  public boolean write(Console console, Result<ComparisonReport> shown, Optional<ShownState> state, int exitStatus) {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(shown.report(), runName(), exitStatus, Instant.now(), out),
+        out -> Metrics.write(shown.report(), state, runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(shown, out),
         out -> JUnitReport.write(shown, out));
   }
 
   /** The same for the other commands; the summary is made only if it is wanted. */
   public boolean write(Console console, Supplier<RunSummary> summary, int exitStatus) {
+    return write(console, summary, Metrics.Gauges.NONE, exitStatus);
+  }
+
+  /** The same with further metrics. */
+  public boolean write(
+      Console console, Supplier<RunSummary> summary, Metrics.Gauges more, int exitStatus) {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(summary.get(), runName(), exitStatus, Instant.now(), out),
+        out -> Metrics.write(summary.get(), more, runName(), exitStatus, Instant.now(), out),
         out -> MarkdownSummary.write(summary.get(), out),
         out -> JUnitReport.write(summary.get(), out));
   }

@@ -1,5 +1,9 @@
 package org.logdiff.cli.risk;
 
+import org.logdiff.live.ClusterObserver;
+import org.logdiff.live.Observation;
+import org.logdiff.live.state.SharedState;
+import org.logdiff.live.state.StateFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,13 +38,18 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.live.state.OutageForecast;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,6 +91,14 @@ public final class RiskCommand extends ConsoleCommand {
   @Mixin private PartitionOptions partitions;
 
   @Mixin private ClusterOptions cluster;
+
+  @Option(
+      names = "--metadata-only",
+      description =
+          "Read no records: warn of replicas that stay out of the ISR, and of stuck transactions. Meant to run every minute, with --state.")
+  private boolean isMetadataOnly;
+
+  @Mixin private StateOption state;
 
   @Option(
       names = "--at",
@@ -130,12 +147,16 @@ public final class RiskCommand extends ConsoleCommand {
   @Override
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
+    if (isMetadataOnly) {
+      return forecast(detail);
+    }
     RiskRequest request = request();
     String objection = output.objection(request.comparison().directories());
     if (objection != null) {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.comparison().directories());
     if (!cluster.isGiven(spec.commandLine())) {
       return assess(request, privacy, detail);
     }
@@ -152,7 +173,7 @@ public final class RiskCommand extends ConsoleCommand {
         return fetched.print(stream.estimate());
       }
       Result<RiskReport> result =
-          fetched.assess(stream, request, at == null ? System::currentTimeMillis : request::atMs);
+          fetched.assess(stream, withObservations(request, stateFile), at == null ? System::currentTimeMillis : request::atMs);
       return tell(
           new RiskRequest(
               fetched.fetch().addedTo(given),
@@ -165,6 +186,55 @@ public final class RiskCommand extends ConsoleCommand {
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
+  }
+
+  /** Adds an observation to the state file, and the file's observations to the evidence. */
+  private RiskRequest withObservations(RiskRequest request, Optional<StateFile> file) throws IOException {
+    if (file.isEmpty()) {
+      return request;
+    }
+    CommandLine command = spec.commandLine();
+    Observation now = ClusterObserver.once(cluster.brokers(command), partitions.given(command), request.config());
+    GivenConfig observed = request.config().with(SharedState.after(now, file.get()));
+    return new RiskRequest(request.comparison().with(observed, ignoresIds), request.atMs(), observed, request.known());
+  }
+
+  private int forecast(Detail detail) {
+    CommandLine command = spec.commandLine();
+    MetadataRisk.requireFittingOptions(command, cluster.isGiven(command), !directories.isEmpty());
+    String objection = output.objection(List.of());
+    if (objection != null) {
+      return refuse(objection);
+    }
+    OutageForecast forecast;
+    try {
+      forecast =
+          MetadataRisk.run(
+              cluster.brokers(command),
+              partitions.given(command),
+              config.given(command),
+              state.given(command, cluster, List.of()));
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+    ExitStatus status = ExitStatus.of(forecast.answer());
+    boolean written =
+        output.write(
+            console,
+            json -> JsonDocument.write(ForecastJson.of(forecast, tool()), json),
+            text ->
+                new ForecastRenderer(
+                        new Page(text, output.paint(console), console.printable()),
+                        detail,
+                        MetadataRisk.repeated(command))
+                    .render(forecast));
+    written &=
+        monitoring.write(
+            console,
+            () -> ForecastMonitoring.summary(forecast),
+            metrics -> ForecastMonitoring.addGauges(forecast, metrics),
+            status.code());
+    return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
   private int assess(RiskRequest request, RedactOptions.Privacy privacy, Detail detail) {

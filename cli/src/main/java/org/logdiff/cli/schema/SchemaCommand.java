@@ -24,7 +24,7 @@ public final class SchemaCommand implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = "evidence",
       description =
-          "The name of a command; or evidence (compare, the default), inspection (a line of inspect), record (a line of export), survey, transactions and producer (txns), pages (explain), verification (verify-evidence).")
+          "The name of a command; or evidence (compare, the default), inspection (a line of inspect), record (a line of export), survey, transactions and producer (txns), outages (risk --metadata-only), pages (explain), verification (verify-evidence).")
   private String name;
 
   @Option(

@@ -23,6 +23,8 @@ public enum PublishedSchema {
   CLEAN("logdiff-clean-1.schema.json"),
   /** What {@code risk} writes. */
   RISK("logdiff-risk-1.schema.json"),
+  /** What {@code risk --metadata-only} writes. */
+  OUTAGES("logdiff-outages-1.schema.json"),
   /** What {@code start} writes. */
   START("logdiff-start-1.schema.json"),
   /** What {@code usage} writes. */

@@ -1,5 +1,6 @@
 package org.logdiff.live.state;
 
+import org.logdiff.live.Observation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

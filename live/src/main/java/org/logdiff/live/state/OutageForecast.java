@@ -1,5 +1,7 @@
 package org.logdiff.live.state;
 
+import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.Observation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.state.OpenTransactions.Transaction;
+import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.state.PartitionState.OpenSince;
 
 /**
@@ -79,7 +81,12 @@ public record OutageForecast(
    *     time has passed. If the start of the absence is unknown, there may be less time
    */
   public record Outage(
-      TopicPartition partition, ObservedAbsence absence, Stage stage, long leftMs) {}
+      TopicPartition partition, ObservedAbsence absence, Stage stage, long leftMs) {
+    /** Never negative. */
+    public long secondsLeft() {
+      return Math.max(0, leftMs / 1000);
+    }
+  }
 
   /**
    * @param sinceMs when a run first saw it, or the timestamp of its last record if it was already
@@ -132,7 +139,9 @@ public record OutageForecast(
     for (Observation.Partition partition : observation.partitions()) {
       if (observation.settingsOf(partition.name()).mayBeCompacted()) {
         compacted++;
-        addOutages(partition.name(), state.of(partition.name()).orElseThrow(), nowMs, outages);
+        if (partition.replicas().size() > 1) {
+          addOutages(partition.name(), state.of(partition.name()).orElseThrow(), nowMs, outages);
+        }
       }
     }
     outages.sort(Comparator.comparing(Outage::stage).thenComparingLong(Outage::leftMs));

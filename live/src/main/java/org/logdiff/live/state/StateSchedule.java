@@ -1,5 +1,6 @@
 package org.logdiff.live.state;
 
+import org.logdiff.live.Observation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

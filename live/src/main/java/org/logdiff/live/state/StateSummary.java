@@ -43,6 +43,19 @@ public record StateSummary(
   public record Remembered(
       TopicPartition partition, StoredVerdict.StoredFindings stored, int count) {}
 
+  private static final String ERROR_COUNTS = "the error counts until the partition is compared clean";
+  private static final String NO_VERDICT = "the state file has no current verdict";
+
+  /** Whether the verdict of a report is also about partitions that the report does not have. */
+  public static boolean widens(ComparisonReport report) {
+    return report.notExamined().stream().map(NotExamined::why).anyMatch(why -> why.equals(ERROR_COUNTS) || why.equals(NO_VERDICT));
+  }
+
+  /** Empty if no partition has a verdict. */
+  public OptionalLong oldestVerdictAgeMs() {
+    return oldestVerdictMs.stream().map(ms -> Math.max(0, atMs - ms)).findFirst();
+  }
+
   public int total() {
     return partitions.values().stream().mapToInt(List::size).sum();
   }
@@ -77,7 +90,7 @@ public record StateSummary(
           new NotExamined(
               null,
               counted(errors) + " in which an earlier run found an error",
-              "the error counts until the partition is compared clean",
+ERROR_COUNTS,
               true));
     }
     if (withoutVerdict() > 0 || total() == 0) {
@@ -87,8 +100,7 @@ public record StateSummary(
               total() == 0 ? "the cluster" : withoutVerdict() + " of " + counted(total()),
               total() == 0
                   ? "no selected partition has two replicas"
-                  : "the state file has no current verdict for "
-                      + (withoutVerdict() == 1 ? "it" : "them"),
+                  : NO_VERDICT,
               true));
     }
     return new ComparisonReport(

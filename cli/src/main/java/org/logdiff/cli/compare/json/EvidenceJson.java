@@ -19,6 +19,7 @@ import org.logdiff.cli.output.key.KeyDisclosure;
  *
  * @param isRedacted whether hashes need a salt to be checked
  * @param failures what was asked for and could not be done
+ * @param state what a state file adds; else left out
  * @param session what somebody has seen and noted in a shell; else left out
  */
 record EvidenceJson(
@@ -34,7 +35,8 @@ record EvidenceJson(
     PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined,
-    @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session,
+ @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-evidence/1";
 
@@ -43,7 +45,7 @@ record EvidenceJson(
       ToolJson tool,
       RunJson run,
       KeyDisclosure keys,
-      SessionJson session) {
+      SessionJson session, StateSummaryJson state) {
     ComparisonReport report = result.report();
     return new EvidenceJson(
         SCHEMA,
@@ -65,6 +67,6 @@ record EvidenceJson(
         PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
-        session);
+        session, state);
   }
 }

@@ -1,5 +1,7 @@
 package org.logdiff.cli.compare.json;
 
+import java.util.Optional;
+import org.logdiff.cli.output.monitoring.ShownState;
 import java.io.IOException;
 import java.io.Writer;
 import org.logdiff.analysis.plan.Result;
@@ -22,12 +24,17 @@ public final class JsonRenderer {
   }
 
   public void render(Result<ComparisonReport> result, Writer out) throws IOException {
-    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, null), out);
+    render(result, Optional.empty(), out);
+  }
+
+  /** With what a state file adds. */
+  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Writer out) throws IOException {
+    StateSummaryJson summary = state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
+    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, null, summary), out);
   }
 
   /** With what somebody has seen and noted in a shell. */
-  public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
-      throws IOException {
-    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, session), out);
+  public void render(Result<ComparisonReport> result, SessionJson session, Writer out) throws IOException {
+    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, session, null), out);
   }
 }

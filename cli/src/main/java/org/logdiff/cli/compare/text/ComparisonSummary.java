@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare.text;
 
+import org.logdiff.live.state.StateSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -60,7 +61,7 @@ public final class ComparisonSummary {
                             .stream())
                 .toList());
     namesPartitions =
-        partitions.size() != 1
+        (partitions.size() != 1 || StateSummary.widens(report))
             && (unwell.size() != 1
                 || unwell.get(0).verdict() != report.verdict()
                 || report.verdict() == Verdict.CONSISTENT);
@@ -130,7 +131,7 @@ public final class ComparisonSummary {
         Phrases.tally(unwell.stream().flatMap(each -> each.findings().stream()).toList());
     String remarks = verdict == Verdict.CONSISTENT && !tally.isEmpty() ? ", with " + tally : "";
     String consequence = failingCoordinator().orElse(causes.consequence()) + harmDone();
-    if (partitions.size() == 1) {
+    if (partitions.size() == 1 && !StateSummary.widens(report)) {
       PartitionReport only = partitions.get(0);
       return only.partition()
           + ": "
@@ -147,7 +148,7 @@ public final class ComparisonSummary {
     return "Verdict: "
         + word
         + (verdict == Verdict.CONSISTENT || affected == 0
-            ? remarks + missing + ". " + partitions.size() + " partitions compared."
+            ? remarks + missing + ". " + Phrases.count(partitions.size(), "partition", "partitions") + " compared."
             : (namesPartitions
                     ? " in " + affected + " of " + partitions.size() + " partitions"
                     : " in "

@@ -1,5 +1,7 @@
 package org.logdiff.cli.compare.text;
 
+import java.util.Optional;
+import org.logdiff.cli.output.monitoring.ShownState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,6 +50,14 @@ public final class TextRenderer {
     this.keys = keys;
     this.detail = showsAll && detail != Detail.QUIET ? Detail.VERBOSE : detail;
     this.showsAll = showsAll;
+  }
+
+  /** With what a state file adds. */
+  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Appendable out) throws IOException {
+    render(result, out);
+    if (state.isPresent()) {
+      new StateText(new Page(out, paint, printable), detail, state.get().showsNames()).render(state.get().summary());
+    }
   }
 
   public void render(Result<ComparisonReport> result, Appendable out) throws IOException {

@@ -1,5 +1,9 @@
 package org.logdiff.cli.output.monitoring;
 
+import java.util.Optional;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.live.state.StateSummary;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -27,9 +31,16 @@ public final class Metrics {
     this.runLabels = runLabels;
   }
 
+  /** Adds gauges to those that a command always has. */
+  public interface Gauges {
+    Gauges NONE = metrics -> {};
+
+    void addTo(Metrics metrics) throws IOException;
+  }
+
   /** Each command has names of its own, so that a rule on one does not fire for another. */
   public static void write(
-      RunSummary summary, String run, int exitStatus, Instant finished, Appendable out)
+      RunSummary summary, Gauges more, String run, int exitStatus, Instant finished, Appendable out)
       throws IOException {
     Metrics metrics = new Metrics(out, "logdiff_" + summary.command() + "_", label("run", run));
     Map<String, Long> results = new TreeMap<>();
@@ -48,13 +59,14 @@ public final class Metrics {
     metrics.ending(exitStatus, finished);
     metrics.gauge("results", "Partitions, log dirs, brokers or clusters, by result.", results);
     metrics.gauge("findings", "Findings, without known ones.", findings);
+    more.addTo(metrics);
   }
 
   /**
    * @param run tells this run from others, also where the cluster is the same or not known
    */
   public static void write(
-      ComparisonReport report, String run, int exitStatus, Instant finished, Appendable out)
+      ComparisonReport report, Optional<ShownState> state, String run, int exitStatus, Instant finished, Appendable out)
       throws IOException {
     Metrics metrics =
         new Metrics(
@@ -66,6 +78,7 @@ public final class Metrics {
                         .map(partition -> partition.background().clusterId())
                         .filter(Objects::nonNull)
                         .findFirst()
+                        .or(() -> state.filter(ShownState::showsNames).map(each -> each.summary().clusterId()))
                         .orElse(""))
                 + ","
                 + label("run", run));
@@ -79,18 +92,10 @@ public final class Metrics {
     for (PartitionReport partition : report.partitions()) {
       for (Finding finding : partition.findings()) {
         findings.merge(
-            String.join(
-                ",",
-                label("topic", partition.topic()),
-                label(
-                    "replica",
-                    BrokerNames.stored(Objects.requireNonNullElse(finding.replica(), ""))),
-                label("id", finding.kind().id()),
-                label("severity", Phrases.name(finding.severity()))),
-            1L,
-            Long::sum);
+findingLabels(partition.topic(), finding.replica(), finding.kind().id(), finding.severity()), 1L, Long::sum);
       }
     }
+    state.ifPresent(earlier -> addEarlierFindings(earlier, findings));
     metrics.ending(exitStatus, finished);
     metrics.failures(report.failures().size());
     metrics.gauge("partitions", "Partitions compared.", partitions);
@@ -103,6 +108,43 @@ public final class Metrics {
         "known_findings",
         "Findings left out by --known.",
         Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
+    if (state.isPresent()) {
+      metrics.verdictsOf(state.get().summary());
+    }
+  }
+
+  private static String findingLabels(String topic, String replica, String id, Severity severity) {
+    return String.join(
+        ",",
+        label("topic", topic),
+        label("replica", BrokerNames.stored(Objects.requireNonNullElse(replica, ""))),
+        label("id", id),
+        label("severity", Phrases.name(severity)));
+  }
+
+  /** An alert on a finding must not end because a run has not compared its partition. */
+  private static void addEarlierFindings(ShownState state, Map<String, Long> findings) {
+    for (StateSummary.Remembered each : state.summary().findings()) {
+      findings.merge(
+          findingLabels(
+              state.showsNames() ? each.partition().topic() : "",
+              state.showsNames() ? each.stored().replica() : null,
+              each.stored().id(),
+              each.stored().severity()),
+          (long) each.count(),
+          Long::sum);
+    }
+  }
+
+  private void verdictsOf(StateSummary state) throws IOException {
+    Map<String, Integer> standings = new TreeMap<>();
+    state.partitions().forEach((standing, all) -> standings.put(label("standing", Names.hyphenated(standing)), all.size()));
+    gauge("state_partitions", "All selected partitions, by what the state file knows of them.", standings);
+    gauge(
+        "oldest_verdict_age_seconds",
+        "The age of the oldest verdict, of the partitions that have one.",
+        state.oldestVerdictAgeMs().isPresent() ? Map.of("", state.oldestVerdictAgeMs().getAsLong() / 1000) : Map.of());
+    gauge("max_verdict_age_seconds", "The value of --max-age.", Map.of("", state.maxAgeMs() / 1000));
   }
 
   /** A run without a result has only the metrics of its ending: a count of 0 would be a claim. */

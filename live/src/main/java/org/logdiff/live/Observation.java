@@ -1,4 +1,4 @@
-package org.logdiff.live.state;
+package org.logdiff.live;
 
 import java.util.List;
 import java.util.Map;

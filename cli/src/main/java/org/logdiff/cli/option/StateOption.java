@@ -1,0 +1,52 @@
+package org.logdiff.cli.option;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.live.state.StateFile;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The file in which runs on one cluster remember what they saw. */
+public final class StateOption {
+  @Option(
+      names = "--state",
+      paramLabel = "FILE",
+      description =
+          "Remember the cluster's ISRs, leaders and verdicts in FILE, and use what earlier runs saw. Several runs may share it.")
+  private Path file;
+
+  /**
+   * @param examined the directories that are given beside the cluster
+   * @throws ParameterException without a cluster, or if the file must not be written
+   */
+  public Optional<StateFile> given(
+      CommandLine command, ClusterOptions cluster, List<List<Path>> examined) {
+    if (file == null) {
+      return Optional.empty();
+    }
+    if (!cluster.isGiven(command)) {
+      throw new ParameterException(command, "--state needs --bootstrap-server HOST:PORT");
+    }
+    if (file.toString().equals("-")) {
+      throw new ParameterException(command, "--state needs a file, not standard output");
+    }
+    OutputFile output = OutputFile.at(file.toString());
+    for (Map.Entry<String, String> other :
+        FormOptions.outputs(command.getCommandSpec()).entrySet()) {
+      if (output.isSameAs(OutputFile.at(other.getValue()))) {
+        throw new ParameterException(
+            command, "will not write both --state and " + other.getKey() + " to " + file);
+      }
+    }
+    String objection = output.objection(EvidenceGuard.of(examined));
+    if (objection != null) {
+      throw new ParameterException(command, "--state: " + objection);
+    }
+    return Optional.of(new StateFile(file));
+  }
+}

@@ -1,0 +1,96 @@
+package org.logdiff.cli.risk;
+
+import java.util.List;
+import org.logdiff.analysis.fetched.ObservedAbsence;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.live.state.ForecastAdvice;
+import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.state.OutageForecast;
+
+/** The result of {@code risk --metadata-only} as data for programs. The schema has the meanings. */
+record ForecastJson(
+    String schema,
+    ToolJson tool,
+    String clusterId,
+    long atMs,
+    String answer,
+    int compactedPartitions,
+    List<Integer> runningBrokers,
+    List<OutageJson> outages,
+    List<TransactionJson> stuckTransactions,
+    List<TransactionJson> longOpenTransactions,
+    List<String> pausedTopics,
+    List<String> pauseCommands,
+    List<String> resumeCommands,
+    List<NotExaminedJson> notExamined) {
+  /** Changes when a reader of the old shape would misunderstand the new one. */
+  private static final String SCHEMA = "logdiff-outages/1";
+
+  record OutageJson(
+      String partition,
+      int nodeId,
+      String stage,
+      Long lastInIsrMs,
+      long firstSeenOutMs,
+      Long backMs,
+      Long deleteRetentionMs,
+      Long secondsLeft) {
+    static OutageJson of(OutageForecast.Outage outage) {
+      ObservedAbsence absence = outage.absence();
+      return new OutageJson(
+          outage.partition().toString(),
+          absence.node(),
+          Names.hyphenated(outage.stage()),
+          absence.earliestMs().isPresent() ? absence.sinceMs() : null,
+          absence.firstMs(),
+          absence.isOver() ? absence.endedMs().getAsLong() : null,
+          absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN
+              ? null
+              : absence.deleteRetentionMs(),
+          outage.stage().isCountingDown() ? outage.secondsLeft() : null);
+    }
+  }
+
+  record TransactionJson(
+      String partition,
+      long producerId,
+      long firstOffset,
+      List<Integer> openOn,
+      List<Integer> endedOn,
+      Long sinceMs) {
+    static TransactionJson of(Transaction open, Long sinceMs) {
+      return new TransactionJson(
+          open.partition().toString(),
+          open.producerId(),
+          open.firstOffset(),
+          open.openOn(),
+          open.endedOn(),
+          sinceMs);
+    }
+  }
+
+  static ForecastJson of(OutageForecast forecast, ToolJson tool) {
+    ForecastAdvice advice = ForecastAdvice.of(forecast);
+    return new ForecastJson(
+        SCHEMA,
+        tool,
+        forecast.observation().clusterId(),
+        forecast.observation().atMs(),
+        Names.hyphenated(forecast.answer()),
+        forecast.compactedPartitions(),
+        List.copyOf(forecast.observation().runningBrokers()),
+        forecast.outages().stream().map(OutageJson::of).toList(),
+        forecast.stuck().stream().map(each -> TransactionJson.of(each, null)).toList(),
+        forecast.longOpen().stream()
+            .map(each -> TransactionJson.of(each.transaction(), each.sinceMs()))
+            .toList(),
+        forecast.pausedTopics(),
+        advice.pause().stream().map(Command::text).toList(),
+        advice.resumeInForce().stream().map(Command::text).toList(),
+        forecast.notExamined().stream().map(NotExaminedJson::of).toList());
+  }
+}

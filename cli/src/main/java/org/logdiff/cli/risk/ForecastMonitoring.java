@@ -1,0 +1,125 @@
+package org.logdiff.cli.risk;
+
+import static org.logdiff.cli.output.monitoring.Metrics.label;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.monitoring.Metrics;
+import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Observation;
+import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.state.OutageForecast;
+
+/** The result of {@code risk --metadata-only} for Prometheus, a chat or a pipeline. */
+final class ForecastMonitoring {
+  private ForecastMonitoring() {}
+
+  private record Line(Answer answer, String text) {}
+
+  static RunSummary summary(OutageForecast forecast) {
+    Map<TopicPartition, List<Line>> lines = new HashMap<>();
+    for (OutageWords words : OutageWords.of(forecast)) {
+      Line line = new Line(words.stage().answer(), words.text());
+      words.outages().forEach(each -> add(lines, each.partition(), line));
+    }
+    for (Transaction each : forecast.stuck()) {
+      add(lines, each.partition(), new Line(Answer.AT_RISK, ForecastRenderer.line(each)));
+    }
+    for (OutageForecast.LongOpen each : forecast.longOpen()) {
+      add(
+          lines,
+          each.transaction().partition(),
+          new Line(Answer.UNDETERMINED, "Open on all replicas: " + ForecastRenderer.line(each)));
+    }
+    List<RunSummary.Subject> subjects = new ArrayList<>();
+    for (Observation.Partition partition : forecast.observation().partitions()) {
+      List<Line> own = lines.getOrDefault(partition.name(), List.of());
+      subjects.add(
+          new RunSummary.Subject(
+              partition.name().topic(),
+              partition.name().toString(),
+              has(own, Answer.AT_RISK)
+                  ? RunSummary.Result.FAILED
+                  : has(own, Answer.UNDETERMINED)
+                      ? RunSummary.Result.UNDETERMINED
+                      : RunSummary.Result.OK,
+              Map.of(),
+              own.stream().map(Line::text).toList()));
+    }
+    return new RunSummary(
+        "risk",
+        switch (forecast.answer()) {
+          case AT_RISK -> "at risk";
+          case NOT_AT_RISK -> "nothing at risk";
+          case UNDETERMINED -> "undetermined";
+        },
+        subjects,
+        forecast.notExamined().stream()
+            .filter(NotExamined::leavesVerdictOpen)
+            .map(note -> note.what() + ": " + note.why())
+            .toList());
+  }
+
+  private static void add(Map<TopicPartition, List<Line>> lines, TopicPartition name, Line line) {
+    lines.computeIfAbsent(name, any -> new ArrayList<>()).add(line);
+  }
+
+  private static boolean has(List<Line> lines, Answer answer) {
+    return lines.stream().anyMatch(line -> line.answer() == answer);
+  }
+
+  /** The gauges beside those that every run of {@code risk} has. */
+  static void addGauges(OutageForecast forecast, Metrics metrics) throws IOException {
+    Map<String, Long> secondsLeft = new TreeMap<>();
+    Map<String, Long> outages = new TreeMap<>();
+    for (OutageWords words : OutageWords.of(forecast)) {
+      String broker = label("broker", Integer.toString(words.node()));
+      outages.put(
+          broker + "," + label("stage", Names.hyphenated(words.stage())),
+          (long) words.outages().size());
+      if (words.stage().isCountingDown()) {
+        secondsLeft.merge(broker, words.first().secondsLeft(), Math::min);
+      }
+    }
+    Map<String, Long> stuck = new TreeMap<>();
+    for (Transaction each : forecast.stuck()) {
+      for (int node : each.openOn()) {
+        stuck.merge(
+            label("topic", each.partition().topic())
+                + ","
+                + label("broker", Integer.toString(node)),
+            1L,
+            Long::sum);
+      }
+    }
+    Map<String, Long> longOpen = new TreeMap<>();
+    for (OutageForecast.LongOpen each : forecast.longOpen()) {
+      longOpen.merge(label("topic", each.transaction().partition().topic()), 1L, Long::sum);
+    }
+    metrics.gauge(
+        "observed_partitions",
+        "Compacted partitions whose ISR was observed.",
+        Map.of("", forecast.compactedPartitions()));
+    metrics.gauge(
+        "seconds_left",
+        "Until compaction can remove a tombstone or marker that a broker out of the ISR lacks.",
+        secondsLeft);
+    metrics.gauge("outages", "Replicas that are or were out of the ISR, by stage.", outages);
+    metrics.gauge(
+        "stuck_transactions", "Open on this broker's replica, and ended on another.", stuck);
+    metrics.gauge(
+        "long_open_transactions", "Open on all replicas for more than 15 minutes.", longOpen);
+    metrics.gauge(
+        "paused_topics",
+        "Topics whose compaction is paused.",
+        Map.of("", forecast.pausedTopics().size()));
+  }
+}

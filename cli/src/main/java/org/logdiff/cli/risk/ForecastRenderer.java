@@ -1,0 +1,264 @@
+package org.logdiff.cli.risk;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.live.state.ForecastAdvice;
+import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.OutageForecast.LongOpen;
+import org.logdiff.live.state.OutageForecast.Stage;
+
+/** The result of {@code risk --metadata-only} for people. */
+final class ForecastRenderer {
+  private static final int MOST_PARAGRAPHS = 4;
+  private static final int MOST_TRANSACTIONS = 3;
+
+  private final Page page;
+  private final Detail detail;
+  private final Given given;
+
+  /**
+   * What the printed commands repeat of the command line.
+   *
+   * @param commandConfig the path of the client's properties, never their content
+   */
+  record Given(
+      String bootstrapServer,
+      Optional<String> commandConfig,
+      Optional<String> classPath,
+      Optional<String> stateFile) {}
+
+  ForecastRenderer(Page page, Detail detail, Given given) {
+    this.page = page;
+    this.detail = detail;
+    this.given = given;
+  }
+
+  void render(OutageForecast forecast) throws IOException {
+    List<OutageWords> outages = OutageWords.of(forecast);
+    page.heading(0, style(forecast.answer()), verdict(forecast, outages));
+    if (detail != Detail.QUIET) {
+      outages(outages);
+      transactions(forecast);
+      advice(forecast, ForecastAdvice.of(forecast));
+      if (given.stateFile().isEmpty()) {
+        page.blank();
+        page.paragraph(
+            2,
+            "Without --state FILE, logdiff cannot know how long a replica has been out of the ISR.");
+      }
+    }
+    if (!forecast.notExamined().isEmpty()) {
+      page.blank();
+      new NotExaminedSection(page).render(forecast.notExamined());
+    }
+  }
+
+  private static Style style(Answer answer) {
+    return switch (answer) {
+      case AT_RISK -> Style.BAD;
+      case UNDETERMINED -> Style.WARNING;
+      case NOT_AT_RISK -> Style.GOOD;
+    };
+  }
+
+  private static String verdict(OutageForecast forecast, List<OutageWords> outages) {
+    Optional<OutageWords> first = outages.stream().findFirst();
+    String all =
+        Phrases.count(
+            forecast.compactedPartitions(), "compacted partition", "compacted partitions");
+    if (first.isPresent() && first.get().stage().answer() == Answer.AT_RISK) {
+      long leftMs = first.get().first().leftMs();
+      return "AT RISK: "
+          + (leftMs > 0 ? "in " + Times.span(leftMs) + ", compaction can" : "compaction can now")
+          + " remove tombstones and transaction markers that broker "
+          + first.get().node()
+          + " has not received.";
+    }
+    if (!forecast.stuck().isEmpty()) {
+      return "AT RISK: "
+          + Phrases.count(forecast.stuck().size(), "transaction is", "transactions are")
+          + " stuck: open on one replica, and ended on another.";
+    }
+    if (forecast.answer() == Answer.NOT_AT_RISK) {
+      return outages.isEmpty()
+          ? "Nothing is at risk: all replicas of " + all + " are in the ISR."
+          : "Nothing is at risk yet in " + all + ".";
+    }
+    if (first.isPresent() && first.get().stage().answer() == Answer.UNDETERMINED) {
+      return "Undetermined: broker "
+          + first.get().node()
+          + " may have missed tombstones or transaction markers.";
+    }
+    return forecast.longOpen().isEmpty()
+        ? "Undetermined: not everything could be examined."
+        : "Undetermined: a transaction that is open on all replicas may be hanging.";
+  }
+
+  private void outages(List<OutageWords> outages) throws IOException {
+    for (OutageWords each : shown(outages, MOST_PARAGRAPHS)) {
+      page.blank();
+      page.paragraph(2, each.text());
+      page.paragraph(
+          2,
+          (each.outages().size() == 1 ? "Partition: " : "Partitions: ")
+              + each.names()
+              + "."
+              + (each.isMixed()
+                  ? " The time is that of the most urgent one, " + each.first().partition() + "."
+                  : ""));
+      if (detail == Detail.VERBOSE && each.stage().isCountingDown()) {
+        for (OutageForecast.Outage outage : each.outages()) {
+          page.item(4, "- ", outage.partition() + ": " + Times.until(outage.leftMs(), 0));
+        }
+      }
+    }
+    more(outages, MOST_PARAGRAPHS, "outages");
+  }
+
+  private void transactions(OutageForecast forecast) throws IOException {
+    if (!forecast.stuck().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "A replica with a stuck transaction has probably missed its marker. While that replica is the leader, read_committed consumers stop at the transaction. Do not abort it: it may have been committed.");
+      for (Transaction each : shown(forecast.stuck(), MOST_TRANSACTIONS)) {
+        page.item(2, "- ", line(each));
+      }
+      more(forecast.stuck(), MOST_TRANSACTIONS, "transactions");
+    }
+    if (!forecast.longOpen().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "Open on all replicas for more than 15 minutes, which holds back read_committed consumers and compaction:");
+      for (LongOpen each : shown(forecast.longOpen(), MOST_TRANSACTIONS)) {
+        page.item(2, "- ", line(each));
+      }
+      more(forecast.longOpen(), MOST_TRANSACTIONS, "transactions");
+    }
+  }
+
+  static String line(Transaction stuck) {
+    return name(stuck)
+        + " is open on "
+        + brokers(stuck.openOn())
+        + ", but not on "
+        + brokers(stuck.endedOn())
+        + ".";
+  }
+
+  static String line(LongOpen open) {
+    return name(open.transaction()) + ", since " + Times.readable(open.sinceMs()) + ".";
+  }
+
+  private static String name(Transaction transaction) {
+    return "%s: the transaction of producer %d at offset %d"
+        .formatted(transaction.partition(), transaction.producerId(), transaction.firstOffset());
+  }
+
+  private static String brokers(List<Integer> nodes) {
+    return (nodes.size() == 1 ? "broker " : "brokers ")
+        + Words.and(nodes.stream().map(Object::toString).toList());
+  }
+
+  private void advice(OutageForecast forecast, ForecastAdvice advice) throws IOException {
+    if (!advice.pause().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "To pause compaction of "
+              + Words.some(advice.topicsToPause(), 3)
+              + " (the logs grow meanwhile"
+              + (advice.noteDown().isEmpty()
+                  ? ""
+                  : "; note down any compaction lags that the first command shows")
+              + "):");
+      commands(advice.noteDown(), advice.pause());
+      page.paragraph(
+          2, "While compaction is paused, logdiff risk --metadata-only shows how to resume it.");
+      if (forecast.observation().addresses().values().stream()
+          .anyMatch(address -> FetchManifest.STRIMZI.equals(FetchManifest.operatorOf(address)))) {
+        page.paragraph(
+            2,
+            "Strimzi's Topic Operator reverts such settings. First annotate each KafkaTopic with strimzi.io/pause-reconciliation=true.");
+      }
+    }
+    boolean hasReturned =
+        forecast.outages().stream().anyMatch(each -> each.stage() == Stage.RETURNED);
+    if (hasReturned || !forecast.stuck().isEmpty()) {
+      page.blank();
+      page.paragraph(2, "Compare the replicas, to learn which are correct and how to repair them:");
+      List<String> partitions =
+          forecast.stuck().stream().map(each -> each.partition().toString()).distinct().toList();
+      Command compare = logdiff("logdiff").and(option("--state", given.stateFile()));
+      page.command(4, hasReturned ? compare : compare.and(selection(partitions)));
+    }
+    if (!forecast.longOpen().isEmpty()) {
+      page.blank();
+      page.paragraph(2, "To learn whether the coordinator will end such a transaction:");
+      page.command(4, logdiff("logdiff txns").and("--open"));
+    }
+    if (!advice.resumeInForce().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "Compaction of "
+              + Words.some(forecast.pausedTopics(), 3)
+              + " is paused, so the logs grow. Once all replicas are in the ISR and a comparison finds them consistent, resume it:");
+      commands(List.of(), advice.resumeInForce());
+    }
+  }
+
+  private void commands(List<Command> first, List<Command> rest) throws IOException {
+    Command variables = Command.of("BOOTSTRAP_SERVER=" + Shell.word(given.bootstrapServer()));
+    page.command(
+        4,
+        variables.and(
+            given.commandConfig().stream()
+                .map(file -> "COMMAND_CONFIG=" + Shell.word(file))
+                .toList()));
+    for (List<Command> commands : List.of(first, rest)) {
+      for (Command command : commands) {
+        page.command(4, command);
+      }
+    }
+  }
+
+  private Command logdiff(String command) {
+    return Command.of(command, "--bootstrap-server " + Shell.word(given.bootstrapServer()))
+        .and(option("--command-config", given.commandConfig()))
+        .and(option("--class-path", given.classPath()));
+  }
+
+  private static List<String> option(String name, Optional<String> value) {
+    return value.stream().map(each -> name + " " + Shell.word(each)).toList();
+  }
+
+  private static List<String> selection(List<String> partitions) {
+    return partitions.stream().map(each -> "--partition=" + Shell.word(each)).toList();
+  }
+
+  private <T> List<T> shown(List<T> all, int most) {
+    return detail == Detail.VERBOSE || all.size() <= most ? all : all.subList(0, most);
+  }
+
+  private void more(List<?> all, int most, String things) throws IOException {
+    int hidden = all.size() - shown(all, most).size();
+    if (hidden > 0) {
+      page.paragraph(2, "Further " + things + " are not shown (" + hidden + "): see --verbose.");
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package org.logdiff.cli.risk;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.fetched.ObservedAbsence;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.OutageForecast.Outage;
+import org.logdiff.live.state.OutageForecast.Stage;
+
+/**
+ * The outages of one broker that are in one stage, as sentences.
+ *
+ * @param outages the most urgent first
+ */
+record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunning, long nowMs) {
+  private static final long MINUTE_MS = 60_000;
+  private static final long HOUR_MS = 60 * MINUTE_MS;
+  private static final long DAY_MS = 24 * HOUR_MS;
+
+  /** The most urgent first. */
+  static List<OutageWords> of(OutageForecast forecast) {
+    Map<Stage, Map<Integer, List<Outage>>> groups =
+        forecast.outages().stream()
+            .collect(
+                Collectors.groupingBy(
+                    Outage::stage,
+                    TreeMap::new,
+                    Collectors.groupingBy(
+                        each -> each.absence().node(), TreeMap::new, Collectors.toList())));
+    return groups.values().stream()
+        .flatMap(byNode -> byNode.entrySet().stream())
+        .map(
+            each ->
+                new OutageWords(
+                    each.getKey(),
+                    each.getValue().get(0).stage(),
+                    each.getValue(),
+                    forecast.observation().runningBrokers().contains(each.getKey()),
+                    forecast.observation().atMs()))
+        .sorted(
+            Comparator.comparing(OutageWords::stage)
+                .thenComparingLong(each -> each.first().leftMs()))
+        .toList();
+  }
+
+  Outage first() {
+    return outages.get(0);
+  }
+
+  /** What has happened, and what to do about it. */
+  String text() {
+    ObservedAbsence absence = first().absence();
+    String out = "Broker " + node + " has been out of the ISR of " + partitions();
+    String kept = "delete.retention.ms (" + amount(absence.assumedRetentionMs()) + ")";
+    return switch (stage) {
+      case OVERDUE ->
+          out
+              + " for "
+              + bound()
+              + Times.span(nowMs - absence.sinceMs())
+              + ", which is longer than "
+              + kept
+              + ". It may already have missed tombstones or transaction markers. Pause compaction now. "
+              + (isRunning
+                  ? "Then compare the replicas."
+                  : "Before you start the broker, run logdiff start with its log dirs and --bootstrap-server.");
+      case DUE -> out + " for " + bound() + share() + ". " + remedy() + ", or pause compaction.";
+      case START_UNKNOWN ->
+          out
+              + " since "
+              + Times.readable(absence.firstMs())
+              + " or earlier; no run saw it leave. It can miss tombstones and transaction markers once it has been out for "
+              + kept
+              + ". "
+              + remedy()
+              + ", or pause compaction.";
+      case PAUSED_LATE ->
+          out
+              + " since "
+              + Times.readable(absence.firstMs())
+              + (absence.earliestMs().isEmpty() ? " or earlier" : "")
+              + ". Compaction is paused, but the pause may have come too late. When the broker is back in the ISR, compare the replicas.";
+      case RETURNED ->
+          "Broker "
+              + node
+              + " was out of the ISR of "
+              + partitions()
+              + " until "
+              + Times.readable(absence.endedMs().orElseThrow())
+              + ", possibly for longer than "
+              + kept
+              + ". It may have missed tombstones or transaction markers, and no run has compared its replicas since.";
+      case EARLY ->
+          out
+              + " for "
+              + bound()
+              + share()
+              + ". It cannot miss anything before "
+              + Times.readable(nowMs + Math.min(first().leftMs(), Long.MAX_VALUE - nowMs))
+              + ".";
+      case PAUSED ->
+          out
+              + " since "
+              + Times.readable(absence.firstMs())
+              + ". Compaction was paused in time, so it misses nothing.";
+    };
+  }
+
+  String names() {
+    return Phrases.partitions(outages.stream().map(each -> each.partition().toString()).toList());
+  }
+
+  /** Whether the times in the text are not those of all its partitions. */
+  boolean isMixed() {
+    return stage.isCountingDown()
+        && outages.get(outages.size() - 1).leftMs() - first().leftMs()
+            >= unitMs(first().absence().assumedRetentionMs());
+  }
+
+  private String partitions() {
+    return Phrases.count(outages.size(), "compacted partition", "compacted partitions");
+  }
+
+  private String remedy() {
+    return !isRunning
+        ? "Start it"
+        : first().absence().isNewReplica()
+            ? "Let its new replicas catch up faster"
+            : "It is running: find out why it does not catch up";
+  }
+
+  /** The time is counted from the last observation in the ISR, which can be long before it left. */
+  private String bound() {
+    ObservedAbsence absence = first().absence();
+    if (absence.earliestMs().isEmpty()) {
+      return "at least ";
+    }
+    return absence.firstMs() - absence.sinceMs() > absence.assumedRetentionMs() / 4 ? "up to " : "";
+  }
+
+  /** As in {@code 18 of 24 hours}. */
+  private String share() {
+    long retentionMs = first().absence().assumedRetentionMs();
+    long goneMs = retentionMs - first().leftMs();
+    long unitMs = unitMs(retentionMs);
+    return (goneMs < unitMs ? Times.span(goneMs) : Long.toString(goneMs / unitMs))
+        + " of "
+        + amount(retentionMs);
+  }
+
+  private static long unitMs(long ms) {
+    if (ms >= 4 * DAY_MS) {
+      return DAY_MS;
+    }
+    return ms >= 4 * HOUR_MS ? HOUR_MS : ms >= 4 * MINUTE_MS ? MINUTE_MS : ms >= 1000 ? 1000 : 1;
+  }
+
+  private static String amount(long ms) {
+    long unitMs = unitMs(ms);
+    String unit =
+        Map.of(DAY_MS, "day", HOUR_MS, "hour", MINUTE_MS, "minute", 1000L, "second")
+            .getOrDefault(unitMs, "millisecond");
+    return Phrases.count(ms / unitMs, unit, unit + "s");
+  }
+}
