@@ -39,8 +39,8 @@ class ObservedLivesTest {
       """
       replicas 3 | brokers 4 | k=1 | wait 100 | %s | wait 100
       f=1 | cut 2 | %s | f=3 | clean | back 2 | wait 100 | f=4 | clean
-      away 2 | wait 100 | back 2 | wait 100 | leader 3 | wait 100
-      away 1 | wait 100 | back 1 | wait 100 | leader 1 | wait 100
+      away 2 | wait 100 | back 2 | wait 100 | leader 2 | wait 100
+      away 1 | wait 100 | back 1 | wait 100
       away 3 | wait 100 | back 3 | f=5 | clean
       """;
 

@@ -47,7 +47,8 @@ public final class ClusterObserver implements AutoCloseable {
   }
 
   /** One observation, over connections of its own. */
-  public static Observation once(ClientSettings settings, PartitionSelection selection, GivenConfig given) throws IOException {
+  public static Observation once(
+      ClientSettings settings, PartitionSelection selection, GivenConfig given) throws IOException {
     try (ClusterObserver observer = of(settings)) {
       return observer.observe(selection, given);
     }

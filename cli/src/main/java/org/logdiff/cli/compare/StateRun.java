@@ -1,9 +1,9 @@
 package org.logdiff.cli.compare;
 
-import java.util.function.Supplier;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;

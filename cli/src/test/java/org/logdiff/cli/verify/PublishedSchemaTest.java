@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.WatchedCluster;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -133,6 +134,24 @@ class PublishedSchemaTest {
     TestConsole test = new TestConsole();
     Program.run(test.console, arguments);
     return test.out();
+  }
+
+  @Test
+  void runsWithAStateFileFollowTheirs() throws IOException {
+    try (WatchedCluster cluster = new WatchedCluster(temporary, 3)) {
+      cluster.loseTombstone(0);
+      cluster.compare("--partition=orders-0");
+      JsonNode comparison = cluster.compare("--budget=3300").json();
+      assertEquals(1, comparison.at("/state/earlierFindings").size());
+      assertEquals(List.of(), closed(PublishedSchema.EVIDENCE).validate(comparison));
+
+      cluster.brokers.stop(3);
+      cluster.orders.partitions().get(1).openTransaction(0, 2);
+      cluster.orders.partitions().get(2).openTransaction(0, 1, 2);
+      JsonNode outages = cluster.watch().json();
+      assertEquals(1, outages.path("longOpenTransactions").size());
+      assertEquals(List.of(), closed(PublishedSchema.OUTAGES).validate(outages));
+    }
   }
 
   @Test

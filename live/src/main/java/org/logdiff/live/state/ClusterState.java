@@ -1,6 +1,5 @@
 package org.logdiff.live.state;
 
-import org.logdiff.live.Observation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Observation;
 
 /** The content of a state file. For one thread at a time while it is changed. */
 public final class ClusterState {

@@ -1,6 +1,5 @@
 package org.logdiff.live.state;
 
-import org.logdiff.live.Observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.KafkaTools;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.live.Observation;
 
 /**
  * The commands that a forecast calls for. They are those of the plans, so a later comparison

@@ -1,7 +1,5 @@
 package org.logdiff.live.state;
 
-import org.logdiff.live.OpenTransactions;
-import org.logdiff.live.Observation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Observation;
+import org.logdiff.live.OpenTransactions;
 import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.state.PartitionState.OpenSince;
 

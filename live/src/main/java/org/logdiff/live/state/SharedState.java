@@ -1,6 +1,5 @@
 package org.logdiff.live.state;
 
-import org.logdiff.live.Observation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Observation;
 
 /**
  * A long run's view of a state file that other runs change meanwhile. A large file takes seconds to

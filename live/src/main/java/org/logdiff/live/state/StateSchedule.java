@@ -1,6 +1,5 @@
 package org.logdiff.live.state;
 
-import org.logdiff.live.Observation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +23,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ClusterListing;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ListedPartition;
+import org.logdiff.live.Observation;
 
 /**
  * A comparison with a state file: it takes partitions in the order of need, and stores verdicts.

@@ -43,12 +43,15 @@ public record StateSummary(
   public record Remembered(
       TopicPartition partition, StoredVerdict.StoredFindings stored, int count) {}
 
-  private static final String ERROR_COUNTS = "the error counts until the partition is compared clean";
+  private static final String ERROR_COUNTS =
+      "the error counts until the partition is compared clean";
   private static final String NO_VERDICT = "the state file has no current verdict";
 
   /** Whether the verdict of a report is also about partitions that the report does not have. */
   public static boolean widens(ComparisonReport report) {
-    return report.notExamined().stream().map(NotExamined::why).anyMatch(why -> why.equals(ERROR_COUNTS) || why.equals(NO_VERDICT));
+    return report.notExamined().stream()
+        .map(NotExamined::why)
+        .anyMatch(why -> why.equals(ERROR_COUNTS) || why.equals(NO_VERDICT));
   }
 
   /** Empty if no partition has a verdict. */
@@ -90,7 +93,7 @@ public record StateSummary(
           new NotExamined(
               null,
               counted(errors) + " in which an earlier run found an error",
-ERROR_COUNTS,
+              ERROR_COUNTS,
               true));
     }
     if (withoutVerdict() > 0 || total() == 0) {
@@ -98,9 +101,7 @@ ERROR_COUNTS,
           new NotExamined(
               null,
               total() == 0 ? "the cluster" : withoutVerdict() + " of " + counted(total()),
-              total() == 0
-                  ? "no selected partition has two replicas"
-                  : NO_VERDICT,
+              total() == 0 ? "no selected partition has two replicas" : NO_VERDICT,
               true));
     }
     return new ComparisonReport(

@@ -1,14 +1,14 @@
 package org.logdiff.samples.drill;
 
-import org.logdiff.samples.capture.StateTrial;
-import org.logdiff.samples.capture.ManyPartitionsTrial;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.samples.capture.FullDisk;
 import org.logdiff.samples.capture.LargeClusterTrial;
+import org.logdiff.samples.capture.ManyPartitionsTrial;
 import org.logdiff.samples.capture.OversizedBatch;
 import org.logdiff.samples.capture.RepairTrial;
 import org.logdiff.samples.capture.SecuredRepairTrial;
+import org.logdiff.samples.capture.StateTrial;
 import org.logdiff.samples.capture.TransactionTrial;
 import org.logdiff.samples.capture.WholeQuorums;
 import org.logdiff.samples.capture.WholeStarts;
@@ -34,8 +34,16 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "repairs in two rounds with SASL_SSL and ACLs, an interruption and a reverting operator",
               SecuredRepairTrial::main),
-          new Trial("state", "[4.4.0] [3.9.1]", "watches an outage with a state file: the warning, a budget, a killed run and the first plan", StateTrial::main),
-          new Trial("many-partitions", "", "measures risk --metadata-only on 100,000 partitions of a mock of the protocol", ManyPartitionsTrial::main),
+          new Trial(
+              "state",
+              "[4.4.0] [3.9.1]",
+              "watches an outage with a state file: the warning, a budget, a killed run and the first plan",
+              StateTrial::main),
+          new Trial(
+              "many-partitions",
+              "",
+              "measures risk --metadata-only on 100,000 partitions of a mock of the protocol",
+              ManyPartitionsTrial::main),
           new Trial(
               "starts",
               "",

@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare.text;
 
-import org.logdiff.live.state.StateSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -32,6 +31,7 @@ import org.logdiff.cli.output.text.QuorumLines;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.live.state.StateSummary;
 
 /** A comparison on one screen. */
 public final class ComparisonSummary {
@@ -148,7 +148,11 @@ public final class ComparisonSummary {
     return "Verdict: "
         + word
         + (verdict == Verdict.CONSISTENT || affected == 0
-            ? remarks + missing + ". " + Phrases.count(partitions.size(), "partition", "partitions") + " compared."
+            ? remarks
+                + missing
+                + ". "
+                + Phrases.count(partitions.size(), "partition", "partitions")
+                + " compared."
             : (namesPartitions
                     ? " in " + affected + " of " + partitions.size() + " partitions"
                     : " in "

@@ -40,7 +40,10 @@ public final class StateText {
       if (standing != Standing.CONSISTENT
           && standing != Standing.INCONSISTENT
           && state.count(standing) > 0) {
-        page.item(2, "- ", meaning(standing, state) + ": " + names(state.partitions().get(standing)) + ".");
+        page.item(
+            2,
+            "- ",
+            meaning(standing, state) + ": " + names(state.partitions().get(standing)) + ".");
       }
     }
     if (!state.overBudget().isEmpty()) {
@@ -90,7 +93,8 @@ public final class StateText {
       case NEVER_COMPARED -> "Never compared";
       case UNDETERMINED -> "Undetermined at the last attempt";
       case OUTDATED -> "Not compared since a long outage, a new replica or an unexplained election";
-      case TOO_OLD -> "Last compared more than " + Times.span(state.maxAgeMs()) + " ago (--max-age)";
+      case TOO_OLD ->
+          "Last compared more than " + Times.span(state.maxAgeMs()) + " ago (--max-age)";
       case INCONSISTENT, CONSISTENT -> throw new IllegalArgumentException(standing.name());
     };
   }
@@ -123,7 +127,9 @@ public final class StateText {
               + (showsNames && stored.replica() != null ? " on " + stored.replica() : "")
               + " ("
               + Phrases.count(
-                  each.count(), Phrases.name(stored.severity()), Phrases.name(stored.severity()) + "s")
+                  each.count(),
+                  Phrases.name(stored.severity()),
+                  Phrases.name(stored.severity()) + "s")
               + ", found "
               + Times.readable(stored.foundAtMs())
               + ")");

@@ -1,20 +1,20 @@
 package org.logdiff.cli.output.monitoring;
 
-import java.util.Optional;
-import org.logdiff.analysis.report.Severity;
-import org.logdiff.cli.output.json.Names;
-import org.logdiff.live.state.StateSummary;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.live.state.StateSummary;
 
 /** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
 public final class Metrics {
@@ -66,7 +66,12 @@ public final class Metrics {
    * @param run tells this run from others, also where the cluster is the same or not known
    */
   public static void write(
-      ComparisonReport report, Optional<ShownState> state, String run, int exitStatus, Instant finished, Appendable out)
+      ComparisonReport report,
+      Optional<ShownState> state,
+      String run,
+      int exitStatus,
+      Instant finished,
+      Appendable out)
       throws IOException {
     Metrics metrics =
         new Metrics(
@@ -78,7 +83,11 @@ public final class Metrics {
                         .map(partition -> partition.background().clusterId())
                         .filter(Objects::nonNull)
                         .findFirst()
-                        .or(() -> state.filter(ShownState::showsNames).map(each -> each.summary().clusterId()))
+                        .or(
+                            () ->
+                                state
+                                    .filter(ShownState::showsNames)
+                                    .map(each -> each.summary().clusterId()))
                         .orElse(""))
                 + ","
                 + label("run", run));
@@ -92,7 +101,10 @@ public final class Metrics {
     for (PartitionReport partition : report.partitions()) {
       for (Finding finding : partition.findings()) {
         findings.merge(
-findingLabels(partition.topic(), finding.replica(), finding.kind().id(), finding.severity()), 1L, Long::sum);
+            findingLabels(
+                partition.topic(), finding.replica(), finding.kind().id(), finding.severity()),
+            1L,
+            Long::sum);
       }
     }
     state.ifPresent(earlier -> addEarlierFindings(earlier, findings));
@@ -138,13 +150,23 @@ findingLabels(partition.topic(), finding.replica(), finding.kind().id(), finding
 
   private void verdictsOf(StateSummary state) throws IOException {
     Map<String, Integer> standings = new TreeMap<>();
-    state.partitions().forEach((standing, all) -> standings.put(label("standing", Names.hyphenated(standing)), all.size()));
-    gauge("state_partitions", "All selected partitions, by what the state file knows of them.", standings);
+    state
+        .partitions()
+        .forEach(
+            (standing, all) ->
+                standings.put(label("standing", Names.hyphenated(standing)), all.size()));
+    gauge(
+        "state_partitions",
+        "All selected partitions, by what the state file knows of them.",
+        standings);
     gauge(
         "oldest_verdict_age_seconds",
         "The age of the oldest verdict, of the partitions that have one.",
-        state.oldestVerdictAgeMs().isPresent() ? Map.of("", state.oldestVerdictAgeMs().getAsLong() / 1000) : Map.of());
-    gauge("max_verdict_age_seconds", "The value of --max-age.", Map.of("", state.maxAgeMs() / 1000));
+        state.oldestVerdictAgeMs().isPresent()
+            ? Map.of("", state.oldestVerdictAgeMs().getAsLong() / 1000)
+            : Map.of());
+    gauge(
+        "max_verdict_age_seconds", "The value of --max-age.", Map.of("", state.maxAgeMs() / 1000));
   }
 
   /** A run without a result has only the metrics of its ending: a count of 0 would be a claim. */
