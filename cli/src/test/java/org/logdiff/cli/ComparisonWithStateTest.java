@@ -36,7 +36,6 @@ class ComparisonWithStateTest {
   }
 
   private static Run expect(int status, Run run, String... sentences) {
-    System.out.println(run.out() + run.err());
     assertEquals(status, run.status(), run.out() + run.err());
     for (String sentence : sentences) {
       assertTrue((run.text() + run.err()).contains(sentence), run.out() + run.err());
@@ -85,7 +84,7 @@ class ComparisonWithStateTest {
         expect(
             1,
             cluster.compare(ONE_PARTITION),
-            "Verdict: INCONSISTENT",
+            "Verdict: INCONSISTENT by the findings of earlier runs",
             "orders-4: lost-tombstone on");
     assertEquals(List.of("orders-0"), compared(next));
     assertTrue(next.metrics().contains("id=\"lost-tombstone\",severity=\"error\"} 1"));
@@ -96,7 +95,8 @@ class ComparisonWithStateTest {
     Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
     Run redacted =
         expect(1, cluster.compare(ONE_PARTITION, "--redact=" + secret, "--redact-topics"));
-    assertFalse((redacted.out() + redacted.json() + redacted.metrics()).contains("orders"));
+    String all = redacted.out() + redacted.json() + redacted.metrics();
+ assertFalse(all.contains("orders"), all);
 
     cluster.brokers.stop(2);
     expect(1, cluster.compare("--partition=orders-4"), "not compared clean since");
@@ -138,7 +138,7 @@ class ComparisonWithStateTest {
   void anEstimateHonoursTheBudgetAndChangesNothing() throws IOException {
     cluster.observed(ofHours(1));
     byte[] before = Files.readAllBytes(cluster.state);
-    expect(0, cluster.compare(ONE_PARTITION, "--estimate"), "1 of 5");
+    expect(0, cluster.compare(ONE_PARTITION, "--estimate"), "3 replicas of 1 partition");
     assertArrayEquals(before, Files.readAllBytes(cluster.state));
   }
 

@@ -35,7 +35,6 @@ class MetadataOnlyTest {
   }
 
   private static void assertSays(Run run, int status, String... sentences) {
-    System.out.println(run.out() + run.err());
     assertEquals(status, run.status(), run.out() + run.err());
     for (String sentence : sentences) {
       assertTrue((run.text() + run.err()).contains(sentence), run.out() + run.err());
@@ -45,7 +44,6 @@ class MetadataOnlyTest {
   @Test
   void aHealthyClusterIsOneLine() throws IOException {
     cluster.brokers.createTopic("clicks", 5).settings().put("cleanup.policy", "delete");
-    cluster.brokers.stop(4);
     assertEquals(
         "Nothing is at risk: all replicas of 41 compacted partitions are in the ISR.\n",
         cluster.watch().out());

@@ -3,6 +3,8 @@ package org.logdiff.cli.risk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
@@ -24,6 +26,7 @@ import org.logdiff.live.state.OutageForecast.Stage;
 final class ForecastRenderer {
   private static final int MOST_PARAGRAPHS = 4;
   private static final int MOST_TRANSACTIONS = 3;
+  private static final int MOST_SELECTED = 5;
 
   private final Page page;
   private final Detail detail;
@@ -196,16 +199,7 @@ final class ForecastRenderer {
             "Strimzi's Topic Operator reverts such settings. First annotate each KafkaTopic with strimzi.io/pause-reconciliation=true.");
       }
     }
-    boolean hasReturned =
-        forecast.outages().stream().anyMatch(each -> each.stage() == Stage.RETURNED);
-    if (hasReturned || !forecast.stuck().isEmpty()) {
-      page.blank();
-      page.paragraph(2, "Compare the replicas, to learn which are correct and how to repair them:");
-      List<String> partitions =
-          forecast.stuck().stream().map(each -> each.partition().toString()).distinct().toList();
-      Command compare = logdiff("logdiff").and(option("--state", given.stateFile()));
-      page.command(4, hasReturned ? compare : compare.and(selection(partitions)));
-    }
+    comparison(forecast);
     if (!forecast.longOpen().isEmpty()) {
       page.blank();
       page.paragraph(2, "To learn whether the coordinator will end such a transaction:");
@@ -220,6 +214,35 @@ final class ForecastRenderer {
               + " is paused, so the logs grow. Once all replicas are in the ISR and a comparison finds them consistent, resume it:");
       commands(List.of(), advice.resumeInForce());
     }
+  }
+
+  private void comparison(OutageForecast forecast) throws IOException {
+    List<TopicPartition> partitions =
+        Stream.concat(
+                forecast.stuck().stream().map(Transaction::partition),
+                forecast.outages().stream()
+                    .filter(each -> each.stage() == Stage.RETURNED)
+                    .map(OutageForecast.Outage::partition))
+            .distinct()
+            .toList();
+    if (partitions.isEmpty()) {
+      return;
+    }
+    List<String> selection =
+        partitions.size() <= MOST_SELECTED
+            ? partitions.stream().map(each -> "--partition=" + Shell.word(each.toString())).toList()
+            : partitions.stream().map(each -> "--topic=" + Shell.word(each.topic())).distinct().toList();
+    boolean isShort = selection.size() <= MOST_SELECTED;
+    page.blank();
+    page.paragraph(
+        2,
+        "Compare the replicas, to learn which are correct and how to repair them"
+            + (isShort ? ":" : " (--estimate shows the cost, and --budget limits it):"));
+    page.command(
+        4,
+        logdiff("logdiff")
+            .and(option("--state", given.stateFile()))
+            .and(isShort ? selection : List.of()));
   }
 
   private void commands(List<Command> first, List<Command> rest) throws IOException {
@@ -245,10 +268,6 @@ final class ForecastRenderer {
 
   private static List<String> option(String name, Optional<String> value) {
     return value.stream().map(each -> name + " " + Shell.word(each)).toList();
-  }
-
-  private static List<String> selection(List<String> partitions) {
-    return partitions.stream().map(each -> "--partition=" + Shell.word(each)).toList();
   }
 
   private <T> List<T> shown(List<T> all, int most) {

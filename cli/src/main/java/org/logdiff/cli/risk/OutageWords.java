@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.fetched.ObservedAbsence;
+import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.live.state.OutageForecast;
@@ -100,7 +101,7 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
               + " for "
               + bound()
               + share()
-              + ". It cannot miss anything before "
+              + (absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN ? ". If delete.retention.ms is Kafka's default, it" : ". It") + " cannot miss anything before "
               + Times.readable(nowMs + Math.min(first().leftMs(), Long.MAX_VALUE - nowMs))
               + ".";
       case PAUSED ->

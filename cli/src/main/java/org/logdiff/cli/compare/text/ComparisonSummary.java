@@ -124,6 +124,9 @@ public final class ComparisonSummary {
         CoverageLines.replicas(partitions, report.otherReplicasNotCompared())
             .map("; "::concat)
             .orElse("");
+    if (verdict == Verdict.INCONSISTENT && partitions.stream().noneMatch(each -> each.verdict() == verdict)) {
+      word += " by the findings of earlier runs";
+    }
     if (partitions.isEmpty()) {
       return "Verdict: " + word + missing + ". No partition was compared.";
     }
