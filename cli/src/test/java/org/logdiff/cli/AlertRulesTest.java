@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,15 +90,69 @@ class AlertRulesTest {
     assertFiring("LogdiffHasNotRun", 1, metrics("risk " + HEALTHY, "nightly"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2, 10m, ''",
+    "2, 20m, LogdiffDoesNotObserve",
+    "18, 10m, KafkaBrokerIsAboutToMissTombstones LogdiffFoundAnError",
+  })
+  void aBrokerThatIsDownForSomeHours(int hours, String later, String alerts) throws Exception {
+    try (WatchedCluster cluster = new WatchedCluster(folder, 2)) {
+      cluster.brokerIsDownFor(Duration.ofHours(hours));
+      assertFiring(alerts, later, 1, besideAComparison(cluster.watch()));
+    }
+  }
+
+  @Test
+  void aStuckTransactionAndAForgottenPause() throws Exception {
+    try (WatchedCluster cluster = new WatchedCluster(folder, 2)) {
+      cluster.orders.settings().put("min.compaction.lag.ms", "99999999999999");
+      cluster.orders.partitions().get(0).openTransaction(0, 2);
+      assertFiring(
+          "KafkaReplicaHasStuckTransaction LogdiffFoundAnError KafkaCompactionIsStillPaused LogdiffDoesNotObserve",
+          13,
+          besideAComparison(cluster.watch()));
+    }
+  }
+
+  @Test
+  void anEarlierFindingAndPartitionsWithoutAVerdict() throws Exception {
+    try (WatchedCluster cluster = new WatchedCluster(folder, 3)) {
+      cluster.loseTombstone(0);
+      cluster.compare("--partition=orders-0");
+      String metrics = checked(cluster.compare("--budget=3300").metrics());
+      assertFiring("KafkaReplicaIsWrong KafkaPartitionsHaveNoVerdict", 1, metrics);
+    }
+  }
+
+  private String besideAComparison(WatchedCluster.Run run) throws Exception {
+    return metrics(HEALTHY, "healthy") + checked(run.metrics());
+  }
+
+  private String checked(String metrics) throws Exception {
+    Path file = Files.writeString(folder.resolve("checked.prom"), metrics);
+    promtool(new ProcessBuilder("promtool", "check", "metrics").redirectInput(file.toFile()));
+    return metrics;
+  }
+
   private String metrics(String words, String run) throws Exception {
     Path file = Files.createTempDirectory(folder, "run").resolve(run + ".prom");
     Program.run(TestConsole.pipe().console, (words + " --metrics " + file).split(" "));
-    promtool(new ProcessBuilder("promtool", "check", "metrics").redirectInput(file.toFile()));
-    return Files.readString(file);
+    return checked(Files.readString(file));
   }
 
-  /** Asserts that just this alert fires, or none if it is empty, some hours after the runs. */
-  private void assertFiring(String alert, int hoursLater, String metrics) throws Exception {
+  /**
+   * Asserts that just these alerts fire, or none if there is no name, some hours after the runs.
+   */
+  private void assertFiring(String alerts, int hoursLater, String metrics) throws Exception {
+    assertFiring(alerts, hoursLater + "h", hoursLater, metrics);
+  }
+
+  /**
+   * @param hoursLater for how long the metrics are scraped
+   */
+  private void assertFiring(String alerts, String time, int hoursLater, String metrics)
+      throws Exception {
     List<Map<String, String>> series = new ArrayList<>();
     for (String line : metrics.lines().filter(line -> !line.startsWith("#")).toList()) {
       String name = line.substring(0, line.lastIndexOf(' '));
@@ -112,11 +167,12 @@ class AlertRulesTest {
             "expr",
             "group by (alertname) (ALERTS{alertstate=\"firing\"})",
             "eval_time",
-            hoursLater + "h",
+            time,
             "exp_samples",
-            alert.isEmpty()
-                ? List.of()
-                : List.of(Map.of("labels", "{alertname=\"" + alert + "\"}", "value", 1)));
+            Stream.of(alerts.split(" "))
+                .filter(alert -> !alert.isEmpty())
+                .map(alert -> Map.of("labels", "{alertname=\"" + alert + "\"}", "value", 1))
+                .toList());
     Path test = folder.resolve("test.yml");
     new ObjectMapper() // JSON is YAML too
         .writeValue(

@@ -1,11 +1,5 @@
 package org.logdiff.cli.compare;
 
-import java.util.Optional;
-import org.logdiff.cli.option.StateOption;
-import org.logdiff.cli.output.monitoring.ShownState;
-import org.logdiff.live.state.StateFile;
-import org.logdiff.live.state.StateSchedule;
-import org.logdiff.live.state.StateSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.Comparison;
@@ -49,11 +44,16 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
+import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateSchedule;
+import org.logdiff.live.state.StateSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -184,7 +184,8 @@ public final class CompareCommand extends ConsoleCommand {
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();
     if (!cluster.isGiven(spec.commandLine())) {
-      return tell(request, compare(request), Optional.empty(), fingerprints, privacy, keys, start, detail);
+      return tell(
+          request, compare(request), Optional.empty(), fingerprints, privacy, keys, start, detail);
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
@@ -193,14 +194,28 @@ public final class CompareCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.plan(
                 cluster, partitions.given(spec.commandLine()), request.directories()))) {
-      StateRun run = StateRun.begin(stateFile, limits, () -> cluster.brokers(spec.commandLine()), request, cluster.wantsEstimate());
+      StateRun run =
+          StateRun.begin(
+              stateFile,
+              limits,
+              () -> cluster.brokers(spec.commandLine()),
+              request,
+              cluster.wantsEstimate());
       ClusterStream stream = fetched.stream(run.schedule());
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }
-      Result<ComparisonReport> result = fetched.compare(stream, run.request(), pages::needsReplicasOf);
+      Result<ComparisonReport> result =
+          fetched.compare(stream, run.request(), pages::needsReplicasOf);
       return tell(
-          fetched.fetch().addedTo(request), result, run.finish(result.report(), fingerprints), fingerprints, privacy, keys, start, detail);
+          fetched.fetch().addedTo(request),
+          result,
+          run.finish(result.report(), fingerprints),
+          fingerprints,
+          privacy,
+          keys,
+          start,
+          detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -215,7 +230,7 @@ public final class CompareCommand extends ConsoleCommand {
   private int tell(
       ComparisonRequest request,
       Result<ComparisonReport> compared,
- Optional<StateSummary> remembered,
+      Optional<StateSummary> remembered,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
@@ -252,10 +267,13 @@ public final class CompareCommand extends ConsoleCommand {
               Comparison::resultOf);
     }
     if (remembered.isPresent()) {
-      shown = Results.revised(shown, remembered.get().appliedTo(shown.report()), Comparison::resultOf);
+      shown =
+          Results.revised(shown, remembered.get().appliedTo(shown.report()), Comparison::resultOf);
     }
     Optional<ShownState> earlier = remembered.map(all -> new ShownState(all, !redact.redacts()));
-    return ExitStatus.of(shown.report()).and(write(redaction, shown, earlier, keys, start, detail)).code();
+    return ExitStatus.of(shown.report())
+        .and(write(redaction, shown, earlier, keys, start, detail))
+        .code();
   }
 
   private static boolean isOneBroker(ComparisonRequest request) {
@@ -269,7 +287,7 @@ public final class CompareCommand extends ConsoleCommand {
   private ExitStatus write(
       Redaction redaction,
       Result<ComparisonReport> shown,
- Optional<ShownState> remembered,
+      Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
@@ -289,7 +307,8 @@ public final class CompareCommand extends ConsoleCommand {
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
-    return monitoring.write(console, shown, remembered, ExitStatus.of(shown.report()).code()) && allWritten
+    return monitoring.write(console, shown, remembered, ExitStatus.of(shown.report()).code())
+            && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
   }

@@ -1,9 +1,8 @@
 package org.logdiff.cli.option;
 
-import java.util.Optional;
-import org.logdiff.cli.output.monitoring.ShownState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -12,6 +11,7 @@ import org.logdiff.cli.output.monitoring.JUnitReport;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.Metrics;
 import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.monitoring.ShownState;
 import picocli.CommandLine.Option;
 
 /** The result for other tools: Prometheus, a chat or ticket, a pipeline. */
@@ -45,7 +45,8 @@ public final class MonitoringOptions {
    *
    * @return false if one could not be written; this has then been complained about
    */
-  public boolean write(Console console, Result<ComparisonReport> shown, Optional<ShownState> state, int exitStatus) {
+  public boolean write(
+      Console console, Result<ComparisonReport> shown, Optional<ShownState> state, int exitStatus) {
     return write(
         console,
         exitStatus,

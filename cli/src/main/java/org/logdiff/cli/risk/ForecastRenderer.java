@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.format.TopicPartition;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
@@ -16,6 +15,7 @@ import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.state.ForecastAdvice;
 import org.logdiff.live.state.OutageForecast;
@@ -231,7 +231,10 @@ final class ForecastRenderer {
     List<String> selection =
         partitions.size() <= MOST_SELECTED
             ? partitions.stream().map(each -> "--partition=" + Shell.word(each.toString())).toList()
-            : partitions.stream().map(each -> "--topic=" + Shell.word(each.topic())).distinct().toList();
+            : partitions.stream()
+                .map(each -> "--topic=" + Shell.word(each.topic()))
+                .distinct()
+                .toList();
     boolean isShort = selection.size() <= MOST_SELECTED;
     page.blank();
     page.paragraph(

@@ -101,7 +101,10 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
               + " for "
               + bound()
               + share()
-              + (absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN ? ". If delete.retention.ms is Kafka's default, it" : ". It") + " cannot miss anything before "
+              + (absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN
+                  ? ". If delete.retention.ms is Kafka's default, it"
+                  : ". It")
+              + " cannot miss anything before "
               + Times.readable(nowMs + Math.min(first().leftMs(), Long.MAX_VALUE - nowMs))
               + ".";
       case PAUSED ->

@@ -1,9 +1,5 @@
 package org.logdiff.cli.risk;
 
-import org.logdiff.live.ClusterObserver;
-import org.logdiff.live.Observation;
-import org.logdiff.live.state.SharedState;
-import org.logdiff.live.state.StateFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,10 +41,14 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
-import org.logdiff.cli.output.text.Page;
+import org.logdiff.live.Observation;
 import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.SharedState;
+import org.logdiff.live.state.StateFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -156,7 +156,8 @@ public final class RiskCommand extends ConsoleCommand {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
-    Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.comparison().directories());
+    Optional<StateFile> stateFile =
+        state.given(spec.commandLine(), cluster, request.comparison().directories());
     if (!cluster.isGiven(spec.commandLine())) {
       return assess(request, privacy, detail);
     }
@@ -173,7 +174,10 @@ public final class RiskCommand extends ConsoleCommand {
         return fetched.print(stream.estimate());
       }
       Result<RiskReport> result =
-          fetched.assess(stream, withObservations(request, stateFile), at == null ? System::currentTimeMillis : request::atMs);
+          fetched.assess(
+              stream,
+              withObservations(request, stateFile),
+              at == null ? System::currentTimeMillis : request::atMs);
       return tell(
           new RiskRequest(
               fetched.fetch().addedTo(given),
@@ -189,14 +193,17 @@ public final class RiskCommand extends ConsoleCommand {
   }
 
   /** Adds an observation to the state file, and the file's observations to the evidence. */
-  private RiskRequest withObservations(RiskRequest request, Optional<StateFile> file) throws IOException {
+  private RiskRequest withObservations(RiskRequest request, Optional<StateFile> file)
+      throws IOException {
     if (file.isEmpty()) {
       return request;
     }
     CommandLine command = spec.commandLine();
-    Observation now = ClusterObserver.once(cluster.brokers(command), partitions.given(command), request.config());
+    Observation now =
+        ClusterObserver.once(cluster.brokers(command), partitions.given(command), request.config());
     GivenConfig observed = request.config().with(SharedState.after(now, file.get()));
-    return new RiskRequest(request.comparison().with(observed, ignoresIds), request.atMs(), observed, request.known());
+    return new RiskRequest(
+        request.comparison().with(observed, ignoresIds), request.atMs(), observed, request.known());
   }
 
   private int forecast(Detail detail) {

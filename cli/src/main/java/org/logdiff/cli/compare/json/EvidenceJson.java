@@ -36,7 +36,7 @@ record EvidenceJson(
     List<String> failures,
     List<NotExaminedJson> notExamined,
     @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session,
- @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-evidence/1";
 
@@ -45,7 +45,8 @@ record EvidenceJson(
       ToolJson tool,
       RunJson run,
       KeyDisclosure keys,
-      SessionJson session, StateSummaryJson state) {
+      SessionJson session,
+      StateSummaryJson state) {
     ComparisonReport report = result.report();
     return new EvidenceJson(
         SCHEMA,
@@ -67,6 +68,7 @@ record EvidenceJson(
         PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
-        session, state);
+        session,
+        state);
   }
 }

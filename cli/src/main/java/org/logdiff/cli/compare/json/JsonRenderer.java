@@ -1,15 +1,15 @@
 package org.logdiff.cli.compare.json;
 
-import java.util.Optional;
-import org.logdiff.cli.output.monitoring.ShownState;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.Optional;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.ShownState;
 
 /** A comparison as data for programs. */
 public final class JsonRenderer {
@@ -28,13 +28,16 @@ public final class JsonRenderer {
   }
 
   /** With what a state file adds. */
-  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Writer out) throws IOException {
-    StateSummaryJson summary = state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
+  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Writer out)
+      throws IOException {
+    StateSummaryJson summary =
+        state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
     JsonDocument.write(EvidenceJson.of(result, tool, run, keys, null, summary), out);
   }
 
   /** With what somebody has seen and noted in a shell. */
-  public void render(Result<ComparisonReport> result, SessionJson session, Writer out) throws IOException {
+  public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
+      throws IOException {
     JsonDocument.write(EvidenceJson.of(result, tool, run, keys, session, null), out);
   }
 }

@@ -124,7 +124,8 @@ public final class ComparisonSummary {
         CoverageLines.replicas(partitions, report.otherReplicasNotCompared())
             .map("; "::concat)
             .orElse("");
-    if (verdict == Verdict.INCONSISTENT && partitions.stream().noneMatch(each -> each.verdict() == verdict)) {
+    if (verdict == Verdict.INCONSISTENT
+        && partitions.stream().noneMatch(each -> each.verdict() == verdict)) {
       word += " by the findings of earlier runs";
     }
     if (partitions.isEmpty()) {

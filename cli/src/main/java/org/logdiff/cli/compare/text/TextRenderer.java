@@ -1,12 +1,11 @@
 package org.logdiff.cli.compare.text;
 
-import java.util.Optional;
-import org.logdiff.cli.output.monitoring.ShownState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ReplicaState;
@@ -23,6 +22,7 @@ import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
@@ -53,10 +53,12 @@ public final class TextRenderer {
   }
 
   /** With what a state file adds. */
-  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Appendable out) throws IOException {
+  public void render(Result<ComparisonReport> result, Optional<ShownState> state, Appendable out)
+      throws IOException {
     render(result, out);
     if (state.isPresent()) {
-      new StateText(new Page(out, paint, printable), detail, state.get().showsNames()).render(state.get().summary());
+      new StateText(new Page(out, paint, printable), detail, state.get().showsNames())
+          .render(state.get().summary());
     }
   }
 
