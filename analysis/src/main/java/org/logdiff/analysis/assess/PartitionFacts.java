@@ -167,12 +167,13 @@ public record PartitionFacts(
   /** Adds the findings whose fingerprints are new. */
   public PartitionFacts withFindings(List<Finding> further) {
     Set<String> had = allFindings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    List<Finding> added =
+        further.stream().filter(each -> !had.contains(each.fingerprint())).toList();
+    if (added.isEmpty()) {
+      return this; // sorting would reorder a redacted report's findings by their new fingerprints
+    }
     List<Finding> all =
-        Stream.concat(
-                findings.stream(),
-                further.stream().filter(each -> !had.contains(each.fingerprint())))
-            .sorted(PartitionReport.ORDER)
-            .toList();
+        Stream.concat(findings.stream(), added.stream()).sorted(PartitionReport.ORDER).toList();
     return with(all, knownFindings, verdict, command);
   }
 
