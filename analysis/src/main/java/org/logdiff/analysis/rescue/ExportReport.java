@@ -53,6 +53,11 @@ public record ExportReport(
         || unended.stream().anyMatch(transaction -> transaction.outcome() == Outcome.UNKNOWN);
   }
 
+  /** Whether every record that was asked for is written. */
+  public boolean isComplete() {
+    return !hasLoss() && !isOpen();
+  }
+
   /** Whether records may be missing for another reason. */
   public boolean isOpen() {
     return !unended.isEmpty()

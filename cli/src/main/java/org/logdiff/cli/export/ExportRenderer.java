@@ -64,7 +64,7 @@ public final class ExportRenderer {
     List<ExportReport> ordered =
         all.stream()
             .sorted(
-                Comparator.comparing(ExportRenderer::isComplete)
+                Comparator.comparing(ExportReport::isComplete)
                     .thenComparing(ExportRenderer::isPlain))
             .toList();
     int shown = Math.min(ordered.size(), RescueLines.LISTED);
@@ -76,7 +76,7 @@ public final class ExportRenderer {
               " from " + each.directory().toAbsolutePath().getParent().normalize().getFileName()));
       details(each);
     }
-    long incomplete = ordered.stream().skip(shown).filter(each -> !isComplete(each)).count();
+    long incomplete = ordered.stream().skip(shown).filter(each -> !each.isComplete()).count();
     lines.say(
         shown < ordered.size(),
         "And %d more, %s; --json lists all."
@@ -102,9 +102,7 @@ public final class ExportRenderer {
                         + Words.and(brokers.stream().map(String::valueOf).toList())));
   }
 
-  private static boolean isComplete(ExportReport report) {
-    return !report.hasLoss() && !report.isOpen();
-  }
+  
 
   private static boolean isPlain(ExportReport report) {
     return report.omissions().isEmpty()
@@ -119,7 +117,7 @@ public final class ExportRenderer {
             records(report.records()),
             report.offsets().map(range -> " (" + offsets(List.of(range)) + ")").orElse(""),
             how,
-            isComplete(report) ? "" : " INCOMPLETE.");
+            report.isComplete() ? "" : " INCOMPLETE.");
   }
 
   private void details(ExportReport report) throws IOException {

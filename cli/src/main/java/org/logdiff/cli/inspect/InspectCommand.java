@@ -1,5 +1,6 @@
 package org.logdiff.cli.inspect;
 
+import org.logdiff.analysis.inspect.browse.LogSummaries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -282,7 +283,8 @@ public final class InspectCommand extends ConsoleCommand {
       InspectionJson lines =
           new InspectionJson(
               json, new ShownParts(output.showsKeys(), showsValues), form(builtIn), atMs);
-      lines.start(tool());
+      if (summary) { lines.endWith(new LogSummaries(new TransactionOutcomes(() -> true))); }
+lines.start(tool());
       renderers.add(lines);
     }
     if (text != null) {

@@ -1,5 +1,6 @@
 package org.logdiff.cli.inspect;
 
+import org.logdiff.analysis.inspect.browse.LogSummaries;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -35,6 +36,9 @@ public final class InspectionJson implements ItemRenderer {
   private final Deque<ItemLines> free = new ArrayDeque<>();
   private ItemLines current;
 
+/** Null unless the totals are asked for. */
+private LogSummaries summaries;
+
   /**
    * @param form of what decoders give
    * @param atMs when delete horizons are looked at
@@ -45,6 +49,11 @@ public final class InspectionJson implements ItemRenderer {
     this.form = form;
     this.atMs = atMs;
     this.current = new ItemLines(shown, form, atMs);
+  }
+
+  /** Ends the output with a line of totals for each topic, partition and segment. */
+  public void endWith(LogSummaries totals) {
+    summaries = totals;
   }
 
   /** Writes the first line. */
@@ -59,14 +68,16 @@ public final class InspectionJson implements ItemRenderer {
 
   @Override
   public void render(Item item) throws IOException {
-    current.add(item);
+    if (summaries != null) { summaries.take(item); }
+current.add(item);
     handOver();
   }
 
   /** Renders a batch and all of its records. */
   @Override
   public boolean takes(WholeBatch batch) throws IOException {
-    current.add(batch);
+    if (summaries != null) { summaries.take(batch); }
+current.add(batch);
     handOver();
     return true;
   }
@@ -99,6 +110,11 @@ public final class InspectionJson implements ItemRenderer {
     while (!ahead.isEmpty()) {
       writeNext();
     }
-    current.writeTo(out);
+    if (summaries != null) { summaries.all().forEach(this::addWithParts); }
+    current.writeTo(out); }
+
+  private void addWithParts(LogSummaries.Summary summary) {
+    current.add(LogSummaryJson.of(summary));
+    summary.parts().forEach(this::addWithParts);
   }
 }

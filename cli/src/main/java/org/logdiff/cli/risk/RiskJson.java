@@ -100,9 +100,9 @@ public record RiskJson(
           risk.maxTransactionRemovalOffset(),
           risk.replicas().stream().map(BoundsJson::of).toList(),
           risk.settings().stream().map(SettingJson::of).toList(),
-          risk.atRisk().stream().map(r -> RecordJson.of(r, atMs, keys)).toList(),
+          risk.atRisk().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
           risk.atRiskNotListed(),
-          risk.kept().stream().map(r -> RecordJson.of(r, atMs, keys)).toList(),
+          risk.kept().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
           risk.keptNotListed(),
           risk.held(),
           risk.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
@@ -118,7 +118,7 @@ public record RiskJson(
                           each.isOutOfIsr(),
                           orNever(each.losesFromMs()),
                           each.assumes(),
-                          each.mayBeTooLate(atMs)))
+                          each.mayBeTooLate(atMs), each.isGiven(), each.losesEarlierFromMs() == null ? null : orNever(each.losesEarlierFromMs())))
               .toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
@@ -130,7 +130,7 @@ public record RiskJson(
 
   /** A replica that does not get what is written now. */
   record AbsentJson(
-      String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate) {}
+      String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate, boolean given, Long losesEarlierFromMs) {}
 
   /** One replica and its bounds. */
   record BoundsJson(
@@ -143,7 +143,7 @@ public record RiskJson(
       Long cleanedTo,
       long maxCleanlyCompactedOffset,
       long maxTransactionFreeOffset,
-      @JsonProperty("isHidden") boolean isHidden) {
+      @JsonProperty("isHidden") boolean isHidden, Long highWatermark, long damagedBytes, Long remoteStartOffset) {
     static BoundsJson of(ReplicaBounds bounds) {
       ReplicaSummary replica = bounds.replica();
       return new BoundsJson(
@@ -156,7 +156,7 @@ public record RiskJson(
           replica.cleanedTo(),
           bounds.maxCleanlyCompactedOffset(),
           bounds.maxTransactionFreeOffset(),
-          bounds.isHidden());
+          bounds.isHidden(), replica.highWatermark(), replica.damagedBytes(), replica.remoteStartOffset());
     }
   }
 
@@ -181,12 +181,12 @@ public record RiskJson(
       List<NeedJson> needs,
       List<String> goneFrom,
       @JsonProperty("isOutcomeProven") boolean isOutcomeProven) {
-    static RecordJson of(RecordAtRisk record, long atMs, KeyDisclosure keys) {
+    static RecordJson of(String partition, RecordAtRisk record, long atMs, KeyDisclosure keys) {
       return new RecordJson(
           record.findingKind().id(),
           Names.of(record.kind()),
           record.offset(),
-          KeyJson.of(record.key(), keys),
+          record.key() == null ? null : KeyJson.of(keys.inPartition(partition, record.key()), keys),
           record.producerId(),
           record.isLastCopy(),
           orNever(record.earliestRemovalMs()),

@@ -1,5 +1,7 @@
 package org.logdiff.cli.txns;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortCause;
@@ -14,8 +16,11 @@ record AbortJson(
     long records,
     long markerOffset,
     long markerMs,
-    CauseJson cause) {
-  static AbortJson of(Abort abort) {
+    CauseJson cause, @JsonInclude(JsonInclude.Include.NON_NULL) Path directory) {
+  /**
+ * @param directory null to leave it out
+ */
+static AbortJson of(Abort abort, Path directory) {
     AbortedData data = abort.data();
     return new AbortJson(
         abort.partition(),
@@ -24,7 +29,7 @@ record AbortJson(
         data.records(),
         data.marker().offset(),
         data.marker().timestampMs(),
-        abort.cause() == null ? null : CauseJson.of(abort.cause()));
+        abort.cause() == null ? null : CauseJson.of(abort.cause()), directory);
   }
 
   /** Why it was aborted. */

@@ -18,7 +18,7 @@ record OutlookJson(
     String reason,
     Long abortsAtMs,
     Integer timeoutMs,
-    String outcome) {
+    String outcome, Long coordinatorEventMs, Long markerBeforeOffset) {
   static OutlookJson of(Outlook outlook) {
     OpenData data = outlook.data();
     return new OutlookJson(
@@ -33,6 +33,6 @@ record OutlookJson(
         Names.hyphenated(outlook.reason()),
         outlook.abortsAtMs(),
         outlook.timeoutMs(),
-        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort");
+        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort", outlook.eventMs(), data.markerBefore() == null ? null : data.markerBefore().offset());
   }
 }

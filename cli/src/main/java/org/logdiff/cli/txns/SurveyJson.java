@@ -37,7 +37,7 @@ public record SurveyJson(
         BrokerJson.of(report.brokers()),
         report.partitions(),
         report.blocked().stream().map(BlockedJson::of).toList(),
-        report.aborts().stream().map(AbortJson::of).toList(),
+        report.aborts().stream().map(abort -> AbortJson.of(abort, report.isOfCluster() ? null : abort.directory())).toList(),
         report.abortsNotListed(),
         report.topics().stream()
             .map(each -> new OfTopicJson(each.topic(), FiguresJson.of(each.figures())))

@@ -1,5 +1,6 @@
 package org.logdiff.cli.txns;
 
+import org.logdiff.cli.output.json.Names;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -60,7 +61,7 @@ public record TransactionsJson(
                         word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
             .orElse(null),
         report.fates().open().stream().map(OutlookJson::of).toList(),
-        report.fates().aborts().stream().map(AbortJson::of).toList(),
+        report.fates().aborts().stream().map(abort -> AbortJson.of(abort, null)).toList(),
         PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
@@ -80,8 +81,7 @@ public record TransactionsJson(
       long lastStableOffset,
       Long consumersStopAt,
       Long highWatermark,
-      int segments,
-      long bytes) {
+      int segments, long bytes, Long remoteStartOffset) {
     static ReplicaOffsetsJson of(ListedReplica replica) {
       return new ReplicaOffsetsJson(
           replica.name(),
@@ -90,15 +90,13 @@ public record TransactionsJson(
           replica.logStartOffset(),
           replica.logEndOffset(),
           replica.lastStableOffset(),
-          orNull(replica.consumersStopAt()),
-          orNull(replica.storedHighWatermark()),
+          Names.orNull(replica.consumersStopAt()),
+          Names.orNull(replica.storedHighWatermark()),
           replica.segments(),
-          replica.bytes());
+          replica.bytes(), Names.orNull(replica.remoteStartOffset()));
     }
 
-    private static Long orNull(OptionalLong value) {
-      return value.isPresent() ? value.getAsLong() : null;
-    }
+    
   }
 
   /** Records that consumers get. */

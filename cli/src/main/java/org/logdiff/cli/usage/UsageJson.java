@@ -36,7 +36,7 @@ public record UsageJson(
     List<TopicUsageJson> topics,
     PlanJson plan,
     List<String> failures,
-    List<NotExaminedJson> notExamined) {
+    List<NotExaminedJson> notExamined, boolean deep) {
   private static final String SCHEMA = "logdiff-usage/1";
 
   public static UsageJson of(UsageReport report, ToolJson tool, KeyDisclosure keys) {
@@ -67,12 +67,10 @@ public record UsageJson(
             .toList(),
         PlanJson.of(report.plan()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        report.notExamined().stream().map(NotExaminedJson::of).toList(), report.isDeep());
   }
 
-  private static Long orNull(OptionalLong number) {
-    return number.isPresent() ? number.getAsLong() : null;
-  }
+  
 
   record LogDirJson(String path, long bytes, long excessBytes) {}
 
@@ -91,7 +89,7 @@ public record UsageJson(
       CompactionJson compaction,
       List<ReasonJson> obstacles,
       Map<String, String> assumed,
-      List<String> unknownFiles) {
+      List<String> unknownFiles, String partition) {
     static DirectoryJson of(DirectoryUsage usage, KeyDisclosure keys) {
       Map<String, String> assumed = new TreeMap<>();
       usage.settings().stream()
@@ -115,11 +113,11 @@ public record UsageJson(
                           each.bytes(),
                           each.why(),
                           each.outlook(),
-                          orNull(each.offset()),
-                          orNull(each.endsAtMs())))
+                          Names.orNull(each.offset()),
+                          Names.orNull(each.endsAtMs())))
               .toList(),
           assumed,
-          usage.unknownFiles());
+          usage.unknownFiles(), usage.partition().map(Object::toString).orElse(null));
     }
   }
 
@@ -135,9 +133,9 @@ public record UsageJson(
           expiry.beyondBytes(),
           expiry.dueBytes(),
           expiry.dueByNowBytes(),
-          orNull(expiry.nextMs()),
+          Names.orNull(expiry.nextMs()),
           expiry.nextBytes(),
-          orNull(expiry.emptyMs()));
+          Names.orNull(expiry.emptyMs()));
     }
   }
 
@@ -145,7 +143,7 @@ public record UsageJson(
     static CompactionJson of(Compaction state, KeyDisclosure keys) {
       return new CompactionJson(
           state.uncompactedBytes(),
-          orNull(state.nextPassMs()),
+          Names.orNull(state.nextPassMs()),
           state.records().map(read -> RecordsJson.of(read, keys)).orElse(null));
     }
   }
@@ -168,8 +166,7 @@ public record UsageJson(
     }
   }
 
-  record WeightJson(String of, String hash, String text, String base64, long records, long bytes) {
-    static WeightJson of(Weight weight, KeyDisclosure keys) {
+  record WeightJson(String of, String hash, String text, String base64, long records, long bytes, double share) { static WeightJson of(Weight weight, KeyDisclosure keys) {
       Optional<String> text = WellFormedText.of(weight.name());
       boolean isShown = keys.shows(weight.name());
       return new WeightJson(
@@ -180,7 +177,7 @@ public record UsageJson(
               ? Base64.getEncoder().encodeToString(weight.name().toArray())
               : null,
           weight.records(),
-          weight.bytes());
+          weight.bytes(), weight.share());
     }
   }
 

@@ -241,6 +241,9 @@ class PublishedSchemaTest {
           .lines()
           .forEach(lines::add);
     }
+    Path summed = temporary.resolve("summed.jsonl");
+    run("inspect", broker.resolve("foo-0").toString(), "--summary", "--json", summed.toString());
+    lines.addAll(Files.readAllLines(summed));
     Set<String> types = new TreeSet<>();
     for (String line : lines) {
       JsonNode json = MAPPER.readTree(line);

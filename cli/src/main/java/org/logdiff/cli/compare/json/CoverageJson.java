@@ -10,20 +10,20 @@ record CoverageJson(
     List<MissingJson> missing,
     boolean tiered,
     List<UnknownJson> unknownEvidence) {
-  record MissingJson(int nodeId, boolean inIsr) {}
+  record MissingJson(int nodeId, boolean inIsr, boolean wasOutOfIsr) {}
 
-  record UnknownJson(String kind, List<String> replicas) {}
+  record UnknownJson(String kind, List<String> replicas, String words, boolean mayHideFault) {}
 
   static CoverageJson of(Coverage coverage) {
     return new CoverageJson(
         coverage.replicasAssigned(),
         coverage.replicasNotCompared(),
         coverage.missing().stream()
-            .map(each -> new MissingJson(each.nodeId(), each.isInIsr()))
+            .map(each -> new MissingJson(each.nodeId(), each.isInIsr(), each.hasLeftIsr()))
             .toList(),
         coverage.isTiered(),
         coverage.unknown().stream()
-            .map(each -> new UnknownJson(each.kind(), each.replicas()))
+            .map(each -> new UnknownJson(each.kind(), each.replicas(), each.words(), each.mayHideFault()))
             .toList());
   }
 }

@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare.json;
 
+import org.logdiff.analysis.assess.Placement;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,16 @@ record PartitionJson(
     List<GroupJson> groups,
     List<ImpactJson> impacts,
     DifferingKeysJson differingKeys,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum, PlacementJson placement) {
+  /** The partition's assignment, leader and ISR, as last known. */
+  record PlacementJson(List<Integer> replicas, Integer leader, List<Integer> isr, Long asOfMs) {
+    static PlacementJson of(Placement placement) {
+      return placement.isKnown()
+          ? new PlacementJson(placement.replicas(), placement.leader() < 0 ? null : placement.leader(), placement.isr(), placement.asOfMs())
+          : null;
+    }
+  }
+
   /**
    * The findings of one cause. Its own fingerprint has another name, so that whoever collects all
    * of that name gets the findings'.
@@ -102,7 +112,7 @@ record PartitionJson(
         FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
         report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
         DifferingKeysJson.of(report.background().differingKeys(), keys),
-        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList());
+        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(), PlacementJson.of(report.background().placement()));
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

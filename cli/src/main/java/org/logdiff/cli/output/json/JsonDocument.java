@@ -1,5 +1,8 @@
 package org.logdiff.cli.output.json;
 
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.nio.file.Path;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
@@ -25,7 +28,7 @@ public final class JsonDocument {
   private static ObjectWriter newWriter() {
     JsonMapper mapper =
         JsonMapper.builder()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance)).enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .build();
     mapper.getFactory().setCharacterEscapes(new EscapeDelete());

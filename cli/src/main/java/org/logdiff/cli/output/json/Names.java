@@ -1,5 +1,6 @@
 package org.logdiff.cli.output.json;
 
+import java.util.OptionalLong;
 import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.report.OffsetRange;
@@ -16,6 +17,11 @@ public final class Names {
   /** A constant of several words, in lower case with hyphens. */
   public static String hyphenated(Enum<?> constant) {
     return of(constant).replace('_', '-');
+  }
+
+  /** Returns the value, or null if there is none. */
+  public static Long orNull(OptionalLong value) {
+    return value.isPresent() ? value.getAsLong() : null;
   }
 
   /** {@code [first, last]}, both inclusive; null for null. */

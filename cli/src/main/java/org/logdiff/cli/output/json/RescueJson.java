@@ -1,5 +1,6 @@
 package org.logdiff.cli.output.json;
 
+import org.logdiff.analysis.plan.words.PlanWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,11 @@ public final class RescueJson {
     json.put("heldBackRecords", report.heldBackRecords());
     json.put("refused", report.refused());
     json.put("aboveHighWatermark", report.aboveHighWatermark().orElse(null));
+    json.put("complete", report.isComplete());
+    json.put("deletedKeys", report.deletedKeys());
+    json.put("keylessRecords", report.keylessRecords());
+    json.put("compactedElsewhere", report.compactedElsewhere());
+    json.put("topicState", Names.hyphenated(report.origin().topic()));
     return tail(json, report.holes(), report.omissions(), report.unended(), report.notExamined());
   }
 
@@ -80,13 +86,22 @@ public final class RescueJson {
     json.put("expiring", report.start().expired().orElse(null));
     json.put("errors", report.errors());
     json.put("objections", report.replacement().objections());
+    json.put("complete", !report.hasLoss() && !report.isOpen());
+    json.put("filledRecords", report.filledRecords());
+    json.put("retentionAssumes", report.start().retentionAssumes().orElse(null));
+    json.put("resetEpochs", report.resetEpochs());
+    json.put("mayBeCompacted", report.mayBeCompacted());
+    json.put("hasTransactions", report.hasTransactions());
+    json.put("topicState", Names.hyphenated(report.replacement().topic()));
     tail(json, report.holes(), report.omissions(), report.open(), report.notExamined());
     json.put("stepsWithoutDowntime", withoutDowntime.stream().map(StepJson::of).toList());
+    json.put("variablesWithoutDowntime", PlanWords.variables(withoutDowntime));
     return withSteps(json, steps);
   }
 
   private static Map<String, Object> withSteps(Map<String, Object> json, List<Advice> steps) {
     json.put("steps", steps.stream().map(StepJson::of).toList());
+ json.put("variables", PlanWords.variables(steps));
     return json;
   }
 
@@ -154,8 +169,7 @@ public final class RescueJson {
       boolean endKnown,
       String file,
       long position,
-      long lengthBytes,
-      String why) {
+      long lengthBytes, String why, long fromOffset) {
     static HoleJson of(Hole hole) {
       return new HoleJson(
           hole.offsetCount() == 0 ? null : new OffsetRange(hole.firstOffset(), hole.lastOffset()),
@@ -163,7 +177,7 @@ public final class RescueJson {
           hole.file().toString(),
           hole.position(),
           hole.lengthBytes(),
-          hole.why());
+          hole.why(), hole.firstOffset());
     }
   }
 

@@ -1,5 +1,7 @@
 package org.logdiff.cli.output.key;
 
+import org.logdiff.format.TopicPartition;
+import org.logdiff.analysis.compare.impact.Impacts;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -51,6 +53,11 @@ public record KeyDisclosure(boolean showsAll, Optional<String> revealed, Optiona
   public String decoded(KeyEvidence key, UnaryOperator<String> quoted) {
     KeyDisclosure names = shows(key.bytes()) ? of(true) : this;
     return key.decoded().text(name -> names.name(name, quoted));
+  }
+
+  /** Decodes a key that is shown, if the partition belongs to an internal topic. */
+  public KeyEvidence inPartition(String partition, KeyEvidence key) {
+    return TopicPartition.parse(partition).filter(named -> shows(key.bytes())).map(named -> Impacts.decoded(named.topic(), key)).orElse(key);
   }
 
   /** Whether this key was asked for by its hash. */

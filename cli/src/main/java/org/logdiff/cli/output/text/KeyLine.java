@@ -35,11 +35,7 @@ public final class KeyLine {
 
   /** Of a key in a partition such as {@code foo-0}; that of an internal topic is decoded. */
   public String of(String partition, KeyEvidence key) {
-    return of(
-        TopicPartition.parse(partition)
-            .filter(named -> disclosure.shows(key.bytes()))
-            .map(named -> Impacts.decoded(named.topic(), key))
-            .orElse(key));
+    return of(disclosure.inPartition(partition, key));
   }
 
   /** Words with names that were read from keys. */

@@ -58,7 +58,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong right sinceMs since now groups impacts differingKeys");
+        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong right sinceMs since now groups impacts differingKeys placement");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());
@@ -68,7 +68,7 @@ class JsonRendererTest {
     assertEquals(
         "{\"name\":\"kafka1\",\"directory\":\"/mnt/kafka1/foo-0\",\"nodeId\":1,\"logStartOffset\":0,"
             + "\"logEndOffset\":35,\"highWatermark\":35,\"lastStableOffset\":35,\"cleanedTo\":31,"
-            + "\"segments\":2,\"bytes\":1001,\"damagedBytes\":0,\"beyondStable\":null,\"leaderEpochs\":[],\"configuration\":[],\"files\":[]}",
+            + "\"segments\":2,\"bytes\":1001,\"damagedBytes\":0,\"beyondStable\":null,\"remoteStartOffset\":null,\"leaderEpochs\":[],\"configuration\":[],\"files\":[]}",
         partition.get("replicas").get(0).toString());
 
     JsonNode finding = partition.get("findings").get(0);
@@ -96,9 +96,9 @@ class JsonRendererTest {
             + "}]",
         finding.get("readings").toString());
     assertEquals(
-        "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\",\"replicas\":[\"kafka2\"]},"
+        "[{\"replica\":\"kafka2\",\"isolationLevel\":null,\"statement\":\"the key is alive again\",\"replicas\":[\"kafka2\"],\"seen\":null},"
             + "{\"replica\":\"kafka1\",\"isolationLevel\":\"read_committed\","
-            + "\"statement\":\"the key is deleted\",\"replicas\":[\"kafka1\"]}]",
+            + "\"statement\":\"the key is deleted\",\"replicas\":[\"kafka1\"],\"seen\":null}]",
         finding.get("effects").toString());
     assertEquals(
         "{\"replica\":\"kafka2\",\"file\":\"/mnt/kafka2/foo-0/00000000000000000000.log\","
@@ -136,7 +136,7 @@ class JsonRendererTest {
     assertEquals(
         "{\"name\":\"kafka1\",\"directory\":\"kafka1\",\"nodeId\":null,\"logStartOffset\":null,"
             + "\"logEndOffset\":null,\"highWatermark\":null,\"lastStableOffset\":null,"
-            + "\"cleanedTo\":null,\"segments\":0,\"bytes\":0,\"damagedBytes\":0,\"beyondStable\":null,\"leaderEpochs\":[],\"configuration\":[],\"files\":[]}",
+            + "\"cleanedTo\":null,\"segments\":0,\"bytes\":0,\"damagedBytes\":0,\"beyondStable\":null,\"remoteStartOffset\":null,\"leaderEpochs\":[],\"configuration\":[],\"files\":[]}",
         read.get("replicas").get(0).toString());
     assertEquals(
         "{\"id\":\"tombstone-at-risk\",\"fingerprint\":\"00ff\",\"severity\":\"warning\","
