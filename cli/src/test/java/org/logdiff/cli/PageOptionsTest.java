@@ -89,7 +89,7 @@ class PageOptionsTest {
     Path known = Files.writeString(folder.resolve("known"), fingerprint + "\n");
     compare(0, "lost-tombstone", "--report", report, "--remedy-script", script, "--known", known);
     page = Files.readString(report);
-    assertTrue(page.contains("1 known and left out"));
+    assertTrue(page.contains("1 known finding is not shown."));
     assertTrue(page.contains("No findings except 1 known one."));
     assertFalse(page.contains("<article"));
     assertFalse(Files.readString(script).contains("user-17"));

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
@@ -168,6 +171,14 @@ public final class Assessment {
   /** Those that are reported. */
   public List<Finding> findings() {
     return facts.findings();
+  }
+
+  /** The earliest event behind the reported errors; empty if none of them has a time. */
+  public Optional<TimelineEntry> since() {
+    return findings().stream()
+        .filter(finding -> finding.severity() == Severity.ERROR)
+        .flatMap(finding -> finding.timeline().stream().limit(1))
+        .min(Comparator.comparingLong(TimelineEntry::fromMs));
   }
 
   /** With those that are known and being dealt with. */

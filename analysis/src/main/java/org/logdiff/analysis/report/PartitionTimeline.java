@@ -33,9 +33,14 @@ public record PartitionTimeline(List<Moment> moments) {
 
   /** Of a partition as it is reported; empty if no finding tells a time. */
   public static PartitionTimeline of(PartitionReport partition) {
+    return of(partition, partition.findings());
+  }
+
+  /** Like {@link #of(PartitionReport)}, for some of the partition's findings. */
+  public static PartitionTimeline of(PartitionReport partition, List<Finding> shown) {
     Map<TimelineEntry, List<Integer>> findings = new LinkedHashMap<>();
-    for (int i = 0; i < partition.findings().size(); i++) {
-      for (TimelineEntry entry : partition.findings().get(i).timeline()) {
+    for (int i = 0; i < shown.size(); i++) {
+      for (TimelineEntry entry : shown.get(i).timeline()) {
         findings.computeIfAbsent(entry, e -> new ArrayList<>()).add(i);
       }
     }

@@ -10,7 +10,6 @@ import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.console.Detail;
@@ -67,7 +66,7 @@ public final class CheckRenderer {
     }
     Causes causes = new Causes(findings);
     List<Finding> all = findings.stream().map(PlacedFinding::finding).toList();
-    boolean hasErrors = Overview.errors(all) > 0;
+    boolean hasErrors = causes.errors() > 0;
     boolean isOpen = !gaps.open().isEmpty() || !report.failures().isEmpty();
     List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, true));
     long unlisted =

@@ -1,6 +1,5 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.cli.output.json.HeaderJson;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.logdiff.analysis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.SegmentTotals;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.cli.output.json.HeaderJson;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -40,7 +40,8 @@ public record CleaningJson(
     ExplanationJson explanation,
     List<String> failures,
     List<NotExaminedJson> notExamined,
-    List<ObstacleJson> obstacles, boolean profileKnown) {
+    List<ObstacleJson> obstacles,
+    boolean profileKnown) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-clean/1";
 
@@ -60,7 +61,9 @@ public record CleaningJson(
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.obstacles().stream()
-            .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook())) .toList(), report.isProfileKnown());
+            .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook()))
+            .toList(),
+        report.isProfileKnown());
   }
 
   public void write(Writer out) throws IOException {
@@ -80,7 +83,8 @@ public record CleaningJson(
       Long cleanerCheckpoint,
       int segments,
       long bytes,
-      int activeProducers, Long remoteStartOffset) {
+      int activeProducers,
+      Long remoteStartOffset) {
     static CleanedReplicaJson of(CleaningReport.CleanedReplica replica) {
       return new CleanedReplicaJson(
           replica.name(),
@@ -92,15 +96,22 @@ public record CleaningJson(
           replica.checkpoint().orElse(null),
           replica.segments(),
           replica.bytes(),
-          replica.activeProducers(), Names.orNull(replica.remoteStartOffset()));
+          replica.activeProducers(),
+          Names.orNull(replica.remoteStartOffset()));
     }
   }
 
   /** A setting. */
-  record ConfigJson(String name, String value, String origin, String setAs, boolean assumed, String from) {
+  record ConfigJson(
+      String name, String value, String origin, String setAs, boolean assumed, String from) {
     static ConfigJson of(ConfigValue value) {
       return new ConfigJson(
-          value.key().kafkaName(), value.text(), Names.hyphenated(value.origin()), value.setAs(), !value.isKnown(), value.from());
+          value.key().kafkaName(),
+          value.text(),
+          Names.hyphenated(value.origin()),
+          value.setAs(),
+          !value.isKnown(),
+          value.from());
     }
   }
 
@@ -190,7 +201,9 @@ public record CleaningJson(
       String keptFor,
       String fate,
       Long deleteHorizonMs,
-      List<RecordJson> records, boolean control, Long storedDeleteHorizonMs) {
+      List<RecordJson> records,
+      boolean control,
+      Long storedDeleteHorizonMs) {
     static BatchJson of(ListedBatch batch) {
       BatchDecision decision = batch.decision();
       return new BatchJson(
@@ -202,7 +215,9 @@ public record CleaningJson(
           Names.hyphenated(decision.keptFor()),
           Names.hyphenated(decision.fate()),
           decision.deleteHorizonMs().isPresent() ? decision.deleteHorizonMs().getAsLong() : null,
-          batch.records().stream().map(RecordJson::of).toList(), decision.header().isControl(), Names.orNull(decision.header().deleteHorizonMs()));
+          batch.records().stream().map(RecordJson::of).toList(),
+          decision.header().isControl(),
+          Names.orNull(decision.header().deleteHorizonMs()));
     }
   }
 
@@ -226,7 +241,11 @@ public record CleaningJson(
       String content,
       Long missingFrom,
       Long missingTo,
-      BatchJson batch, Integer passNumber, PassJson pass, HeaderJson header, List<AbortedJson> abortedAround) {
+      BatchJson batch,
+      Integer passNumber,
+      PassJson pass,
+      HeaderJson header,
+      List<AbortedJson> abortedAround) {
     static ExplanationJson of(Explanation explanation) {
       Optional<OffsetPlace> gap = explanation.place().filter(place -> place.batch().isEmpty());
       return new ExplanationJson(
@@ -237,9 +256,15 @@ public record CleaningJson(
           gap.map(OffsetPlace::missingFrom).orElse(null),
           gap.map(OffsetPlace::missingTo).orElse(null),
           explanation.holder().map(BatchJson::of).orElse(null),
- explanation.isByFullPass() ? null : explanation.passNumber(), PassJson.of(explanation.pass()),
- explanation.place().flatMap(OffsetPlace::batch).map(HeaderJson::of).orElse(null),
- explanation.abortedAround().stream().map(each -> new AbortedJson(each.producerId(), each.firstOffset(), each.lastOffset())).toList()); } }
+          explanation.isByFullPass() ? null : explanation.passNumber(),
+          PassJson.of(explanation.pass()),
+          explanation.place().flatMap(OffsetPlace::batch).map(HeaderJson::of).orElse(null),
+          explanation.abortedAround().stream()
+              .map(
+                  each -> new AbortedJson(each.producerId(), each.firstOffset(), each.lastOffset()))
+              .toList());
+    }
+  }
 
   /** An aborted transaction, as the transaction index lists it. */
   record AbortedJson(long producerId, long firstOffset, long markerOffset) {}

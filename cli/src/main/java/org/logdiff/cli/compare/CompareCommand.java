@@ -27,6 +27,7 @@ import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.RemedyScript;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
@@ -48,6 +49,7 @@ import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
@@ -307,7 +309,15 @@ public final class CompareCommand extends ConsoleCommand {
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
-    return monitoring.write(console, shown, remembered, ExitStatus.of(shown.report()).code())
+    return monitoring.write(
+                console,
+                shown.report(),
+                remembered,
+                ExitStatus.of(shown.report()).code(),
+                out ->
+                    MarkdownSummary.write(
+                        new ComparisonSummary(shown).screen(null), shown.plan(), out),
+                out -> ComparisonJUnit.write(shown, out))
             && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;

@@ -102,8 +102,6 @@ public final class ExportRenderer {
                         + Words.and(brokers.stream().map(String::valueOf).toList())));
   }
 
-  
-
   private static boolean isPlain(ExportReport report) {
     return report.omissions().isEmpty()
         && report.aboveHighWatermark().isEmpty()

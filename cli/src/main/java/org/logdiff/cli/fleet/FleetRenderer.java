@@ -62,7 +62,7 @@ public final class FleetRenderer {
                     each.name()
                         + ": "
                         + each.consequence()
-                        + (each.now() == null ? "" : " Now: " + each.now() + "."))
+                        + (each.now() == null ? "" : " To do first: " + each.now() + "."))
             .toList());
     list(
         "Brokers",

@@ -9,12 +9,11 @@ import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.compare.summary.PartitionSummary;
 
 /** One partition of a fleet, as docs/schema/logdiff-fleet-1.schema.json describes it. */
 public record FleetRow(
@@ -65,6 +64,7 @@ public record FleetRow(
     }
     PartitionReport report = outcome.report().get();
     PartitionResult result = outcome.result().orElseThrow();
+    PartitionSummary summary = new PartitionSummary(report, result);
     Optional<Brief> brief = ReleasedRecords.brief(result);
     return new FleetRow(
         cluster,
@@ -72,9 +72,9 @@ public record FleetRow(
         outcome.failures().isEmpty() || report.verdict() == Verdict.INCONSISTENT
             ? word(report.verdict())
             : FAILED,
-        report.replicas().stream().mapToLong(ReplicaSummary::bytes).sum(),
-        brief.isEmpty() ? null : Overview.rank(report),
-        Overview.of(List.of(report)).consequence(result.assessment()).orElse(null),
+        summary.bytes(),
+        brief.isEmpty() ? null : summary.gravity(),
+        summary.consequence().orElse(null),
         brief.map(Brief::wrong).orElse(List.of()),
         brief.map(Brief::right).orElse(List.of()),
         brief.map(Brief::now).orElse(null),

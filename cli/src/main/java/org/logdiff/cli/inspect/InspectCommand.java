@@ -1,6 +1,5 @@
 package org.logdiff.cli.inspect;
 
-import org.logdiff.analysis.inspect.browse.LogSummaries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -21,6 +20,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
+import org.logdiff.analysis.inspect.browse.LogSummaries;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -283,8 +283,10 @@ public final class InspectCommand extends ConsoleCommand {
       InspectionJson lines =
           new InspectionJson(
               json, new ShownParts(output.showsKeys(), showsValues), form(builtIn), atMs);
-      if (summary) { lines.endWith(new LogSummaries(new TransactionOutcomes(() -> true))); }
-lines.start(tool());
+      if (summary) {
+        lines.endWith(new LogSummaries(new TransactionOutcomes(() -> true)));
+      }
+      lines.start(tool());
       renderers.add(lines);
     }
     if (text != null) {

@@ -1,6 +1,5 @@
 package org.logdiff.cli.inspect;
 
-import org.logdiff.analysis.inspect.browse.LogSummaries;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,6 +7,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.WholeBatch;
+import org.logdiff.analysis.inspect.browse.LogSummaries;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.output.json.ToolJson;
@@ -36,8 +36,8 @@ public final class InspectionJson implements ItemRenderer {
   private final Deque<ItemLines> free = new ArrayDeque<>();
   private ItemLines current;
 
-/** Null unless the totals are asked for. */
-private LogSummaries summaries;
+  /** Null unless the totals are asked for. */
+  private LogSummaries summaries;
 
   /**
    * @param form of what decoders give
@@ -68,16 +68,20 @@ private LogSummaries summaries;
 
   @Override
   public void render(Item item) throws IOException {
-    if (summaries != null) { summaries.take(item); }
-current.add(item);
+    if (summaries != null) {
+      summaries.take(item);
+    }
+    current.add(item);
     handOver();
   }
 
   /** Renders a batch and all of its records. */
   @Override
   public boolean takes(WholeBatch batch) throws IOException {
-    if (summaries != null) { summaries.take(batch); }
-current.add(batch);
+    if (summaries != null) {
+      summaries.take(batch);
+    }
+    current.add(batch);
     handOver();
     return true;
   }
@@ -110,8 +114,11 @@ current.add(batch);
     while (!ahead.isEmpty()) {
       writeNext();
     }
-    if (summaries != null) { summaries.all().forEach(this::addWithParts); }
-    current.writeTo(out); }
+    if (summaries != null) {
+      summaries.all().forEach(this::addWithParts);
+    }
+    current.writeTo(out);
+  }
 
   private void addWithParts(LogSummaries.Summary summary) {
     current.add(LogSummaryJson.of(summary));

@@ -29,7 +29,8 @@ public record KeyHistoryJson(
       long logEndOffset,
       long recordCount,
       Long latestOffset,
-      List<Version> records, boolean deleted) {}
+      List<Version> records,
+      boolean deleted) {}
 
   record Version(long offset, long timestampMs, String transaction, BytesJson value) {}
 
@@ -44,7 +45,9 @@ public record KeyHistoryJson(
                 history ->
                     new History(
                         history.partition(),
-                        KeyJson.of(keys.inPartition(history.partition(), new KeyEvidence(history.key())), keys),
+                        KeyJson.of(
+                            keys.inPartition(history.partition(), new KeyEvidence(history.key())),
+                            keys),
                         history.endsAlike(),
                         history.replicas().stream()
                             .map(replica -> replica(replica, showsValues))
@@ -68,6 +71,8 @@ public record KeyHistoryJson(
                         version.offset(),
                         version.timestampMs(),
                         Names.of(version.outcome()),
-                        BytesJson.of(version.value(), showsValues, null, null))) .toList(), replica.latest().filter(version -> version.value().isEmpty()).isPresent());
+                        BytesJson.of(version.value(), showsValues, null, null)))
+            .toList(),
+        replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }
 }

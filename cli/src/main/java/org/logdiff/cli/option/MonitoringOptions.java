@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.output.monitoring.JUnitReport;
@@ -46,13 +45,18 @@ public final class MonitoringOptions {
    * @return false if one could not be written; this has then been complained about
    */
   public boolean write(
-      Console console, Result<ComparisonReport> shown, Optional<ShownState> state, int exitStatus) {
+      Console console,
+      ComparisonReport shown,
+      Optional<ShownState> state,
+      int exitStatus,
+      FormOptions.Rendering asMarkdown,
+      FormOptions.Rendering asJUnit) {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(shown.report(), state, runName(), exitStatus, Instant.now(), out),
-        out -> MarkdownSummary.write(shown, out),
-        out -> JUnitReport.write(shown, out));
+        out -> Metrics.write(shown, state, runName(), exitStatus, Instant.now(), out),
+        asMarkdown,
+        asJUnit);
   }
 
   /** The same for the other commands; the summary is made only if it is wanted. */

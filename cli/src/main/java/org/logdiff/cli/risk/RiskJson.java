@@ -118,7 +118,11 @@ public record RiskJson(
                           each.isOutOfIsr(),
                           orNever(each.losesFromMs()),
                           each.assumes(),
-                          each.mayBeTooLate(atMs), each.isGiven(), each.losesEarlierFromMs() == null ? null : orNever(each.losesEarlierFromMs())))
+                          each.mayBeTooLate(atMs),
+                          each.isGiven(),
+                          each.losesEarlierFromMs() == null
+                              ? null
+                              : orNever(each.losesEarlierFromMs())))
               .toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
@@ -130,7 +134,13 @@ public record RiskJson(
 
   /** A replica that does not get what is written now. */
   record AbsentJson(
-      String replica, boolean outOfIsr, Long losesFromMs, String assumes, boolean mayBeTooLate, boolean given, Long losesEarlierFromMs) {}
+      String replica,
+      boolean outOfIsr,
+      Long losesFromMs,
+      String assumes,
+      boolean mayBeTooLate,
+      boolean given,
+      Long losesEarlierFromMs) {}
 
   /** One replica and its bounds. */
   record BoundsJson(
@@ -143,7 +153,10 @@ public record RiskJson(
       Long cleanedTo,
       long maxCleanlyCompactedOffset,
       long maxTransactionFreeOffset,
-      @JsonProperty("isHidden") boolean isHidden, Long highWatermark, long damagedBytes, Long remoteStartOffset) {
+      @JsonProperty("isHidden") boolean isHidden,
+      Long highWatermark,
+      long damagedBytes,
+      Long remoteStartOffset) {
     static BoundsJson of(ReplicaBounds bounds) {
       ReplicaSummary replica = bounds.replica();
       return new BoundsJson(
@@ -156,7 +169,10 @@ public record RiskJson(
           replica.cleanedTo(),
           bounds.maxCleanlyCompactedOffset(),
           bounds.maxTransactionFreeOffset(),
-          bounds.isHidden(), replica.highWatermark(), replica.damagedBytes(), replica.remoteStartOffset());
+          bounds.isHidden(),
+          replica.highWatermark(),
+          replica.damagedBytes(),
+          replica.remoteStartOffset());
     }
   }
 

@@ -28,7 +28,8 @@ public record StartJson(
     List<FindingJson> otherErrors,
     PlanJson plan,
     List<String> failures,
-    List<NotExaminedJson> notExamined, List<ReplicaErrorJson> replicaErrors) {
+    List<NotExaminedJson> notExamined,
+    List<ReplicaErrorJson> replicaErrors) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-start/1";
 
@@ -45,12 +46,22 @@ public record StartJson(
         PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
- Stream.concat(report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()), report.otherErrors().stream()).map(ReplicaErrorJson::of).toList()); }
+        Stream.concat(
+                report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
+                report.otherErrors().stream())
+            .map(ReplicaErrorJson::of)
+            .toList());
+  }
 
   /** The partition of a finding that the comparison of the replicas has made. */
-  record ReplicaErrorJson(String partition, String replica, String findingFingerprint, boolean preferredLeader) {
+  record ReplicaErrorJson(
+      String partition, String replica, String findingFingerprint, boolean preferredLeader) {
     static ReplicaErrorJson of(StartReport.ReplicaError error) {
-      return new ReplicaErrorJson(error.partition(), error.finding().replica(), error.finding().fingerprint(), error.isOfPreferredLeader());
+      return new ReplicaErrorJson(
+          error.partition(),
+          error.finding().replica(),
+          error.finding().fingerprint(),
+          error.isOfPreferredLeader());
     }
   }
 
@@ -86,14 +97,25 @@ public record StartJson(
     }
   }
 
-  record RecoveryJson(int partitions, int segments, long bytes, long estimatedMs, long cachedMs, List<RecoveredLogJson> largest) {
+  record RecoveryJson(
+      int partitions,
+      int segments,
+      long bytes,
+      long estimatedMs,
+      long cachedMs,
+      List<RecoveredLogJson> largest) {
     public static RecoveryJson of(Recovery recovery) {
       return new RecoveryJson(
           recovery.partitions(),
           recovery.segments(),
           recovery.bytes(),
           recovery.estimatedMs(),
-          recovery.cachedMs(), recovery.largest().stream().map(log -> new RecoveredLogJson(log.directory().toString(), log.bytes())).toList()); } }
+          recovery.cachedMs(),
+          recovery.largest().stream()
+              .map(log -> new RecoveredLogJson(log.directory().toString(), log.bytes()))
+              .toList());
+    }
+  }
 
   record RecoveredLogJson(String directory, long bytes) {}
 
@@ -105,7 +127,9 @@ public record StartJson(
       List<DropoutJson> dropouts,
       List<String> absentPartitions,
       RecoveryJson recovery,
-      List<FindingJson> findings, boolean mustNotStart) { static BrokerJson of(StartReport.StartedBroker broker) {
+      List<FindingJson> findings,
+      boolean mustNotStart) {
+    static BrokerJson of(StartReport.StartedBroker broker) {
       return new BrokerJson(
           broker.name(),
           broker.processStarts(),
@@ -125,7 +149,8 @@ public record StartJson(
               Stream.concat(
                       broker.findings().stream(),
                       broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
-                  .sorted(PartitionReport.ORDER)), broker.mustNotStart());
+                  .sorted(PartitionReport.ORDER)),
+          broker.mustNotStart());
     }
   }
 

@@ -16,11 +16,12 @@ record AbortJson(
     long records,
     long markerOffset,
     long markerMs,
-    CauseJson cause, @JsonInclude(JsonInclude.Include.NON_NULL) Path directory) {
+    CauseJson cause,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Path directory) {
   /**
- * @param directory null to leave it out
- */
-static AbortJson of(Abort abort, Path directory) {
+   * @param directory null to leave it out
+   */
+  static AbortJson of(Abort abort, Path directory) {
     AbortedData data = abort.data();
     return new AbortJson(
         abort.partition(),
@@ -29,7 +30,8 @@ static AbortJson of(Abort abort, Path directory) {
         data.records(),
         data.marker().offset(),
         data.marker().timestampMs(),
-        abort.cause() == null ? null : CauseJson.of(abort.cause()), directory);
+        abort.cause() == null ? null : CauseJson.of(abort.cause()),
+        directory);
   }
 
   /** Why it was aborted. */

@@ -18,7 +18,9 @@ record OutlookJson(
     String reason,
     Long abortsAtMs,
     Integer timeoutMs,
-    String outcome, Long coordinatorEventMs, Long markerBeforeOffset) {
+    String outcome,
+    Long coordinatorEventMs,
+    Long markerBeforeOffset) {
   static OutlookJson of(Outlook outlook) {
     OpenData data = outlook.data();
     return new OutlookJson(
@@ -33,6 +35,8 @@ record OutlookJson(
         Names.hyphenated(outlook.reason()),
         outlook.abortsAtMs(),
         outlook.timeoutMs(),
-        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort", outlook.eventMs(), data.markerBefore() == null ? null : data.markerBefore().offset());
+        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort",
+        outlook.eventMs(),
+        data.markerBefore() == null ? null : data.markerBefore().offset());
   }
 }

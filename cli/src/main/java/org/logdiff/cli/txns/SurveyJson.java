@@ -37,7 +37,9 @@ public record SurveyJson(
         BrokerJson.of(report.brokers()),
         report.partitions(),
         report.blocked().stream().map(BlockedJson::of).toList(),
-        report.aborts().stream().map(abort -> AbortJson.of(abort, report.isOfCluster() ? null : abort.directory())).toList(),
+        report.aborts().stream()
+            .map(abort -> AbortJson.of(abort, report.isOfCluster() ? null : abort.directory()))
+            .toList(),
         report.abortsNotListed(),
         report.topics().stream()
             .map(each -> new OfTopicJson(each.topic(), FiguresJson.of(each.figures())))

@@ -1,10 +1,8 @@
 package org.logdiff.cli.txns;
 
-import org.logdiff.cli.output.json.Names;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import java.util.OptionalLong;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
@@ -13,6 +11,7 @@ import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -81,7 +80,9 @@ public record TransactionsJson(
       long lastStableOffset,
       Long consumersStopAt,
       Long highWatermark,
-      int segments, long bytes, Long remoteStartOffset) {
+      int segments,
+      long bytes,
+      Long remoteStartOffset) {
     static ReplicaOffsetsJson of(ListedReplica replica) {
       return new ReplicaOffsetsJson(
           replica.name(),
@@ -93,10 +94,9 @@ public record TransactionsJson(
           Names.orNull(replica.consumersStopAt()),
           Names.orNull(replica.storedHighWatermark()),
           replica.segments(),
-          replica.bytes(), Names.orNull(replica.remoteStartOffset()));
+          replica.bytes(),
+          Names.orNull(replica.remoteStartOffset()));
     }
-
-    
   }
 
   /** Records that consumers get. */

@@ -5,7 +5,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.logdiff.analysis.usage.DirectoryUsage;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
@@ -36,7 +35,8 @@ public record UsageJson(
     List<TopicUsageJson> topics,
     PlanJson plan,
     List<String> failures,
-    List<NotExaminedJson> notExamined, boolean deep) {
+    List<NotExaminedJson> notExamined,
+    boolean deep) {
   private static final String SCHEMA = "logdiff-usage/1";
 
   public static UsageJson of(UsageReport report, ToolJson tool, KeyDisclosure keys) {
@@ -67,10 +67,9 @@ public record UsageJson(
             .toList(),
         PlanJson.of(report.plan()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(), report.isDeep());
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        report.isDeep());
   }
-
-  
 
   record LogDirJson(String path, long bytes, long excessBytes) {}
 
@@ -89,7 +88,8 @@ public record UsageJson(
       CompactionJson compaction,
       List<ReasonJson> obstacles,
       Map<String, String> assumed,
-      List<String> unknownFiles, String partition) {
+      List<String> unknownFiles,
+      String partition) {
     static DirectoryJson of(DirectoryUsage usage, KeyDisclosure keys) {
       Map<String, String> assumed = new TreeMap<>();
       usage.settings().stream()
@@ -117,7 +117,8 @@ public record UsageJson(
                           Names.orNull(each.endsAtMs())))
               .toList(),
           assumed,
-          usage.unknownFiles(), usage.partition().map(Object::toString).orElse(null));
+          usage.unknownFiles(),
+          usage.partition().map(Object::toString).orElse(null));
     }
   }
 
@@ -166,7 +167,9 @@ public record UsageJson(
     }
   }
 
-  record WeightJson(String of, String hash, String text, String base64, long records, long bytes, double share) { static WeightJson of(Weight weight, KeyDisclosure keys) {
+  record WeightJson(
+      String of, String hash, String text, String base64, long records, long bytes, double share) {
+    static WeightJson of(Weight weight, KeyDisclosure keys) {
       Optional<String> text = WellFormedText.of(weight.name());
       boolean isShown = keys.shows(weight.name());
       return new WeightJson(
@@ -177,7 +180,8 @@ public record UsageJson(
               ? Base64.getEncoder().encodeToString(weight.name().toArray())
               : null,
           weight.records(),
-          weight.bytes(), weight.share());
+          weight.bytes(),
+          weight.share());
     }
   }
 

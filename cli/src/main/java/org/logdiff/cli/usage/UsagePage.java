@@ -8,10 +8,10 @@ import org.logdiff.analysis.usage.DirectoryUsage;
 import org.logdiff.analysis.usage.UsageReport;
 import org.logdiff.analysis.usage.UsageReport.Reason;
 import org.logdiff.analysis.usage.UsageReport.Topic;
-import org.logdiff.cli.compare.html.FirstScreen;
-import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.html.PageHead;
+import org.logdiff.cli.output.html.PlanList;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.NotExaminedLines;
 
@@ -43,7 +43,7 @@ public final class UsagePage {
     String headline = report.topics().isEmpty() ? "No log dir could be read." : words.headline();
     html.doctype();
     html.begin("html", "lang", "en");
-    HtmlReport.head(html, "logdiff usage: " + headline);
+    PageHead.write(html, "logdiff usage: " + headline);
     html.begin("body")
         .begin("header")
         .element("h1", headline)
@@ -56,7 +56,7 @@ public final class UsagePage {
     picture();
     html.endLine();
     if (!report.plan().steps().isEmpty()) {
-      new FirstScreen(html).plan(report.plan());
+      new PlanList(html).write(report.plan());
     }
     html.endLine();
     list("What to do", words.whyNoStep().stream().toList());

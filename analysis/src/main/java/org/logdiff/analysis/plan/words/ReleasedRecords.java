@@ -1,7 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,8 +21,6 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
-import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
@@ -101,12 +98,7 @@ public final class ReleasedRecords {
     if (VerdictRule.of(assessment.findings(), List.of()) == Verdict.CONSISTENT) {
       return Optional.empty();
     }
-    TimelineEntry since =
-        assessment.findings().stream()
-            .filter(finding -> finding.severity() == Severity.ERROR)
-            .flatMap(finding -> finding.timeline().stream().limit(1))
-            .min(Comparator.comparingLong(TimelineEntry::fromMs))
-            .orElse(null);
+
     String who = new ReplicaWords(assessment).who();
     String premises = assessment.facts().comparison().premises().inWords();
     return Optional.of(
@@ -114,7 +106,7 @@ public final class ReleasedRecords {
             assessment.names(ReplicaState.WRONG),
             assessment.correctNames(),
             premises.isEmpty() ? who : who + (who.endsWith(".") ? " " : ". ") + premises,
-            since,
+            assessment.since().orElse(null),
             String.join("; ", urgent(partition.plan()))));
   }
 

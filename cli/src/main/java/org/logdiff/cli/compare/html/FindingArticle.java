@@ -9,11 +9,10 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.cli.compare.text.ImpactSection;
+import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.FindingWords;
@@ -61,10 +60,10 @@ final class FindingArticle {
   }
 
   /** What a partition's findings mean together. */
-  void impacts(PartitionReport partition) throws IOException {
-    Map<String, List<Impact>> byLead = ImpactSection.byLead(partition);
+  void impacts(PartitionSummary partition) throws IOException {
+    Map<String, List<Impact>> byLead = partition.impacts();
     if (!byLead.isEmpty()) {
-      html.element("h3", ImpactSection.TITLE);
+      html.element("h3", "Effect on applications");
     }
     for (Map.Entry<String, List<Impact>> replica : byLead.entrySet()) {
       List<Impact> all = replica.getValue();

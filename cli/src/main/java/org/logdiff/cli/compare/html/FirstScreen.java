@@ -2,26 +2,22 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.html.PlanList;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
 
 /** What a reader sees without scrolling: the present, the picture of the replicas, and the plan. */
-public final class FirstScreen {
+final class FirstScreen {
   /** The sections below list all. */
   private static final int MOST_OPEN = 8;
 
   private final HtmlWriter html;
 
-  public FirstScreen(HtmlWriter html) {
+  FirstScreen(HtmlWriter html) {
     this.html = html;
   }
 
@@ -29,10 +25,8 @@ public final class FirstScreen {
    * Writes it.
    *
    * @param pictured the first partition of the page; null for no picture
-   * @param numbers of that partition's findings on the page
    */
-  void write(Summary summary, PartitionReport pictured, List<Integer> numbers, Plan plan)
-      throws IOException {
+  void write(Summary summary, PartitionSummary pictured, Plan plan) throws IOException {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
     List<Summary.Paragraph> paragraphs = summary.paragraphs();
@@ -42,13 +36,13 @@ public final class FirstScreen {
       above++;
     }
     paragraphs(paragraphs.subList(0, above));
-    if (pictured != null && pictured.outline() != null) {
-      html.element("h2", "The replicas of " + pictured.partition());
-      new OutlineFigure(html, pictured).draw(numbers);
+    if (pictured != null && pictured.report().outline() != null) {
+      html.element("h2", "The replicas of " + pictured.name());
+      new OutlineFigure(html, pictured.report(), NumberedFindings.of(pictured, 1)).draw();
     }
     html.endLine();
     if (!plan.steps().isEmpty()) {
-      plan(plan);
+      new PlanList(html).write(plan);
     }
     html.begin("div", "class", "present");
     paragraphs(paragraphs.subList(above, paragraphs.size()));
@@ -68,7 +62,7 @@ public final class FirstScreen {
 
   private void paragraphs(List<Summary.Paragraph> paragraphs) throws IOException {
     for (Summary.Paragraph paragraph : paragraphs) {
-      html.element("p", paragraph.text(), "class", Phrases.name(paragraph.style()));
+      html.prose("p", paragraph.text(), "class", Phrases.name(paragraph.style()));
       list(paragraph.points());
     }
   }
@@ -77,56 +71,9 @@ public final class FirstScreen {
     if (!points.isEmpty()) {
       html.begin("ul");
       for (String point : points) {
-        html.element("li", point);
+        html.prose("li", point);
       }
       html.endLine();
-    }
-  }
-
-  /** All titles fit the screen: only the first step with a command is unfolded. */
-  public void plan(Plan plan) throws IOException {
-    html.begin("div", "class", "plan").element("h2", "What to do").begin("ol");
-    boolean isOpen = true;
-    for (Plan.Step step : plan.steps()) {
-      html.begin("li");
-      if (isOpen) {
-        html.begin("details", "open", "open");
-      } else {
-        html.begin("details");
-      }
-      html.element("summary", PlanWords.title(step));
-      for (Action action : step.actions()) {
-        Advice advice = PlanWords.of(action);
-        advice(step.actions().size() > 1 ? advice.title() : null, advice);
-        isOpen &= advice.instructions().stream().allMatch(each -> each.commands().isEmpty());
-      }
-      for (Action action : step.alternatives()) {
-        Advice advice = PlanWords.of(action);
-        advice("Or instead, " + PlanWords.asClause(advice.title()), advice);
-      }
-      html.end().endLine();
-    }
-    html.end();
-    html.begin("p", "class", "note")
-        .text("Open a step for its checks and commands. A click selects a whole command.");
-    for (Map.Entry<String, String> variable : PlanWords.variables(plan).entrySet()) {
-      html.text(" ").element("code", variable.getKey()).text(": " + variable.getValue() + ".");
-    }
-    html.end().endLine();
-  }
-
-  private void advice(String title, Advice advice) throws IOException {
-    if (title != null) {
-      html.element("h4", title);
-    }
-    for (Advice.Instruction instruction : advice.instructions()) {
-      html.element("p", instruction.text());
-      for (Command command : instruction.commands()) {
-        html.element("pre", command.text(), "class", "command");
-      }
-    }
-    if (advice.risk() != null) {
-      html.begin("p").element("strong", "Risk: ").text(advice.risk()).end();
     }
   }
 }

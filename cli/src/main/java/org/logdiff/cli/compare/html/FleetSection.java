@@ -3,10 +3,12 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Phrases;
@@ -20,15 +22,22 @@ final class FleetSection {
 
   private FleetSection() {}
 
-  static void write(HtmlWriter html, Overview overview) throws IOException {
+  static void write(HtmlWriter html, List<PartitionReport> unwell) throws IOException {
     html.begin("section");
+    Map<String, List<Finding>> byBroker =
+        unwell.stream()
+            .flatMap(partition -> partition.findings().stream())
+            .filter(finding -> finding.replica() != null)
+            .collect(Collectors.groupingBy(Finding::replica));
     List<String> brokers =
-        Stream.concat(
-                overview.brokers().stream().map(Overview.Broker::name),
-                overview.gravestFirst().stream()
-                    .flatMap(partition -> partition.replicas().stream())
-                    .map(ReplicaSummary::name))
+        unwell.stream()
+            .flatMap(partition -> partition.replicas().stream())
+            .map(ReplicaSummary::name)
             .distinct()
+            .sorted(
+                Comparator.comparingLong(
+                        (String name) -> -errors(byBroker.getOrDefault(name, List.of())))
+                    .thenComparing(name -> !byBroker.containsKey(name)))
             .limit(MOST_BROKERS)
             .sorted()
             .toList();
@@ -42,8 +51,8 @@ final class FleetSection {
     }
     html.end().end().begin("tbody");
     for (TopicSummary topic :
-        TopicSummary.of(overview.gravestFirst()).stream()
-            .sorted(Comparator.comparingLong(each -> -Overview.errors(each.findings())))
+        TopicSummary.of(unwell).stream()
+            .sorted(Comparator.comparingLong(each -> -errors(each.findings())))
             .limit(MOST_TOPICS)
             .toList()) {
       html.begin("tr").element("th", topic.topic());
@@ -54,10 +63,14 @@ final class FleetSection {
             "td",
             findings.isEmpty() ? "none" : Phrases.tally(findings),
             "class",
-            Overview.errors(findings) > 0 ? "bad" : "calm");
+            errors(findings) > 0 ? "bad" : "calm");
       }
       html.endLine();
     }
     html.end().end().endLine();
+  }
+
+  private static long errors(List<Finding> findings) {
+    return findings.stream().filter(finding -> finding.severity() == Severity.ERROR).count();
   }
 }

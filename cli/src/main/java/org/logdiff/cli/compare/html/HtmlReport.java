@@ -1,35 +1,25 @@
 package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
-import org.logdiff.analysis.report.Verdict;
-import org.logdiff.cli.compare.text.ComparisonSummary;
-import org.logdiff.cli.compare.text.CoverageLines;
-import org.logdiff.cli.compare.text.OverviewLines;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.CoverageLines;
+import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.compare.summary.Tallies;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.html.HtmlWriter;
+import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Times;
 
@@ -62,45 +52,28 @@ public final class HtmlReport {
     HtmlWriter html = new HtmlWriter(out);
     html.doctype();
     html.begin("html", "lang", "en");
-    head(
+    PageHead.write(
         html,
         "logdiff: " + CoverageLines.verdict(report.verdict(), report.partitions()) + names(report));
     html.begin("body");
     patterns(html);
-    Overview overview = Overview.of(report.partitions());
+    ComparisonSummary comparison = new ComparisonSummary(result);
     KeyLine keyLine = new KeyLine(new Printable(true), keys);
-    Summary summary = ComparisonSummary.of(result, keyLine);
+    Summary summary = comparison.screen(keyLine);
     banner(html, report, summary);
     html.begin("main");
-    String gravest = summary.causes().gravest().map(PlacedFinding::partition).orElse("");
-    List<PartitionReport> ordered =
-        Stream.concat(
-                overview.gravestFirst().stream()
-                    .sorted(Comparator.comparing(each -> !each.partition().equals(gravest))),
-                report.partitions().stream()
-                    .filter(
-                        partition ->
-                            partition.verdict() == Verdict.CONSISTENT
-                                && partition.findings().isEmpty()))
-            .toList();
+    List<PartitionSummary> unwell = comparison.gravestFirst();
+    List<PartitionSummary> ordered =
+        Stream.concat(unwell.stream(), comparison.healthy().stream()).toList();
     int sections =
-        ordered.size() <= FEW_PARTITIONS
-            ? ordered.size()
-            : Math.min(MOST_SECTIONS, overview.gravestFirst().size());
-    PartitionReport pictured =
-        sections == 0 ? null : PartitionSection.withFirstOfGroups(ordered.get(0));
+        ordered.size() <= FEW_PARTITIONS ? ordered.size() : Math.min(MOST_SECTIONS, unwell.size());
     failures(html, report.failures());
-    new FirstScreen(html)
-        .write(
-            summary,
-            pictured,
-            pictured == null ? List.of() : numbers(1, pictured.findings().size()),
-            result.plan());
-    if (overview.gravestFirst().size() > 1) {
-      FleetSection.write(html, overview);
+    new FirstScreen(html).write(summary, sections == 0 ? null : ordered.get(0), result.plan());
+    if (unwell.size() > 1) {
+      FleetSection.write(html, reports(unwell));
     }
-    overview(html, ordered, sections);
-    sections(html, result, ordered.subList(0, sections), keyLine);
+    overview(html, reports(ordered), sections);
+    sections(html, ordered.subList(0, sections), keyLine);
     html.begin("section");
     if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
       new NotExaminedList(html).write("h2", report.notExamined());
@@ -110,51 +83,16 @@ public final class HtmlReport {
     html.endLine().endLine().endLine();
   }
 
+  private static List<PartitionReport> reports(List<PartitionSummary> partitions) {
+    return partitions.stream().map(PartitionSummary::report).toList();
+  }
+
   private static int weight(TopicSummary topic) {
     return topic.inconsistent() > 0 ? 0 : topic.undetermined() > 0 ? 1 : 2;
   }
 
-  private static String some(int partitions, Verdict verdict) {
-    return partitions == 0 ? "" : ", " + partitions + " " + Phrases.name(verdict);
-  }
-
-  public static void head(HtmlWriter html, String title) throws IOException {
-    String sheet = sheet();
-    html.begin("head").empty("meta", "charset", "utf-8");
-    html.empty(
-        "meta",
-        "http-equiv",
-        "Content-Security-Policy",
-        "content",
-        "default-src 'none'; style-src 'sha256-"
-            + digest(sheet)
-            + "'; base-uri 'none'; form-action 'none'");
-    html.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
-    html.empty("meta", "name", "referrer", "content", "no-referrer");
-    html.element("title", title);
-    html.style(sheet).endLine();
-  }
-
   private static String names(ComparisonReport report) {
     return report.partitions().size() == 1 ? ", " + report.partitions().get(0).partition() : "";
-  }
-
-  private static String sheet() {
-    try (InputStream in = HtmlReport.class.getResourceAsStream("report.css")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String digest(String sheet) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      return Base64.getEncoder()
-          .encodeToString(sha256.digest(sheet.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every Java platform has it
-    }
   }
 
   /** Hatchings that the pictures use, so that nothing is told by colour alone. */
@@ -175,36 +113,19 @@ public final class HtmlReport {
   private void banner(HtmlWriter html, ComparisonReport report, Summary summary)
       throws IOException {
     html.begin("header", "class", Phrases.name(report.verdict()));
-    html.element("h1", summary.verdict());
+    html.prose("h1", summary.verdict());
     for (String line : summary.coverage()) {
       html.element("p", line);
     }
     html.element(
         "p",
-        counts(report.partitions())
+        Tallies.of(report.partitions())
             + " Report by logdiff, "
             + Times.readableIn(run.finishedAt())
             + ".",
         "class",
         "kind");
     html.endLine();
-  }
-
-  private static String counts(List<PartitionReport> partitions) {
-    if (partitions.isEmpty()) {
-      return "No partition was compared.";
-    }
-    List<Finding> findings = new ArrayList<>();
-    partitions.forEach(partition -> findings.addAll(partition.findings()));
-    long known = partitions.stream().mapToLong(PartitionReport::findingsKnown).sum();
-    String tally = Phrases.tally(findings);
-    String verdicts = OverviewLines.verdicts(partitions);
-    return (partitions.size() == 1
-            ? partitions.get(0).partition() + ": "
-            : Phrases.count(partitions.size(), "partition", "partitions") + ": " + verdicts + "; ")
-        + (tally.isEmpty() ? "no findings" : tally)
-        + (known == 0 ? "" : "; " + known + " known and left out")
-        + ".";
   }
 
   /** Which partitions there are; nothing for one alone. */
@@ -222,16 +143,9 @@ public final class HtmlReport {
             .sorted(Comparator.comparing(HtmlReport::weight)) // stable: else by name
             .toList();
     for (TopicSummary topic : topics.subList(0, Math.min(topics.size(), MOST_TOPICS_LISTED))) {
-      String tally = Phrases.tally(topic.findings());
+
       html.begin("li").element("strong", topic.topic());
-      html.text(
-          " "
-              + Phrases.count(topic.partitions(), "partition", "partitions")
-              + some(topic.inconsistent(), Verdict.INCONSISTENT)
-              + some(topic.undetermined(), Verdict.UNDETERMINED)
-              + some(topic.consistent(), Verdict.CONSISTENT)
-              + (tally.isEmpty() ? "" : "; " + tally)
-              + (topic.findingsKnown() == 0 ? "" : "; " + topic.findingsKnown() + " known"));
+      html.text(" " + Tallies.of(topic));
       html.end();
     }
     html.endLine();
@@ -242,7 +156,7 @@ public final class HtmlReport {
       PartitionReport partition = ordered.get(i);
       html.begin("li");
       if (i < sections) {
-        html.element("a", partition.partition(), "href", "#" + PartitionSection.id(i + 1));
+        html.element("a", partition.partition(), "href", "#" + PartitionHtml.id(i + 1));
       } else {
         html.text(partition.partition());
       }
@@ -279,31 +193,17 @@ public final class HtmlReport {
     html.endLine();
   }
 
-  private static void sections(
-      HtmlWriter html,
-      Result<ComparisonReport> result,
-      List<PartitionReport> partitions,
-      KeyLine keyLine)
+  private static void sections(HtmlWriter html, List<PartitionSummary> partitions, KeyLine keyLine)
       throws IOException {
-    PartitionSection section =
-        new PartitionSection(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
+    PartitionHtml section =
+        new PartitionHtml(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
     int next = 1;
     for (int i = 0; i < partitions.size(); i++) {
-      int findings = PartitionSection.withFirstOfGroups(partitions.get(i)).findings().size();
-      List<Integer> numbers = numbers(next, findings);
-      int shown = Math.max(0, Math.min(findings, MOST_FINDINGS - next + 1));
-      section.write(
-          partitions.get(i),
-          result.partition(partitions.get(i).partition()),
-          i + 1,
-          numbers,
-          shown);
-      next += findings;
+      NumberedFindings shown = NumberedFindings.of(partitions.get(i), next);
+      int proven = Math.max(0, Math.min(shown.count(), MOST_FINDINGS - next + 1));
+      section.write(partitions.get(i), i + 1, shown, proven);
+      next += shown.count();
     }
-  }
-
-  private static List<Integer> numbers(int first, int count) {
-    return IntStream.range(first, first + count).boxed().toList();
   }
 
   private void run(HtmlWriter html) throws IOException {

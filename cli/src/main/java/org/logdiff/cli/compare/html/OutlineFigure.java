@@ -25,27 +25,24 @@ final class OutlineFigure {
 
   private final HtmlWriter html;
   private final PartitionReport partition;
+  private final NumberedFindings shown;
   private final PartitionOutline outline;
   private final Scale scale;
   private final Accused accused;
 
-  OutlineFigure(HtmlWriter html, PartitionReport partition) {
+  OutlineFigure(HtmlWriter html, PartitionReport partition, NumberedFindings shown) {
     this.html = html;
     this.partition = partition;
+    this.shown = shown;
     this.outline = partition.outline();
     this.scale = new Scale(outline.offsets());
-    this.accused = Accused.of(partition.findings());
+    this.accused = Accused.of(shown.findings());
   }
 
-  /**
-   * Draws it.
-   *
-   * @param numbers of the findings on the page, in the order of the partition's findings
-   */
-  void draw(List<Integer> numbers) throws IOException {
+  void draw() throws IOException {
     html.begin("figure");
     List<Long> marked =
-        partition.findings().stream()
+        shown.findings().stream()
             .map(OutlineFigure::place)
             .filter(place -> place != null && place.count() == 1)
             .map(OffsetRange::first)
@@ -63,7 +60,7 @@ final class OutlineFigure {
     }
     axis();
     new TransactionLanes(html, scale).draw(partition.transactions());
-    new FindingLanes(html, scale).draw(partition.findings(), numbers);
+    new FindingLanes(html, scale).draw(shown.findings(), shown.numbers());
     legend();
     html.endLine();
   }

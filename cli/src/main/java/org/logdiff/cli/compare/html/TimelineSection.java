@@ -26,13 +26,9 @@ final class TimelineSection {
     this.html = html;
   }
 
-  /**
-   * Writes it; nothing if no time is known.
-   *
-   * @param numbers of the findings on the page
-   */
-  void write(PartitionReport partition, List<Integer> numbers) throws IOException {
-    List<Moment> all = PartitionTimeline.of(partition).moments();
+  /** Writes nothing if no time is known. */
+  void write(PartitionReport partition, NumberedFindings findings) throws IOException {
+    List<Moment> all = PartitionTimeline.of(partition, findings.findings()).moments();
     if (all.isEmpty()) {
       return;
     }
@@ -57,7 +53,7 @@ final class TimelineSection {
       bar(moment, times);
       html.begin("p").text(Times.readableIn(moment.entry().statement()) + " ");
       FindingArticle.confidence(html, moment.entry().confidence());
-      numbers(moment.findings(), numbers);
+      numbers(moment.findings(), findings.numbers());
       html.end().endLine();
     }
     html.end();

@@ -2,7 +2,7 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.cli.compare.text.CoverageLines;
+import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Phrases;
 

@@ -1,9 +1,9 @@
 package org.logdiff.cli.compare.json;
 
-import org.logdiff.analysis.assess.Placement;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -48,12 +49,18 @@ record PartitionJson(
     List<GroupJson> groups,
     List<ImpactJson> impacts,
     DifferingKeysJson differingKeys,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum, PlacementJson placement) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum,
+    PlacementJson placement,
+    String consequence) {
   /** The partition's assignment, leader and ISR, as last known. */
   record PlacementJson(List<Integer> replicas, Integer leader, List<Integer> isr, Long asOfMs) {
     static PlacementJson of(Placement placement) {
       return placement.isKnown()
-          ? new PlacementJson(placement.replicas(), placement.leader() < 0 ? null : placement.leader(), placement.isr(), placement.asOfMs())
+          ? new PlacementJson(
+              placement.replicas(),
+              placement.leader() < 0 ? null : placement.leader(),
+              placement.isr(),
+              placement.asOfMs())
           : null;
     }
   }
@@ -112,7 +119,9 @@ record PartitionJson(
         FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
         report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
         DifferingKeysJson.of(report.background().differingKeys(), keys),
-        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(), PlacementJson.of(report.background().placement()));
+        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),
+        PlacementJson.of(report.background().placement()),
+        new PartitionSummary(report, result).consequence().orElse(null));
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.CoverageLines;
+import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.compare.summary.Tallies;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
@@ -67,15 +67,16 @@ public final class TextRenderer {
     Page page = new Page(out, paint, printable);
     KeyLine keyLine = new KeyLine(printable, keys);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(ComparisonSummary.of(result, keyLine), result.plan(), true);
+    ComparisonSummary summary = new ComparisonSummary(result);
+    screen.render(summary.screen(keyLine), result.plan(), true);
     if (detail != Detail.VERBOSE) {
       return;
     }
-    PartitionSection sections = new PartitionSection(page, keyLine, showsAll);
+    PartitionText sections = new PartitionText(page, keyLine, showsAll);
     if (report.partitions().size() == 1) {
-      sections.renderInFull(report.partitions().get(0), result.partitions().get(0));
+      sections.renderInFull(summary.partitions().get(0));
     } else {
-      List<PartitionReport> unwell = Overview.of(report.partitions()).gravestFirst();
+      List<PartitionSummary> unwell = summary.gravestFirst();
       for (int i = 0; i < unwell.size(); i++) {
         if (i == MOST_SHOWN && !showsAll) {
           page.paragraph(
@@ -83,24 +84,23 @@ public final class TextRenderer {
               "The other partitions follow in brief. For their proof, add --partition T-P or --all.");
         }
         if (showsAll || i < MOST_SHOWN) {
-          sections.renderInFull(unwell.get(i), result.partition(unwell.get(i).partition()));
+          sections.renderInFull(unwell.get(i));
         } else {
-          sections.renderBriefly(unwell.get(i), result.partition(unwell.get(i).partition()));
+          sections.renderBriefly(unwell.get(i));
         }
       }
-      healthy(
-          report.partitions().stream().filter(PartitionSection::isWell).toList(), sections, page);
+      healthy(summary.healthy(), sections, page);
     }
     new NotExaminedSection(page).render(report.notExamined());
-    conclude(result, page);
+    conclude(report, summary, page);
     screen.failures(report.failures());
   }
 
-  private void healthy(List<PartitionReport> partitions, PartitionSection sections, Page page)
+  private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)
       throws IOException {
     page.blank();
     if (showsAll || partitions.size() <= MOST_SHOWN) {
-      for (PartitionReport partition : partitions) {
+      for (PartitionSummary partition : partitions) {
         sections.renderInShort(partition);
       }
       return;
@@ -108,44 +108,40 @@ public final class TextRenderer {
     page.paragraph(
         0,
         partitions.size()
-            + (partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)
+            + (partitions.stream().allMatch(partition -> partition.report().findingsKnown() == 0)
                 ? " partitions are consistent and have no findings"
                 : " partitions have no new findings")
             + "; --all lists them.");
     Map<String, List<String>> byRemark = new LinkedHashMap<>();
-    for (PartitionReport partition : partitions) {
+    for (PartitionSummary partition : partitions) {
       Stream.concat(
-              PartitionSection.behind(partition).stream()
-                  .map(replica -> replica.name() + " is behind"),
-              partition.notExamined().stream()
+              partition.behind().stream().map(replica -> replica.name() + " is behind"),
+              partition.report().notExamined().stream()
                   .map(gap -> NotExaminedSection.lead(gap) + NotExaminedSection.line(gap)))
           .forEach(
               remark ->
-                  byRemark
-                      .computeIfAbsent(remark, key -> new ArrayList<>())
-                      .add(partition.partition()));
+                  byRemark.computeIfAbsent(remark, key -> new ArrayList<>()).add(partition.name()));
     }
     for (Map.Entry<String, List<String>> remark : byRemark.entrySet()) {
       page.item(2, "- ", Words.some(remark.getValue(), FindingGroup.FEW) + ": " + remark.getKey());
     }
   }
 
-  private static void verdict(ComparisonReport report, Page page) throws IOException {
+  private static void verdict(ComparisonReport report, ComparisonSummary summary, Page page)
+      throws IOException {
     page.heading(
         0,
         Phrases.style(report.verdict()),
         "Verdict: "
             + CoverageLines.verdict(report.verdict(), report.partitions())
-            + CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
-                .map(words -> "; " + words)
-                .orElse("")
+            + summary.replicasCompared().map(words -> "; " + words).orElse("")
             + ". "
-            + OverviewLines.counts(report.partitions()));
+            + Tallies.of(report.partitions()));
   }
 
   /** What a reader of the last lines must know; one partition has said it all at its top. */
-  private void conclude(Result<ComparisonReport> result, Page page) throws IOException {
-    ComparisonReport report = result.report();
+  private void conclude(ComparisonReport report, ComparisonSummary summary, Page page)
+      throws IOException {
     List<PartitionReport> partitions = report.partitions();
     Verdict only = partitions.size() == 1 ? partitions.get(0).verdict() : null;
     boolean saidAll = only == report.verdict() && report.failures().isEmpty();
@@ -155,23 +151,25 @@ public final class TextRenderer {
     page.blank();
     List<TopicSummary> topics = TopicSummary.of(partitions);
     if (partitions.size() > 1 && (showsAll || topics.size() <= MOST_SHOWN)) {
-      new TopicTable(page).render(topics);
+      page.heading(0, Paint.Style.STRONG, "Topics");
+      for (TopicSummary topic : topics) {
+        page.item(2, "- ", topic.topic() + ": " + Tallies.of(topic));
+      }
       page.blank();
     }
-    verdict(report, page);
+    verdict(report, summary, page);
     if (partitions.size() > 1) {
-      named(Verdict.INCONSISTENT, result, page);
-      named(Verdict.UNDETERMINED, result, page);
+      named(Verdict.INCONSISTENT, summary, page);
+      named(Verdict.UNDETERMINED, summary, page);
       notAllExamined(partitions, page);
     }
   }
 
-  private static void named(Verdict verdict, Result<ComparisonReport> result, Page page)
+  private static void named(Verdict verdict, ComparisonSummary summary, Page page)
       throws IOException {
     List<String> names =
-        result.partitions().stream()
-            .map(PartitionResult::assessment)
-            .filter(partition -> partition.facts().verdict() == verdict)
+        summary.partitions().stream()
+            .filter(partition -> partition.report().verdict() == verdict)
             .map(TextRenderer::withReplicas)
             .toList();
     if (!names.isEmpty()) {
@@ -196,8 +194,8 @@ public final class TextRenderer {
   }
 
   /** As in {@code foo-0 (kafka2)}: those that its errors are laid to. */
-  private static String withReplicas(Assessment partition) {
-    List<String> wrong = partition.names(ReplicaState.WRONG);
-    return partition.partition() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
+  private static String withReplicas(PartitionSummary partition) {
+    List<String> wrong = partition.wrong();
+    return partition.name() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
   }
 }

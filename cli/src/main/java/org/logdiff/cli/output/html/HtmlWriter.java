@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.BrokerMentions;
 
 /**
  * Writes elements, and escapes by construction: names of elements and attributes are the program's
@@ -23,6 +24,7 @@ public final class HtmlWriter {
 
   private final Appendable out;
   private final Printable printable = new Printable(true);
+  private final BrokerMentions brokers = new BrokerMentions();
   private final Deque<String> open = new ArrayDeque<>();
 
   public HtmlWriter(Appendable out) {
@@ -69,6 +71,17 @@ public final class HtmlWriter {
   /** An element with text alone. */
   public HtmlWriter element(String element, String text, Object... attributes) throws IOException {
     return begin(element, attributes).text(text).end();
+  }
+
+  /** An element with sentences, in which the names of brokers are completed as in the text. */
+  public HtmlWriter prose(String element, String sentences, Object... attributes)
+      throws IOException {
+    return element(element, brokers.inProse(sentences), attributes);
+  }
+
+  /** A paragraph in smaller, softer type. */
+  public HtmlWriter note(String text) throws IOException {
+    return element("p", text, "class", "note");
   }
 
   /** An element with lines of text, for one that keeps them. */

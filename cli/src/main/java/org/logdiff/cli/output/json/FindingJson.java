@@ -63,14 +63,21 @@ public record FindingJson(
   }
 
   /** Something that happened. */
-  record TimelineJson(String confidence, String statement, String rule, long fromMs, Long untilMs, boolean outOfIsr) {
+  record TimelineJson(
+      String confidence,
+      String statement,
+      String rule,
+      long fromMs,
+      Long untilMs,
+      boolean outOfIsr) {
     static TimelineJson of(TimelineEntry entry) {
       return new TimelineJson(
           Names.of(entry.confidence()),
           entry.statement(),
           entry.rule(),
           entry.fromMs(),
-          entry.untilMs(), entry.isAbsence());
+          entry.untilMs(),
+          entry.isAbsence());
     }
   }
 
@@ -87,15 +94,30 @@ public record FindingJson(
 
   /** What consumers see. */
   record EffectJson(
-      String replica, String isolationLevel, String statement, List<String> replicas, SeenJson seen) {
+      String replica,
+      String isolationLevel,
+      String statement,
+      List<String> replicas,
+      SeenJson seen) {
     static EffectJson of(Effect effect) {
       return new EffectJson(
-          effect.replica(), effect.isolationLevel(), effect.statement(), effect.replicas(), SeenJson.of(effect.seen())); } }
+          effect.replica(),
+          effect.isolationLevel(),
+          effect.statement(),
+          effect.replicas(),
+          SeenJson.of(effect.seen()));
+    }
+  }
 
   /** The statement of an effect as data. */
   record SeenJson(String kind, Long offset, Boolean committed) {
     static SeenJson of(Effect.Seen seen) {
-      return seen == null ? null : new SeenJson(Names.hyphenated(seen.kind()), seen.offset() < 0 ? null : seen.offset(), seen.isCommitted());
+      return seen == null
+          ? null
+          : new SeenJson(
+              Names.hyphenated(seen.kind()),
+              seen.offset() < 0 ? null : seen.offset(),
+              seen.isCommitted());
     }
   }
 

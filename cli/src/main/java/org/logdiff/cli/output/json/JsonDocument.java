@@ -1,16 +1,16 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import java.nio.file.Path;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.Path;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
 public final class JsonDocument {
@@ -28,7 +28,8 @@ public final class JsonDocument {
   private static ObjectWriter newWriter() {
     JsonMapper mapper =
         JsonMapper.builder()
-            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance)).enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .build();
     mapper.getFactory().setCharacterEscapes(new EscapeDelete());

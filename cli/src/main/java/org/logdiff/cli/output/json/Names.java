@@ -1,8 +1,8 @@
 package org.logdiff.cli.output.json;
 
-import java.util.OptionalLong;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** How single values are written. */

@@ -1,12 +1,12 @@
 package org.logdiff.cli.output.json;
 
-import org.logdiff.analysis.plan.words.PlanWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.rescue.ExportReport;
@@ -101,7 +101,7 @@ public final class RescueJson {
 
   private static Map<String, Object> withSteps(Map<String, Object> json, List<Advice> steps) {
     json.put("steps", steps.stream().map(StepJson::of).toList());
- json.put("variables", PlanWords.variables(steps));
+    json.put("variables", PlanWords.variables(steps));
     return json;
   }
 
@@ -169,7 +169,9 @@ public final class RescueJson {
       boolean endKnown,
       String file,
       long position,
-      long lengthBytes, String why, long fromOffset) {
+      long lengthBytes,
+      String why,
+      long fromOffset) {
     static HoleJson of(Hole hole) {
       return new HoleJson(
           hole.offsetCount() == 0 ? null : new OffsetRange(hole.firstOffset(), hole.lastOffset()),
@@ -177,7 +179,8 @@ public final class RescueJson {
           hole.file().toString(),
           hole.position(),
           hole.lengthBytes(),
-          hole.why(), hole.firstOffset());
+          hole.why(),
+          hole.firstOffset());
     }
   }
 

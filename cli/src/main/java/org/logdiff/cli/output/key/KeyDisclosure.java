@@ -1,12 +1,12 @@
 package org.logdiff.cli.output.key;
 
-import org.logdiff.format.TopicPartition;
-import org.logdiff.analysis.compare.impact.Impacts;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
 
 /**
  * How much of a key is told: the key itself, or only a hash that stands for it.
@@ -57,7 +57,10 @@ public record KeyDisclosure(boolean showsAll, Optional<String> revealed, Optiona
 
   /** Decodes a key that is shown, if the partition belongs to an internal topic. */
   public KeyEvidence inPartition(String partition, KeyEvidence key) {
-    return TopicPartition.parse(partition).filter(named -> shows(key.bytes())).map(named -> Impacts.decoded(named.topic(), key)).orElse(key);
+    return TopicPartition.parse(partition)
+        .filter(named -> shows(key.bytes()))
+        .map(named -> Impacts.decoded(named.topic(), key))
+        .orElse(key);
   }
 
   /** Whether this key was asked for by its hash. */

@@ -9,60 +9,25 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import org.logdiff.analysis.plan.PartitionResult;
-import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Overview;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Verdict;
-import org.logdiff.cli.compare.text.CoverageLines;
 import org.logdiff.cli.console.Printable;
 
 /**
- * A comparison as JUnit XML: a test for each partition, and one for the run. An error found is a
- * failure; an open verdict is an error.
+ * A run as JUnit XML: a test for each partition, broker or cluster, and one for the run. An error
+ * found is a failure; an open verdict is an error.
  */
 public final class JUnitReport {
-  private static final String ALL_EXAMINED = "all that was given was examined";
+  /** The name of the test case that stands for the run as a whole. */
+  public static final String ALL_EXAMINED = "all that was given was examined";
 
   private JUnitReport() {}
 
   /**
    * @param result the element that says what went wrong; empty if nothing did
    */
-  private record Case(String topic, String name, String result, List<String> lines) {}
-
-  public static void write(Result<ComparisonReport> result, Writer out) throws IOException {
-    ComparisonReport report = result.report();
-    List<Case> cases =
-        new ArrayList<>(
-            report.partitions().stream()
-                .map(each -> of(each, result.partition(each.partition())))
-                .toList());
-    List<String> undone =
-        Stream.concat(report.failures().stream(), open(report.notExamined())).toList();
-    cases.add(
-        new Case(
-            "logdiff",
-            ALL_EXAMINED,
-            undone.isEmpty() ? "" : "error",
-            Stream.concat(
-                    undone.stream(),
-                    report.notExamined().stream()
-                        .filter(NotExamined::isRemark)
-                        .map(note -> note.what() + ": " + note.why()))
-                .toList()));
-    CoverageLines.replicas(report.partitions(), report.otherReplicasNotCompared())
-        .ifPresent(
-            words ->
-                cases.add(
-                    new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
-    write("logdiff", cases, Map.of("replicasNotCompared", report.replicasNotCompared()), out);
-  }
+  public record Case(String topic, String name, String result, List<String> lines) {}
 
   public static void write(RunSummary summary, Writer out) throws IOException {
     List<Case> cases = new ArrayList<>();
@@ -83,8 +48,9 @@ public final class JUnitReport {
     write(isComparison ? "logdiff" : "logdiff " + summary.command(), cases, Map.of(), out);
   }
 
-  private static void write(
-      String suite, List<Case> cases, Map<String, Long> properties, Writer out) throws IOException {
+  /** Writes a test suite of these cases. */
+  public static void write(String suite, List<Case> cases, Map<String, Long> properties, Writer out)
+      throws IOException {
     try {
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
@@ -115,28 +81,14 @@ public final class JUnitReport {
     out.write('\n');
   }
 
-  private static Case of(PartitionReport partition, PartitionResult result) {
-    return new Case(
-        partition.topic(),
-        partition.partition(),
-        Overview.errors(partition.findings()) > 0
-            ? "failure"
-            : partition.verdict() == Verdict.CONSISTENT ? "" : "error",
-        Stream.of(
-                FindingGroup.of(partition.findings()).stream().map(JUnitReport::line),
-                ReleasedRecords.brief(result).stream()
-                    .flatMap(brief -> Stream.of("Wrong: " + brief.who(), "Now: " + brief.now())),
-                open(partition.notExamined()))
-            .flatMap(lines -> lines)
-            .toList());
-  }
-
-  static String line(FindingGroup group) {
+  /** Names a group of findings, with the fingerprint that {@code --known} takes. */
+  public static String line(FindingGroup group) {
     return "%s: %s (fingerprint %s)"
         .formatted(group.first().kind().id(), group.summary(), group.fingerprint());
   }
 
-  static Stream<String> open(List<NotExamined> gaps) {
+  /** Names what was not examined and leaves the verdict open. */
+  public static Stream<String> open(List<NotExamined> gaps) {
     return gaps.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .map(gap -> "not examined: " + gap.what() + ": " + gap.why());

@@ -3,11 +3,8 @@ package org.logdiff.cli.output.monitoring;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.compare.text.ComparisonSummary;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.BrokerMentions;
 import org.logdiff.cli.output.text.Summary;
@@ -19,8 +16,7 @@ public final class MarkdownSummary {
 
   private MarkdownSummary() {}
 
-  public static void write(Result<ComparisonReport> result, Appendable out) throws IOException {
-    Summary summary = ComparisonSummary.of(result, null);
+  public static void write(Summary summary, Plan plan, Appendable out) throws IOException {
     BrokerMentions brokers = new BrokerMentions();
     String verdict = brokers.inProse(summary.verdict().replaceFirst("^Verdict: ", ""));
     out.append("**logdiff: " + text(verdict) + "**\n");
@@ -35,7 +31,7 @@ public final class MarkdownSummary {
       items(paragraph.points(), out);
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
-    List<Plan.Step> steps = result.plan().steps();
+    List<Plan.Step> steps = plan.steps();
     if (!steps.isEmpty()) {
       out.append("\n**What to do** (logdiff --plan prints the checks and commands)\n\n");
     }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,9 +44,7 @@ public final class Causes {
     Set<String> summaries = new HashSet<>();
     findings.forEach(placed -> summaries.add(placed.finding().summary()));
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
-    causes.sort(
-        Comparator.comparing(Cause::urgency)
-            .thenComparing(cause -> cause.findings().get(0).isOnlyProbable()));
+    causes.sort(Comparator.comparingInt(Cause::gravity));
   }
 
   /** Whether there is more to say than infos do. */
@@ -60,6 +59,18 @@ public final class Causes {
 
   boolean isInOnePartition() {
     return PlacedFinding.partitions(findings).size() == 1;
+  }
+
+  /** The {@link Cause#gravity} of the gravest error or open question; empty if there is none. */
+  public OptionalInt gravity() {
+    return causes.stream().filter(Causes::isGrave).mapToInt(Cause::gravity).findFirst();
+  }
+
+  /** The number of findings that are errors. */
+  public long errors() {
+    return findings.stream()
+        .filter(placed -> placed.finding().severity() == Severity.ERROR)
+        .count();
   }
 
   /** The finding that is told first. */

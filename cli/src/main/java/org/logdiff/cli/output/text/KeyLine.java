@@ -1,14 +1,12 @@
 package org.logdiff.cli.output.text;
 
 import java.util.Optional;
-import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.TopicPartition;
 
 /** A key in one phrase: as much of it as was asked for. */
 public final class KeyLine {

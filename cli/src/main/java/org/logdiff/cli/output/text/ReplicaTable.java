@@ -29,23 +29,9 @@ public final class ReplicaTable {
     }
   }
 
-  private static final List<Column> ALWAYS =
-      List.of(
-          new Column("node", "id", ReplicaSummary::nodeId),
-          new Column("log", "start", ReplicaSummary::logStartOffset),
-          new Column("log", "end", ReplicaSummary::logEndOffset),
-          new Column("high", "watermark", ReplicaSummary::highWatermark),
-          new Column("", "LSO", ReplicaSummary::lastStableOffset),
-          new Column("compacted", "up to", ReplicaSummary::cleanedTo),
-          new Column("", "segments", ReplicaSummary::segments),
-          new Column("", "bytes", ReplicaSummary::bytes));
-
-  private static final Column DAMAGED =
-      new Column("bytes", "damaged", ReplicaSummary::damagedBytes);
-
   private final Page page;
   private final List<ReplicaSummary> replicas;
-  private final List<Column> columns = new ArrayList<>(ALWAYS);
+  private final List<Column> columns = new ArrayList<>();
 
   /**
    * With how far nothing needs a tombstone or marker any more, and without what does not matter.
@@ -66,22 +52,13 @@ public final class ReplicaTable {
   }
 
   public ReplicaTable(Page page, List<ReplicaSummary> replicas) {
-    this.page = page;
-    this.replicas = replicas;
-    if (replicas.stream().anyMatch(replica -> replica.damagedBytes() > 0)) {
-      columns.add(DAMAGED);
-    }
-    tiered(replicas.stream().anyMatch(replica -> replica.remoteStartOffset() != null));
+    this(page, replicas, ReplicaProperty.of(replicas, false));
   }
 
-  /** With tiered storage a replica's first offset is not the start of the log. */
-  public ReplicaTable tiered(boolean isTiered) {
-    columns.replaceAll(
-        column ->
-            isTiered && column.name().equals("log start")
-                ? new Column("local", "start", column.value())
-                : column);
-    return this;
+  public ReplicaTable(Page page, List<ReplicaSummary> replicas, List<ReplicaProperty> properties) {
+    this.page = page;
+    this.replicas = replicas;
+    properties.forEach(each -> columns.add(new Column(each.above, each.below, each.value)));
   }
 
   public void render() throws IOException {

@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.text;
+package org.logdiff.cli.compare.summary;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,16 +6,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
-import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -26,40 +23,41 @@ import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.QuorumLines;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.live.state.StateSummary;
 
-/** A comparison on one screen. */
+/** A comparison in sentences: its first screen, and a summary of each partition. */
 public final class ComparisonSummary {
   private static final int MOST_IMPACTS = 3;
 
   private final ComparisonReport report;
   private final List<PartitionReport> partitions;
+  private final List<PartitionSummary> summaries;
+  private final List<PartitionSummary> gravestFirst;
   private final List<PartitionReport> unwell;
   private final Causes causes;
 
   /** Whether the first line leaves it open which partition a sentence is about. */
   private final boolean namesPartitions;
 
-  private ComparisonSummary(Result<ComparisonReport> result) {
+  public ComparisonSummary(Result<ComparisonReport> result) {
     report = result.report();
     partitions = report.partitions();
-    unwell = Overview.of(partitions).gravestFirst();
+    summaries =
+        partitions.stream()
+            .map(each -> new PartitionSummary(each, result.partition(each.partition())))
+            .toList();
+    gravestFirst =
+        summaries.stream()
+            .filter(each -> !each.isHealthy())
+            .sorted(PartitionSummary.GRAVEST_FIRST)
+            .toList();
+    unwell = gravestFirst.stream().map(PartitionSummary::report).toList();
     causes =
-        new Causes(
-            unwell.stream()
-                .flatMap(
-                    each ->
-                        PlacedFinding.of(
-                            each.partition(),
-                            each.findings(),
-                            result.partition(each.partition()).assessment())
-                            .stream())
-                .toList());
+        new Causes(gravestFirst.stream().flatMap(each -> each.placedFindings().stream()).toList());
     namesPartitions =
         (partitions.size() != 1 || StateSummary.widens(report))
             && (unwell.size() != 1
@@ -67,19 +65,35 @@ public final class ComparisonSummary {
                 || report.verdict() == Verdict.CONSISTENT);
   }
 
+  /** All partitions, in the order of the report. */
+  public List<PartitionSummary> partitions() {
+    return summaries;
+  }
+
+  /** The partitions that have findings or an open verdict, the gravest first. */
+  public List<PartitionSummary> gravestFirst() {
+    return gravestFirst;
+  }
+
+  /** The other partitions, in the order of the report. */
+  public List<PartitionSummary> healthy() {
+    return summaries.stream().filter(PartitionSummary::isHealthy).toList();
+  }
+
+  /** As in {@code 2 of 3 replicas compared}; empty if no replica is known to be missing. */
+  public Optional<String> replicasCompared() {
+    return CoverageLines.replicas(partitions, report.otherReplicasNotCompared());
+  }
+
   /**
-   * Sums it up.
+   * The first screen.
    *
    * @param keys for names that were read from keys; null to leave out the sentences that have any
    */
-  public static Summary of(Result<ComparisonReport> result, KeyLine keys) {
-    return new ComparisonSummary(result).summary(keys);
-  }
-
-  private Summary summary(KeyLine keys) {
+  public Summary screen(KeyLine keys) {
     List<Paragraph> paragraphs =
         new ArrayList<>(causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()));
-    ReadersSection.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
+    ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
     if (keys != null) {
       impacts(keys).ifPresent(paragraphs::add);
     }
@@ -120,10 +134,7 @@ public final class ComparisonSummary {
     if (verdict == Verdict.INCONSISTENT) {
       word = word.toUpperCase(Locale.ROOT);
     }
-    String missing =
-        CoverageLines.replicas(partitions, report.otherReplicasNotCompared())
-            .map("; "::concat)
-            .orElse("");
+    String missing = replicasCompared().map("; "::concat).orElse("");
     if (verdict == Verdict.INCONSISTENT
         && partitions.stream().noneMatch(each -> each.verdict() == verdict)) {
       word += " by the findings of earlier runs";
@@ -144,7 +155,7 @@ public final class ComparisonSummary {
           + missing
           + "."
           + (unwell.isEmpty() && verdict == Verdict.CONSISTENT
-              ? " " + Phrases.capital(PartitionSection.extent(only)) + "."
+              ? " " + Phrases.capital(summaries.get(0).extent()) + "."
               : consequence);
     }
     long affected = partitions.stream().filter(each -> each.verdict() == verdict).count();
@@ -170,33 +181,15 @@ public final class ComparisonSummary {
         + consequence;
   }
 
-  /** A fault that is latent now may have been served before. */
   private String harmDone() {
-    return unwell.stream()
-            .map(each -> each.background().readers())
-            .filter(Objects::nonNull)
-            .flatMap(List::stream)
-            .anyMatch(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
-        ? " Wrong data has already been read."
-        : "";
+    return gravestFirst.stream().flatMap(each -> each.harmDone().stream()).findFirst().orElse("");
   }
 
-  /** Worse than anything that consumers of one topic see. */
   private Optional<String> failingCoordinator() {
-    return unwell.stream()
-        .filter(
-            each ->
-                each.background().impacts().stream()
-                    .anyMatch(
-                        impact ->
-                            impact.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD
-                                && impact.isLeader()))
+    return gravestFirst.stream()
+        .flatMap(each -> each.failingCoordinator().stream())
         .findFirst()
-        .map(
-            each ->
-                " Happening now: the group coordinator cannot load "
-                    + each.partition()
-                    + ", so its groups are down.");
+        .map(" "::concat);
   }
 
   /** The gravest of each kind, those that hold now first. */
@@ -274,14 +267,7 @@ public final class ComparisonSummary {
   private Optional<String> known() {
     long known = partitions.stream().mapToLong(PartitionReport::findingsKnown).sum();
     long unlisted = partitions.stream().mapToLong(PartitionReport::findingsNotListed).sum();
-    return Stream.of(
-            known == 0
-                ? ""
-                : Phrases.count(known, "known finding is", "known findings are") + " not shown.",
-            unlisted == 0
-                ? ""
-                : Phrases.count(unlisted, "more finding is", "more findings are") + " not listed.")
-        .filter(sentence -> !sentence.isEmpty())
+    return PartitionSummary.findingsLeftOut(known, unlisted).stream()
         .reduce((one, other) -> one + " " + other);
   }
 
@@ -293,11 +279,12 @@ public final class ComparisonSummary {
     Set<String> brokers = new TreeSet<>();
     List<String> behind = new ArrayList<>();
     List<String> open = new ArrayList<>();
-    for (PartitionReport partition : partitions) {
+    for (PartitionSummary summary : summaries) {
+      PartitionReport partition = summary.report();
       // One that is in the ISR was only read earlier than the others.
       List<Integer> isr = partition.background().placement().isr();
       List<ReplicaSummary> late =
-          PartitionSection.behind(partition).stream()
+          summary.behind().stream()
               .filter(replica -> replica.nodeId() == null || !isr.contains(replica.nodeId()))
               .toList();
       late.forEach(replica -> brokers.add(replica.name()));

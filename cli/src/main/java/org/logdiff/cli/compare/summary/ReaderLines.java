@@ -1,6 +1,5 @@
-package org.logdiff.cli.compare.text;
+package org.logdiff.cli.compare.summary;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -10,18 +9,16 @@ import java.util.TreeMap;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Paint;
-import org.logdiff.cli.output.text.Page;
 
 /** Which groups have read what is wrong in a partition. */
-public final class ReadersSection {
+public final class ReaderLines {
   public static final String TITLE = "Who has read it";
   public static final String NOBODY =
       "In these log dirs, no consumer group has committed an offset for this partition.";
-  private static final int MOST_SHOWN = 20;
+
   private static final int GROUPS_IN_SHORT = 4;
 
-  private ReadersSection() {}
+  private ReaderLines() {}
 
   /** As in {@code Has read: group billing}. */
   public static String lead(GroupStanding reader) {
@@ -92,22 +89,5 @@ public final class ReadersSection {
             .map(PartitionReport::partition)
             .toList(),
         2);
-  }
-
-  static void render(List<GroupStanding> readers, Page page) throws IOException {
-    page.blank();
-    page.heading(0, Paint.Style.STRONG, TITLE);
-    if (readers.isEmpty()) {
-      page.paragraph(2, NOBODY);
-      return;
-    }
-    for (GroupStanding reader : readers.stream().limit(MOST_SHOWN).toList()) {
-      page.item(2, "- ", lead(reader));
-      page.paragraph(4, reader.statement());
-    }
-    if (readers.size() > MOST_SHOWN) {
-      page.paragraph(2, (readers.size() - MOST_SHOWN) + " more are in the JSON.");
-    }
-    page.paragraph(2, GroupStanding.CAVEAT);
   }
 }

@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.text;
+package org.logdiff.cli.compare.summary;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,19 +1,21 @@
-package org.logdiff.cli.compare.text;
+package org.logdiff.cli.compare.summary;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.text.Phrases;
 
-/** The sentences of an overview, for text, page and Markdown alike. */
-public final class OverviewLines {
-  private OverviewLines() {}
+/** Counts the verdicts and findings of a run or a topic, in words. */
+public final class Tallies {
+  private Tallies() {}
 
   /** As in {@code 3 partitions: 2 consistent, 1 inconsistent; 1 error.} */
-  public static String counts(List<PartitionReport> partitions) {
+  public static String of(List<PartitionReport> partitions) {
     if (partitions.isEmpty()) {
       return "No partition was compared.";
     }
@@ -32,8 +34,35 @@ public final class OverviewLines {
         + ".";
   }
 
+  /** As in {@code 3 partitions, 2 consistent, 1 inconsistent, 1 error}. */
+  public static String of(TopicSummary topic) {
+    List<String> parts = new ArrayList<>();
+    parts.add(Phrases.count(topic.partitions(), "partition", "partitions"));
+    if (topic.findingsKnown() > 0 && topic.consistent() > 0) {
+      parts.add(topic.consistent() + " without new errors");
+    } else {
+      add(parts, topic.consistent(), Verdict.CONSISTENT);
+    }
+    add(parts, topic.inconsistent(), Verdict.INCONSISTENT);
+    add(parts, topic.undetermined(), Verdict.UNDETERMINED);
+    String tally = Phrases.tally(topic.findings());
+    if (!tally.isEmpty()) {
+      parts.add(tally);
+    }
+    if (topic.findingsKnown() > 0) {
+      parts.add(topic.findingsKnown() + " known");
+    }
+    return String.join(", ", parts);
+  }
+
+  private static void add(List<String> parts, int number, Verdict verdict) {
+    if (number > 0) {
+      parts.add(number + " " + Phrases.name(verdict));
+    }
+  }
+
   /** As in {@code 2 consistent, 1 with known findings}. */
-  public static String verdicts(List<PartitionReport> partitions) {
+  private static String verdicts(List<PartitionReport> partitions) {
     return partitions.stream()
         .sorted(Comparator.comparing(PartitionReport::verdict))
         .collect(
