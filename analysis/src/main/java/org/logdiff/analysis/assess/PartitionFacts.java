@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -130,20 +131,7 @@ public record PartitionFacts(
     return ofReplica(
         partition,
         null,
-        new ReplicaSummary(
-            broker.name(),
-            directory,
-            broker.nodeId(),
-            null,
-            null,
-            null,
-            null,
-            null,
-            0,
-            0,
-            0,
-            null,
-            null),
+        ReplicaSummaries.withoutOffsets(broker.name(), directory, broker.nodeId()),
         findings,
         placement);
   }

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.replica;
 
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -30,6 +31,12 @@ public final class ReplicaSummaries {
         damagedBytes,
         beyondStable,
         orNull(replica.remoteStartOffset()));
+  }
+
+  /** The summary of a replica whose log was not read. */
+  public static ReplicaSummary withoutOffsets(String name, Path directory, Integer nodeId) {
+    return new ReplicaSummary(
+        name, directory, nodeId, null, null, null, null, null, 0, 0, 0, null, null);
   }
 
   private static Long orNull(OptionalLong value) {
