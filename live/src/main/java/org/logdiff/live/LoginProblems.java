@@ -67,14 +67,14 @@ final class LoginProblems {
   /** Why no OAuth token could be fetched; empty if the login failed for another reason. */
   static Optional<String> ofTokenEndpoint(AbstractConfig config, Throwable problem) {
     String url = config.getString(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
-    if (url == null) {
-      return Optional.empty();
-    }
     StringBuilder chain = new StringBuilder();
     for (Throwable each = problem; each != null; each = each.getCause()) {
       chain.append(each).append('\n');
     }
     String said = chain.toString();
+    if (url == null) {
+      return ofPlugin(config, said);
+    }
     if (said.contains(ALLOWED_URLS)) {
       return Optional.of(
           "Kafka's client uses an OAuth token endpoint only if that URL is allowed; set LOGDIFF_OPTS=-D"
@@ -101,6 +101,21 @@ final class LoginProblems {
                 + " answered with HTTP status "
                 + status.group(1)
                 + "; check that URL, the client id, the client secret and the scope")
+        : Optional.empty();
+  }
+
+  /**
+   * A plug-in has its own setting for the endpoint. {@code OAuthBearerLoginModule.identifyToken}
+   * only logs the plug-in's IOException, and throws this message without a cause (Kafka 4.4.0).
+   */
+  private static Optional<String> ofPlugin(AbstractConfig config, String said) {
+    Class<?> handler = config.getClass(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS);
+    return handler != null && said.contains("while retrieving token from callback handler")
+        ? Optional.of(
+            "the login plug-in "
+                + handler.getSimpleName()
+                + " could not get an OAuth token, and Kafka's client does not pass on the reason;"
+                + " check that this machine can reach the token endpoint and trusts its certificate")
         : Optional.empty();
   }
 

@@ -1,0 +1,56 @@
+package org.logdiff.live;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Map;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.login.AppConfigurationEntry;
+import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.junit.jupiter.api.Test;
+
+/** The login fails before any connection is made. */
+public class LoginProblemsTest {
+
+  /** Fails as Strimzi's handler does when its token endpoint is down. */
+  public static final class EndpointIsDown implements AuthenticateCallbackHandler {
+    public EndpointIsDown() {}
+
+    @Override
+    public void configure(
+        Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> entries) {}
+
+    @Override
+    public void handle(Callback[] callbacks) throws IOException {
+      throw new ConnectException("Connection refused");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Test
+  void aPluginThatGetsNoTokenIsNamedWithWhatToCheck() {
+    ClientSettings settings =
+        new ClientSettings(
+            List.of("127.0.0.1:1"),
+            Map.of(
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "OAUTHBEARER",
+                "sasl.login.callback.handler.class",
+                EndpointIsDown.class.getName(),
+                "sasl.jaas.config",
+                OAuthBearerLoginModule.class.getName() + " required;"),
+            List.of());
+    String message = assertThrows(IOException.class, () -> new KafkaWire(settings)).getMessage();
+    assertTrue(
+        message.startsWith("the login plug-in EndpointIsDown could not get an OAuth token"),
+        message);
+  }
+}
