@@ -14,6 +14,7 @@
         <include>NOTICE</include>
         <include>*.md</include>
         <include>docs/**</include>
+        <include>deploy/**</include>
         <include>samples/README.md</include>
         <include>samples/captured/lost-tombstone/**</include>
       </includes>

@@ -1,0 +1,20 @@
+# Set the values in this file, and run: kubectl apply -k deploy --namespace NAMESPACE
+# docs/scheduling.md explains the resources.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - state.yaml
+  - metrics.yaml
+  - compare-cronjob.yaml
+  - risk-cronjob.yaml
+images:
+  # The image that you have built from the Containerfile.
+  - name: logdiff
+    newName: registry.example.com/logdiff
+    newTag: 0.1.0
+configMapGenerator:
+  - name: logdiff
+    literals:
+      - BOOTSTRAP_SERVER=my-cluster-kafka-bootstrap:9092
+      # How many bytes of replicas one night's comparison may fetch.
+      - BUDGET=200G
