@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
@@ -77,7 +78,7 @@ public record QuotedCheck(
     return new CheckedPartition(
         there.partition(),
         there.topicId(),
-        there.replica().named(name, there.replica().directory()),
+        ReplicaSummaries.renamed(there.replica(), name, there.replica().directory()),
         named(there.findings(), name).stream().filter(target::isAsked).toList(),
         there.findingsNotListed(),
         there.notExamined());

@@ -39,6 +39,27 @@ public final class ReplicaSummaries {
         name, directory, nodeId, null, null, null, null, null, 0, 0, 0, null, null);
   }
 
+  /**
+   * Returns the same summary under another name and directory. This is not a method of the record,
+   * because the compiler lets a class call its own deprecated constructors without a warning.
+   */
+  public static ReplicaSummary renamed(ReplicaSummary replica, String name, Path directory) {
+    return new ReplicaSummary(
+        name,
+        directory,
+        replica.nodeId(),
+        replica.logStartOffset(),
+        replica.logEndOffset(),
+        replica.highWatermark(),
+        replica.lastStableOffset(),
+        replica.cleanedTo(),
+        replica.segments(),
+        replica.bytes(),
+        replica.damagedBytes(),
+        replica.beyondStable(),
+        replica.remoteStartOffset());
+  }
+
   private static Long orNull(OptionalLong value) {
     return value.isPresent() ? value.getAsLong() : null;
   }

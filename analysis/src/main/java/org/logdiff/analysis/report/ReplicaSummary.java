@@ -66,22 +66,4 @@ public record ReplicaSummary(
         beyondStable,
         null);
   }
-
-  /** Returns the same summary under another name and directory. */
-  public ReplicaSummary named(String otherName, Path otherDirectory) {
-    return new ReplicaSummary(
-        otherName,
-        otherDirectory,
-        nodeId,
-        logStartOffset,
-        logEndOffset,
-        highWatermark,
-        lastStableOffset,
-        cleanedTo,
-        segments,
-        bytes,
-        damagedBytes,
-        beyondStable,
-        remoteStartOffset);
-  }
 }

@@ -18,6 +18,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -281,7 +282,8 @@ public final class Redaction {
   }
 
   private ReplicaSummary of(ReplicaSummary replica) {
-    return replica.named(
+    return ReplicaSummaries.renamed(
+        replica,
         of(replica.name()),
         replica.directory() == null ? null : names.in(replica.name(), replica.directory()));
   }
