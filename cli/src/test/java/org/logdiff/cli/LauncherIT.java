@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.verify.PublishedSchema;
 import org.logdiff.samples.Samples;
 
 /** The script {@code bin/logdiff}, started as users start it, from the distribution archive. */
@@ -132,6 +133,15 @@ class LauncherIT {
   /** What the build has put beside the distribution. */
   private static Path built(String ending) {
     return Path.of(System.getProperty("logdiff.distribution").replace(".tar.gz", ending));
+  }
+
+  @Test
+  void theArchiveHasSelfContainedSchemas() throws IOException {
+    for (PublishedSchema schema : PublishedSchema.values()) {
+      assertEquals(
+          schema.text(),
+          Files.readString(distribution.resolve("docs/schema").resolve(schema.fileName())));
+    }
   }
 
   @Test
