@@ -560,6 +560,7 @@ final class Cluster {
 
   /** Source: {@code UnifiedLog.deleteRetentionMsBreachedSegments}. */
   private void deleteOld(ModelReplica replica, long beforeOffset) {
+    requireDeletePolicy();
     isOldDeleted = true;
     long start = replica.firstSegmentFrom(beforeOffset);
     (replica == leader ? inSync() : List.of(replica)).forEach(each -> each.advanceLogStart(start));
@@ -589,7 +590,13 @@ final class Cluster {
     new ModelCleaner(config).pass(replica, nowMs).ifPresent(replica::replaceCleaned);
   }
 
+  /** Brokers neither apply retention to a topic that is only compacted, nor take DeleteRecords. */
+  private void requireDeletePolicy() {
+    require(brokers.isEmpty() || deletesOld(), "cleanup.policy is only " + policy);
+  }
+
   private void deleteRecords(long beforeOffset) {
+    requireDeletePolicy();
     require(beforeOffset <= leader.logEndOffset(), "the log ends before " + beforeOffset);
     inSync().forEach(replica -> replica.advanceLogStart(beforeOffset));
   }
