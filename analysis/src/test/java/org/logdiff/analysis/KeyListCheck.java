@@ -18,8 +18,7 @@ final class KeyListCheck {
   /** How the list can be inexact. */
   enum Flaw {
     KEY_NOT_LISTED,
-    /** Likewise, but a later record ends the difference as soon as a running transaction ends. */
-    PASSING_DIFFERENCE_NOT_LISTED,
+
     /** All replicas are equally far, and consumers of both isolation levels agree on the key. */
     KEY_LISTED_IN_VAIN
   }
@@ -44,7 +43,7 @@ final class KeyListCheck {
     List<Flaw> flaws = new ArrayList<>();
     for (String key : mustBeListed()) {
       if (!listed.contains(key)) {
-        flaws.add(isPassing(key) ? Flaw.PASSING_DIFFERENCE_NOT_LISTED : Flaw.KEY_NOT_LISTED);
+        flaws.add(Flaw.KEY_NOT_LISTED);
       }
     }
     // The list also has what a lagging replica, or one with a stuck transaction, is going to serve.
@@ -63,18 +62,6 @@ final class KeyListCheck {
         == 1;
   }
 
-  private boolean isPassing(String key) {
-    return areEquallyFar(wholeInSync())
-        && wholeInSync().stream()
-            .allMatch(
-                replica ->
-                    replica.records().stream()
-                        .anyMatch(
-                            record ->
-                                key.equals(record.key())
-                                    && record.offset() >= replica.lastStableOffset()));
-  }
-
   private List<ReplicaState> wholeInSync() {
     return aftermath.replicas().stream()
         .filter(ReplicaState::inSync)
@@ -89,12 +76,13 @@ final class KeyListCheck {
 
   /** A value below another replica's log start is no disagreement with that replica. */
   private static Set<String> differing(List<ReplicaState> replicas, IsolationLevel isolation) {
-    List<Map<String, Long>> views = replicas.stream().map(r -> values(r, isolation)).toList();
+    List<Map<String, ModelRecord>> views =
+        replicas.stream().map(r -> values(r, isolation)).toList();
     Set<String> keys = new TreeSet<>();
-    for (Map<String, Long> view : views) {
+    for (Map<String, ModelRecord> view : views) {
       for (int other = 0; other < views.size(); other++) {
-        for (Map.Entry<String, Long> value : view.entrySet()) {
-          if (value.getValue() >= replicas.get(other).logStartOffset()
+        for (Map.Entry<String, ModelRecord> value : view.entrySet()) {
+          if (value.getValue().offset() >= replicas.get(other).logStartOffset()
               && !value.getValue().equals(views.get(other).get(value.getKey()))) {
             keys.add(value.getKey());
           }
@@ -104,12 +92,12 @@ final class KeyListCheck {
     return keys;
   }
 
-  /** For each key that a consumer ends with, the offset of its value. */
-  private static Map<String, Long> values(ReplicaState replica, IsolationLevel isolation) {
-    Map<String, Long> values = new HashMap<>();
+  /** For each key that a consumer ends with, the record of its value. */
+  private static Map<String, ModelRecord> values(ReplicaState replica, IsolationLevel isolation) {
+    Map<String, ModelRecord> values = new HashMap<>();
     for (ModelRecord record : ConsumerView.of(replica, isolation)) {
       if (record.key() != null) {
-        values.compute(record.key(), (key, old) -> record.isTombstone() ? null : record.offset());
+        values.compute(record.key(), (key, old) -> record.isTombstone() ? null : record);
       }
     }
     return values;

@@ -40,7 +40,7 @@ class RealLivesTest {
   void whatIsCalledMissingWasMissedAndEveryDifferingKeyIsListed(Knowledge knowledge) {
     Map<String, List<Long>> inexact = new TreeMap<>(tallies.get(knowledge).inexact);
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
-    inexact.remove(KeyListCheck.Flaw.PASSING_DIFFERENCE_NOT_LISTED.name());
+
     assertEquals(Map.of(), inexact);
   }
 
@@ -74,10 +74,10 @@ class RealLivesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {22420, 28752})
-  void anAbortThatTwoReplicasMissedDoesNotBlameTheThird(long seed) {
+  @CsvSource({"22420, METADATA", "22420, NO_METADATA", "28752, METADATA"})
+  void anAbortThatTwoReplicasMissedDoesNotBlameTheThird(long seed, Knowledge knowledge) {
     Tally tally = new Tally();
-    tally.add(seed, RealLife.of(seed), Knowledge.METADATA);
+    tally.add(seed, RealLife.of(seed), knowledge);
 
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }

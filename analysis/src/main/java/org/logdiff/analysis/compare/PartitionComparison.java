@@ -53,7 +53,10 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public PartitionDraft run(List<String> refutation) throws IOException {
     PartitionDraft draft = judge(refutation);
-    if (draft.findings().isEmpty() && evidence.details().isEmpty() && !isAnyHeldBack()) {
+    if (draft.findings().isEmpty()
+        && evidence.details().isEmpty()
+        && !evidence.suspects().differsBelowStableOffset()
+        && !isAnyHeldBack()) {
       return draft; // a healthy partition is not read again
     }
     DifferingKeys keys =

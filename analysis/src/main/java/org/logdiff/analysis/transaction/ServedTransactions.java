@@ -12,7 +12,8 @@ import org.logdiff.format.index.AbortedTxn;
 /**
  * Which transactional batches one replica hides from {@code read_committed} consumers, by its own
  * log and transaction indexes. A replica that is behind is taken as it will be when it has fetched
- * the markers that other replicas still have beyond its log end.
+ * the markers that other replicas still have beyond its log end. Where damage or a missing segment
+ * hides offsets, the broker is taken to have received the markers that other replicas have there.
  */
 public final class ServedTransactions {
   private final AbortIndex aborted;
@@ -31,8 +32,13 @@ public final class ServedTransactions {
     OpenTransactions open = new OpenTransactions(replica);
     for (int p = 0; p < events.producerCount(); p++) {
       for (ProducerEvent event : events.of(events.producerId(p))) {
-        if (event.isOn(number) && event.firstOffset() < end) {
-          if (event.kind() == ProducerEvent.Kind.ABORT && event.firstOffset() >= indexedBelow) {
+        boolean isHiddenMarker =
+            event.kind().isEnd()
+                && !event.isOn(number)
+                && range.mayHide(event.firstOffset(), event.firstOffset());
+        if ((event.isOn(number) || isHiddenMarker) && event.firstOffset() < end) {
+          if (event.kind() == ProducerEvent.Kind.ABORT
+              && (isHiddenMarker || event.firstOffset() >= indexedBelow)) {
             open.firstOffsetOf(event.producerId())
                 .ifPresent(first -> entries.add(abortedBy(event, first)));
           }

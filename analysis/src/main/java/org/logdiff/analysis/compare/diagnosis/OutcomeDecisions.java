@@ -129,6 +129,10 @@ public final class OutcomeDecisions {
     new UnlikelyAborts(evidence, reading)
         .among(byKeysAlone)
         .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
+    decisions.keySet().stream()
+        .filter(this::isRivalledByOtherAbort)
+        .toList()
+        .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
     undecided =
         decisions.values().stream()
             .filter(d -> !d.isSettled() && isTold(d.part()))
@@ -225,6 +229,32 @@ public final class OutcomeDecisions {
         hasChanged |= wasCommit != reading.isCommitted(part);
       }
     }
+  }
+
+  /**
+   * Whether keys alone overrule a replica's own COMMIT, although they fit as well if other replicas
+   * missed the ABORT of another transaction. Neither of the two follows from the keys then.
+   */
+  private boolean isRivalledByOtherAbort(TransactionPart part) {
+    if (!isOverruledByKeys(part)) {
+      return false;
+    }
+    return keysOfParts.writtenIn(part).stream()
+        .flatMap(key -> key.unprovenParts().stream())
+        .distinct()
+        .filter(other -> (other.holders() & part.holders()) == 0 && reading.isCommitted(other))
+        .anyMatch(
+            other ->
+                faults(reading.with(part, true).with(other, false), List.of(part, other))
+                    <= faults(reading, List.of(part, other)));
+  }
+
+  private boolean isOverruledByKeys(TransactionPart part) {
+    Decision decision = decisions.get(part);
+    return !decision.isCommit()
+        && decision.isInDoubt()
+        && transactions.contradicting(part, false) > 0
+        && !isCertainlyLost(part);
   }
 
   private void take(Decision decision) {

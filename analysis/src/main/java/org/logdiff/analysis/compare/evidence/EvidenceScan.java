@@ -129,7 +129,7 @@ public final class EvidenceScan implements AutoCloseable {
     deletedSegments = new DeletedSegments(replicas, survey.events, notes);
     judgeTransactions();
     Suspects suspects =
-        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions).sift();
+        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable).sift();
     MissingSegments missing = new MissingSegments(context, isSuspicious(suspects));
     if (!missing.found().isEmpty()) {
       narrowTo(missing.ranges());

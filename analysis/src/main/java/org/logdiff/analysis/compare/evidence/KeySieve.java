@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.List;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
-import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyFilter;
 import org.logdiff.analysis.replica.key.KeyNotes;
@@ -24,13 +23,14 @@ import org.logdiff.analysis.transaction.ProducerEvent;
  */
 final class KeySieve {
   private final ScanRequest request;
-  private final List<Replica> replicas;
+
   private final ParallelWalk walk;
   private final KeyTable table;
   private final KeyNotes notedKeys;
   private final Survey survey;
   private final List<ReplicaRange> ranges;
   private final PartitionTransactions transactions;
+  private final KeyViews views;
   private final Suspects suspects;
 
   KeySieve(
@@ -40,15 +40,20 @@ final class KeySieve {
       KeyNotes notedKeys,
       Survey survey,
       List<ReplicaRange> ranges,
-      PartitionTransactions transactions) {
+      PartitionTransactions transactions,
+      long[] lastStableOffsets) {
     this.request = request;
-    this.replicas = request.replicas();
+
     this.walk = walk;
     this.table = table;
     this.notedKeys = notedKeys;
     this.survey = survey;
     this.ranges = ranges;
     this.transactions = transactions;
+    long stable = Arrays.stream(lastStableOffsets).max().orElseThrow();
+    boolean isHeldBack = ranges.stream().anyMatch(range -> range.end() > stable);
+    views =
+        new KeyViews(ranges.size(), survey.hasTransactions(), isHeldBack ? stable : Long.MAX_VALUE);
     suspects = new Suspects(ranges, request.mostKeys());
   }
 
@@ -89,39 +94,32 @@ final class KeySieve {
     if (notedKeys.added() == 0) {
       return;
     }
-    boolean hasTransactions = survey.hasTransactions();
+
     if (!survey.leavingRecords.isEmpty()) {
       KeyFilter touched = survey.leavesMuch() ? KeyFilter.of(notedKeys) : KeyFilter.NONE;
       walk.walkSome(
           survey.leavingRecords,
-          () -> new KeyStateScan(notedKeys, touched, ranges, transactions, hasTransactions),
+          () -> new KeyStateScan(notedKeys, touched, ranges, transactions, views),
           scan -> {},
           request.progress().apply("comparing the latest value of each key"));
     }
     if (notedKeys.isKept()) {
       suspects.addAll(
-          notedKeys,
-          statesOfKey(hasTransactions),
-          KeyStateScan.statesOfMet(ranges, hasTransactions),
-          request.threads());
+          notedKeys, views.states(), KeyStateScan.statesOfMet(ranges, views), request.threads());
       notedKeys.close();
     }
-  }
-
-  private int statesOfKey(boolean hasTransactions) {
-    return (hasTransactions ? KeyStateScan.VIEWS : 1) * replicas.size();
   }
 
   /** In as many rounds as the table's budget wants. */
   private void judgeKeysOfTable() throws IOException {
     Deque<HashRange> postponed = new ArrayDeque<>();
-    boolean hasTransactions = survey.hasTransactions();
+
     for (int round = 1; ; round++) {
       if (!table.isEmpty()) {
-        table.giveStates(statesOfKey(hasTransactions), request.threads());
+        table.giveStates(views.states(), request.threads());
         KeyFilter touched = KeyFilter.of(table);
         walk.walk(
-            () -> new KeyStateScan(table, touched, ranges, transactions, hasTransactions),
+            () -> new KeyStateScan(table, touched, ranges, transactions, views),
             scan -> {},
             request
                 .progress()

@@ -18,22 +18,17 @@ import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * The second pass over one chunk: the latest record of each touched key, per replica. A row of the
- * table holds first, per replica, the latest record that counts for certain, whatever the replica's
- * own log says. If there are transactions, it holds after that, likewise, the latest one when
- * records of transactions without a proven outcome count as committed, and the latest one when they
- * count as the replica's own markers say, which is what its consumers get.
+ * The second pass over one chunk: the latest record of each touched key, in each of the {@link
+ * KeyViews}.
  */
 public final class KeyStateScan implements AlignmentListener {
-  /** States of each replica if there are transactions. */
-  static final int VIEWS = 3;
 
   private final TouchedKeys keys;
 
   /** Whether the first pass has noted all records it was told but those of transactions. */
   private final boolean isMostNoted;
 
-  private final boolean hasTransactions;
+  private final KeyViews views;
   private final ReplicaRange[] ranges;
   private final PartitionTransactions transactions;
 
@@ -51,13 +46,8 @@ public final class KeyStateScan implements AlignmentListener {
       KeyFilter touched,
       List<ReplicaRange> ranges,
       PartitionTransactions transactions,
-      boolean hasTransactions) {
-    this(
-        new TouchedKeys(new KeyUpdates(table), touched),
-        false,
-        ranges,
-        transactions,
-        hasTransactions);
+      KeyViews views) {
+    this(new TouchedKeys(new KeyUpdates(table), touched), false, ranges, transactions, views);
   }
 
   /** For those that the first pass has not noted. */
@@ -66,13 +56,8 @@ public final class KeyStateScan implements AlignmentListener {
       KeyFilter touched,
       List<ReplicaRange> ranges,
       PartitionTransactions transactions,
-      boolean hasTransactions) {
-    this(
-        new TouchedKeys(new KeyUpdates(notes), touched),
-        true,
-        ranges,
-        transactions,
-        hasTransactions);
+      KeyViews views) {
+    this(new TouchedKeys(new KeyUpdates(notes), touched), true, ranges, transactions, views);
   }
 
   private KeyStateScan(
@@ -80,10 +65,10 @@ public final class KeyStateScan implements AlignmentListener {
       boolean isMostNoted,
       List<ReplicaRange> ranges,
       PartitionTransactions transactions,
-      boolean hasTransactions) {
+      KeyViews views) {
     this.keys = keys;
     this.isMostNoted = isMostNoted;
-    this.hasTransactions = hasTransactions;
+    this.views = views;
     this.ranges = ranges.toArray(ReplicaRange[]::new);
     this.transactions = transactions;
     askedOffset = new long[this.ranges.length];
@@ -132,7 +117,7 @@ public final class KeyStateScan implements AlignmentListener {
     if (counting == 0) {
       return;
     }
-    long states = statesToRaise(counting, first);
+    long states = statesToRaise(counting, first, offset);
     if (states == 0) {
       return;
     }
@@ -152,37 +137,32 @@ public final class KeyStateScan implements AlignmentListener {
   }
 
   /** What the first pass has noted: records that count whatever became of transactions. */
-  static KeyNotes.StatesOfMet statesOfMet(List<ReplicaRange> ranges, boolean hasTransactions) {
+  static KeyNotes.StatesOfMet statesOfMet(List<ReplicaRange> ranges, KeyViews views) {
     ReplicaRange[] all = ranges.toArray(ReplicaRange[]::new);
     long commonStart = ranges.stream().mapToLong(ReplicaRange::start).max().orElseThrow();
     long commonEnd = ranges.stream().mapToLong(ReplicaRange::end).min().orElseThrow();
-    long views = inAllViews(1, all, hasTransactions);
     return (replicas, offset) ->
-        views
-            * (commonStart <= offset && offset < commonEnd
+        views.inAll(
+            commonStart <= offset && offset < commonEnd
                 ? replicas
-                : counting(all, replicas, offset));
+                : counting(all, replicas, offset),
+            offset);
   }
 
-  private static long inAllViews(int counting, ReplicaRange[] ranges, boolean hasTransactions) {
-    return hasTransactions
-        ? counting | (long) counting << ranges.length | (long) counting << 2 * ranges.length
-        : counting;
-  }
-
-  private long statesToRaise(int counting, ReplicaCursor cursor) {
+  private long statesToRaise(int counting, ReplicaCursor cursor, long offset) {
     SegmentCursor batch = cursor.span();
-    if (!hasTransactions || !batch.isTransactional()) {
-      return inAllViews(counting, ranges, hasTransactions);
+    if (!views.hasTransactions() || !batch.isTransactional()) {
+      return views.inAll(counting, offset);
     }
-    long asCommitted = (long) counting << ranges.length;
-    long byOwnMarkers = (long) counting << 2 * ranges.length;
-    return switch (outcomeOf(cursor.number(), batch.producerId(), batch.baseOffset())) {
-      case COMMITTED -> counting | asCommitted | byOwnMarkers;
+    int replica = cursor.number();
+    return switch (outcomeOf(replica, batch.producerId(), batch.baseOffset())) {
+      case COMMITTED -> views.inAll(counting, offset);
       case UNPROVEN ->
-          (isProvenCommit[cursor.number()] ? counting : 0)
-              | asCommitted
-              | byOwnMarkers & (long) committing[cursor.number()] << 2 * ranges.length;
+          views.mask(
+              isProvenCommit[replica] ? counting : 0,
+              counting,
+              counting & committing[replica],
+              offset);
       case ABORTED, OPEN -> 0;
     };
   }

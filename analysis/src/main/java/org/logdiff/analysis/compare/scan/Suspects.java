@@ -22,6 +22,9 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
  * kept does not depend on the order in which they are met.
  */
 public final class Suspects implements KeyTable.Visitor {
+  /** The views that make a key suspicious. A further one ends at the last stable offset. */
+  private static final int FINAL_VIEWS = 3;
+
   private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
   private final int replicaCount;
@@ -30,6 +33,7 @@ public final class Suspects implements KeyTable.Visitor {
   private long notKept;
 
   private int blamedByNotKeptMask;
+  private boolean differsBelowStableOffset;
 
   public Suspects(List<ReplicaRange> ranges, int limit) {
     this.ranges = ranges;
@@ -69,6 +73,7 @@ public final class Suspects implements KeyTable.Visitor {
   private void addAll(List<Suspects> parts) {
     for (Suspects part : parts) {
       notKept += part.notKept;
+      differsBelowStableOffset |= part.differsBelowStableOffset;
       blamedByNotKeptMask |= part.blamedByNotKeptMask;
       part.kept.forEach(this::keep);
     }
@@ -80,17 +85,24 @@ public final class Suspects implements KeyTable.Visitor {
       return;
     }
     List<KeyJudgement> judgements = new ArrayList<>();
-    for (int from = 0; from < states.length; from += replicaCount) {
-      if (!KeyJudge.areEqual(states, from, replicaCount) && !isAsBefore(states, from)) {
-        judgements.addAll(
-            judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), this::hasParted));
-      }
+    int finalStates = Math.min(states.length, FINAL_VIEWS * replicaCount);
+    for (int from = 0; from < finalStates; from += replicaCount) {
+      judgements.addAll(judgeView(states, from));
+    }
+    if (finalStates < states.length && !judgeView(states, finalStates).isEmpty()) {
+      differsBelowStableOffset = true;
     }
     if (judgements.isEmpty()) {
       return;
     }
     long lowest = judgements.stream().mapToLong(KeyJudgement::offset).min().orElseThrow();
-    keep(new Suspect(hash, states.clone(), judgements, lowest));
+    keep(new Suspect(hash, Arrays.copyOf(states, finalStates), judgements, lowest));
+  }
+
+  private List<KeyJudgement> judgeView(long[] states, int from) {
+    return KeyJudge.areEqual(states, from, replicaCount) || isAsBefore(states, from)
+        ? List.of()
+        : judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), this::hasParted);
   }
 
   private void keep(Suspect suspect) {
@@ -107,6 +119,14 @@ public final class Suspects implements KeyTable.Visitor {
   private boolean isAsBefore(long[] states, int from) {
     return from > 0
         && Arrays.equals(states, from, from + replicaCount, states, from - replicaCount, from);
+  }
+
+  /**
+   * Whether consumers may disagree on a key until a running transaction ends, because the record
+   * that ends the difference lies beyond the last stable offset.
+   */
+  public boolean differsBelowStableOffset() {
+    return differsBelowStableOffset;
   }
 
   /** Suspects that were not kept. */
