@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
 
 /**
  * An answer may stay open only if two histories with different culprits fit all the evidence. Here
@@ -105,9 +107,66 @@ class OpenAnswersTest {
         """);
   }
 
-  private static void assertOpen(Knowledge knowledge, String both) {
+  /**
+   * The stopped replica will take an aborted tombstone for committed, and lacks the committed
+   * tombstone of the same key. The two losses cancel each other, and a healthy life leaves the
+   * same.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void noLossOrALostAbortThatMakesUpForALostTombstone(Knowledge knowledge) {
+    String both =
+        """
+        replicas 2 | brokers 3 | coordinator elsewhere | k=1 | p1: begin k=- | kill 2
+        {p1: abort | p1: begin / f=0 | wait 1} | p1: k=- commit | f=1 | clean | meanwhile
+        """;
+    List<String> texts = texts(both);
+    RealLife lost = new RealLife(History.history(texts.get(0)), SEED);
+    RealLife healthy = new RealLife(History.history(texts.get(1)), SEED);
+    RealLife returned = new RealLife(History.history(texts.get(0) + "back 2"), SEED);
+
+    assertEquals(List.of(), differing(lost.files(knowledge), healthy.files(knowledge)));
+    assertEquals(lost.statement(knowledge), healthy.statement(knowledge));
+    assertEquals(Set.of("kafka2"), new HarmCheck(lost.aftermath()).lacking());
+    assertEquals(Set.of(), new HarmCheck(healthy.aftermath()).lacking());
+    assertEquals(List.of(), new HarmCheck(healthy.aftermath()).problems(lost.compare(knowledge)));
+    assertEquals(Set.of(), new KeyListCheck(returned.aftermath()).mustBeListed());
+  }
+
+  /**
+   * Once the cleaners have removed all markers of a producer, nothing shows that a replica had
+   * received a tombstone and removed it as aborted. The replica and the key are the same either
+   * way.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void aLostTombstoneOrItsLostCommitOfWhichNothingIsLeft(Knowledge knowledge) {
     List<String> texts =
-        atTheSameTime(EITHER.matcher(both).replaceAll("$1"), EITHER.matcher(both).replaceAll("$2"));
+        texts(
+            """
+            replicas 2 | brokers 4 | coordinator elsewhere | k=1 | p1: begin {k=- / f=1} | cut 2
+            p1: commit | {f=2 / k=-} | f=3 | clean | back 2 | p1: begin f=4 abort
+            wait 86400000 | expire | f=5 | clean
+            """);
+    RealLife commit = new RealLife(History.history(texts.get(0)), SEED);
+    RealLife tombstone = new RealLife(History.history(texts.get(1)), SEED);
+    PartitionReport report = commit.compare(knowledge).partitions().get(0);
+
+    assertEquals(List.of(), differing(commit.files(knowledge), tombstone.files(knowledge)));
+    assertEquals(commit.statement(knowledge), tombstone.statement(knowledge));
+    assertEquals(List.of(), new ClaimCheck(tombstone.witnessed()).flaws(report));
+    assertTrue(commit.witnessed().received().get(2).contains(1L), "it had the tombstone");
+    assertEquals(Set.of("kafka2"), new HarmCheck(commit.aftermath()).lacking());
+    assertEquals(List.of(), new HarmCheck(commit.aftermath()).problems(commit.compare(knowledge)));
+  }
+
+  private static List<String> texts(String both) {
+    return atTheSameTime(
+        EITHER.matcher(both).replaceAll("$1"), EITHER.matcher(both).replaceAll("$2"));
+  }
+
+  private static void assertOpen(Knowledge knowledge, String both) {
+    List<String> texts = texts(both);
     RealLife one = new RealLife(History.history(texts.get(0)), SEED);
     RealLife other = new RealLife(History.history(texts.get(1)), SEED);
     assertEquals(List.of(), differing(one.files(knowledge), other.files(knowledge)));

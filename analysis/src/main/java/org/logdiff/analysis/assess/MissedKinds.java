@@ -1,18 +1,21 @@
 package org.logdiff.analysis.assess;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 
 /** Whether the files leave open which kind of record a finding's replica has missed. */
 public final class MissedKinds {
+  private static final String TOMBSTONE_OR_ANY = "tombstone or transaction marker";
+
   private MissedKinds() {}
 
   /**
    * The kinds that fit, as in "tombstone or ABORT marker"; empty if only that of the finding does.
-   * A tombstone that went with a missed COMMIT of its own transaction is still a missed tombstone.
    */
   public static Optional<String> choice(Finding finding) {
     Optional<Lack> own = kind(finding.kind());
@@ -23,7 +26,6 @@ public final class MissedKinds {
     finding.readings().stream()
         .filter(cause -> cause.replica() == null || cause.replica().equals(finding.replica()))
         .flatMap(cause -> kind(cause.kind()).stream())
-        .filter(kind -> own.get() != Lack.TOMBSTONE || kind != Lack.COMMIT)
         .forEach(kinds::add);
     boolean mayBeTombstone = kinds.remove(Lack.TOMBSTONE);
     if (kinds.isEmpty()) {
@@ -41,7 +43,27 @@ public final class MissedKinds {
     return Optional.of(
         kinds.size() == 1 && !kinds.contains(Lack.ANY_MARKER)
             ? "tombstone or " + kinds.iterator().next() + " marker"
-            : "tombstone or transaction marker");
+            : TOMBSTONE_OR_ANY);
+  }
+
+  /**
+   * As {@link #choice}, for a sentence about several findings. Where these name different markers
+   * beside a tombstone, one wording covers them all.
+   */
+  public static Function<Finding, Optional<String>> choiceAmong(List<Finding> findings) {
+    boolean differ =
+        findings.stream()
+                .flatMap(finding -> choice(finding).stream())
+                .filter(MissedKinds::mayBeTombstone)
+                .distinct()
+                .count()
+            > 1;
+    return finding ->
+        choice(finding).map(own -> differ && mayBeTombstone(own) ? TOMBSTONE_OR_ANY : own);
+  }
+
+  private static boolean mayBeTombstone(String choice) {
+    return choice.startsWith("tombstone");
   }
 
   private static Optional<Lack> kind(FindingKind kind) {

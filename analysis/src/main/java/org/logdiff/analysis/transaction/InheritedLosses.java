@@ -230,8 +230,10 @@ public final class InheritedLosses {
       return;
     }
     if ((notOpen != 0 || isPassed) && !isEndStillToCome(r, transaction.producerId())) {
+      // Data from the future has a producer with a wrong clock, and may be of any age.
       boolean isOverdue =
-          latestMs(replicas.get(r)) - transaction.lastTimestampMs() > LONGEST_TRANSACTION_MS;
+          Math.abs(latestMs(replicas.get(r)) - transaction.lastTimestampMs())
+              > LONGEST_TRANSACTION_MS;
       Reason reason =
           isPassed
               ? Reason.PASSED_BY_CLEANER

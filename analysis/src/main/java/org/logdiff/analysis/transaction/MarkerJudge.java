@@ -211,7 +211,7 @@ public final class MarkerJudge {
           && ranges.get(y).covers(end.offset())
           && catchUp.isSource(y, q, part, end.offset())
           && (end.fullMask() & 1 << y) == 0
-          && !ranges.get(y).mayHideAtOrAbove(end.offset())) {
+          && !ranges.get(y).mayHide(end.offset(), end.offset())) {
         return new MarkerLoss(
             MarkerCase.L_AT_RISK, q, witness, transaction, part, candidates, isExact);
       }

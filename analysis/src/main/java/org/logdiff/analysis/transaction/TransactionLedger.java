@@ -11,6 +11,7 @@ import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.listing.Outcome;
 
 /**
@@ -372,6 +373,28 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     return after + 1 > before - 1
         ? Candidates.NONE
         : nobody.candidates(after + 1, before - 1, most);
+  }
+
+  /**
+   * Where the COMMIT of a producer's data can have been, between two offsets: in a gap before the
+   * producer's next marker that may be a COMMIT, on any replica, or at that marker.
+   */
+  public Candidates placesOfCommit(long producerId, long after, long before, int most) {
+    EventsByProducer.OfProducer events = byProducer.of(producerId);
+    for (int i = events.firstAbove(after);
+        i < events.size() && events.get(i).firstOffset() < before;
+        i++) {
+      ProducerEvent event = events.get(i);
+      boolean isEmptied =
+          event.kind() == ProducerEvent.Kind.GRAVESTONE && !MissedEnds.hasFull(events, i);
+      if (isEmptied || event.kind() == ProducerEvent.Kind.COMMIT) {
+        Candidates gaps = gapsBetween(after, event.firstOffset(), most);
+        List<OffsetRange> places = new ArrayList<>(gaps.ranges());
+        places.add(new OffsetRange(event.firstOffset(), event.firstOffset()));
+        return new Candidates(places, gaps.isCut());
+      }
+    }
+    return gapsBetween(after, before, most);
   }
 
   /** Whether there certainly is such an offset, which may not be known if there are very many. */

@@ -5,15 +5,18 @@ import static org.logdiff.analysis.compare.diagnosis.Story.Support.TRACED;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 
@@ -66,7 +69,10 @@ final class MissedCommits {
                     new Story.CommitOfData(taken)));
   }
 
-  /** Those that a tombstone which is gone may have had; of the ones without data, only the best. */
+  /**
+   * Those that a tombstone which is gone may have had; of the ones without data, the best for each
+   * producer.
+   */
   List<Story> beside(Difference difference, Story.TombstoneGone gone) {
     int holder = difference.holder();
     long offset = difference.offset();
@@ -89,24 +95,31 @@ final class MissedCommits {
         return List.of(new Story(holder, TRACED, longer));
       }
     }
-    return Stream.<Stream<Story.Cause>>of(
-            transactions.missedByIndex().stream()
-                .filter(
-                    missed ->
-                        missed.replica() == holder
-                            && missed.kind().isEmpty()
-                            && offset < missed.endOffset())
-                .map(Story.CommitInIndex::new),
-            above(difference)
-                .filter(transaction -> transaction.decision().isEmpty())
-                .map(Story.CommitInSnapshot::new),
-            Stream.of(difference.key().missedCommits(holder, offset))
-                .filter(commits -> !commits.isEmpty())
-                .map(Story.CommitUnseen::new))
-        .flatMap(causes -> causes)
-        .limit(1)
-        .map(cause -> new Story(holder, POSSIBLE, cause))
-        .toList();
+    return withoutData(difference).map(cause -> new Story(holder, POSSIBLE, cause)).toList();
+  }
+
+  /** An entry of the transaction index says more than a snapshot, and that more than mere room. */
+  private Stream<Story.Cause> withoutData(Difference difference) {
+    int holder = difference.holder();
+    Map<Long, Story.Cause> byProducer = new LinkedHashMap<>();
+    transactions.missedByIndex().stream()
+        .filter(
+            missed ->
+                missed.replica() == holder
+                    && missed.kind().isEmpty()
+                    && difference.offset() < missed.endOffset())
+        .forEach(
+            missed -> byProducer.putIfAbsent(missed.producerId(), new Story.CommitInIndex(missed)));
+    above(difference)
+        .filter(transaction -> transaction.decision().isEmpty())
+        .forEach(
+            open -> byProducer.putIfAbsent(open.producerId(), new Story.CommitInSnapshot(open)));
+    List<MissedEnd> unseen = difference.key().missedCommits(holder, difference.offset());
+    return Stream.concat(
+        byProducer.values().stream().limit(KeyEvaluation.MISSED_ENDS),
+        unseen.stream().allMatch(commit -> byProducer.containsKey(commit.producerId()))
+            ? Stream.empty()
+            : Stream.of(new Story.CommitUnseen(unseen)));
   }
 
   private Stream<VanishedTransaction> above(Difference difference) {

@@ -200,17 +200,25 @@ public final class KeyEvaluation {
         history.records().stream()
             .filter(record -> !record.isOn(replica) && !isCommitted(record))
             .toList(),
-        end ->
-            mayHaveBeenMisled(
-                replica,
-                offset,
-                end.isEndGone()
-                    ? outages.above(offset, end.after() + 1, end.latestMs())
-                    : outages.above(
-                        offset,
-                        end.before(),
-                        end.latestMs() < 0 ? -1 : end.latestMs() + Outages.MOST_LAG_MS)),
+        end -> mayHaveMisled(end, offset),
         most);
+  }
+
+  /** See {@link UnseenRecords#everyMissedAbort}. */
+  public List<MissedEnd> everyMissedAbort(int replica, long offset) {
+    return unseen.everyMissedAbort(replica, offset, end -> mayHaveMisled(end, offset));
+  }
+
+  private boolean mayHaveMisled(MissedEnd abort, long offset) {
+    return mayHaveBeenMisled(abort.replica(), offset, missOf(abort, offset));
+  }
+
+  /** Who can have missed a marker above a value, by its offset and its time. */
+  private Outages.Miss missOf(MissedEnd end, long offset) {
+    return end.isEndGone()
+        ? outages.above(offset, end.after() + 1, end.latestMs())
+        : outages.above(
+            offset, end.before(), end.latestMs() < 0 ? -1 : end.latestMs() + Outages.MOST_LAG_MS);
   }
 
   /**
@@ -246,7 +254,12 @@ public final class KeyEvaluation {
   /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
   public List<MissedEnd> missedCommits(int replica, long offset) {
     return unseen.missedEnds(
-        ProducerEvent.Kind.COMMIT, replica, offset, List.of(), end -> true, MISSED_ENDS);
+        ProducerEvent.Kind.COMMIT,
+        replica,
+        offset,
+        List.of(),
+        end -> missOf(end, offset).presence(replica) != Presence.IN_SYNC,
+        MISSED_ENDS);
   }
 
   /** The latest tombstone above a value that certainly counts, and that a replica lacks. */

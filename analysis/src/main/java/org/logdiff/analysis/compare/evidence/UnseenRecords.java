@@ -141,6 +141,22 @@ public final class UnseenRecords {
     return List.copyOf(found.values());
   }
 
+  /**
+   * All ABORTs that a replica may have missed, of transactions that can have had a record above an
+   * offset which no replica has any more. Empty if there are too many to try them all.
+   */
+  List<MissedEnd> everyMissedAbort(int replica, long offset, Predicate<MissedEnd> isPossible) {
+    List<MissedEnd> above =
+        MissedEnd.above(missedEnds(ProducerEvent.Kind.ABORT, replica), offset + 1);
+    return above.size() > CANDIDATES
+        ? List.of()
+        : above.stream()
+            .filter(missed -> hasRoom(missed, offset))
+            .filter(isPossible)
+            .map(MissedEnd::withRecordGone)
+            .toList();
+  }
+
   /** All ends of a kind that a replica may have missed, the highest first. */
   private List<MissedEnd> missedEnds(ProducerEvent.Kind kind, int replica) {
     return missedEnds.computeIfAbsent(kind, ledger::missedEnds).get(replica);

@@ -102,7 +102,10 @@ record GapLaw(List<Replica> replicas, List<ReplicaRange> ranges) {
     return new NotExamined(
         finding.replica(),
         "why the evidence points to a missed "
-            + (isTombstone ? "tombstone" : "transaction marker of producer " + finding.producerId())
+            + (isTombstone ? "tombstone" : "transaction marker")
+            + (isTombstone || finding.producerId() == null
+                ? ""
+                : " of producer " + finding.producerId())
             + firstRecord(finding).map(offset -> " for the data at offset " + offset).orElse(""),
         "the replica cannot have missed one, since it has a record at every offset where it could"
             + " have been. Run logdiff check on its log dir"

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.replica.Replica;
@@ -125,7 +124,8 @@ public final class InheritedOpenFindings {
             kind,
             context.fingerprint(kind, replica, null, loss.open().firstOffset()),
             replica.name(),
-            summary(loss, kind, replica, offset))
+            summary(loss, kind, replica, mayBeJoined(loss) ? null : offset))
+        .assumedPlace(mayBeJoined(loss))
         .confidence(ASSUMED.containsKey(loss.proof()) ? Confidence.INFERRED : Confidence.DERIVED)
         .among(offset, loss.candidates().ranges())
         .producerId(loss.open().producerId())
@@ -146,11 +146,24 @@ public final class InheritedOpenFindings {
         .build();
   }
 
+  /**
+   * A snapshot gives only the first and the last offset of an open transaction. If the replica has
+   * lost a marker between the two, these are several transactions, and the first ended earlier.
+   */
+  private static boolean mayBeJoined(InheritedLoss loss) {
+    return !loss.open().hasData() && loss.open().lastOffset() - loss.open().firstOffset() > 1;
+  }
+
   private static List<String> assumptions(InheritedLoss loss, Replica replica) {
-    return Stream.concat(
-            Stream.of("the producer snapshot of " + replica.name() + " is that of its broker"),
-            Stream.ofNullable(ASSUMED.get(loss.proof())))
-        .toList();
+    List<String> assumptions = new ArrayList<>();
+    assumptions.add("the producer snapshot of " + replica.name() + " is that of its broker");
+    Optional.ofNullable(ASSUMED.get(loss.proof())).ifPresent(assumptions::add);
+    if (mayBeJoined(loss)) {
+      assumptions.add(
+          "the producer's records from offset %d to %d are of one transaction; otherwise a marker between them is missing too"
+              .formatted(loss.open().firstOffset(), loss.open().lastOffset()));
+    }
+    return assumptions;
   }
 
   private static FindingKind kind(InheritedLoss loss) {

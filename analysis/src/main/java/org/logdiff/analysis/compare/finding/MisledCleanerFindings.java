@@ -11,6 +11,7 @@ import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.MissedEnd;
 
 /**
@@ -29,6 +31,7 @@ public final class MisledCleanerFindings {
   private static final int CANDIDATES = 1000;
   private static final int KEYS_LISTED = 10;
   private static final int PLACES_DRAWN = 4;
+  private static final int PRODUCERS_LISTED = 3;
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -38,13 +41,27 @@ public final class MisledCleanerFindings {
     this.transactions = transactions;
   }
 
-  /** What one ABORT has cost a replica. */
+  /**
+   * What a missed ABORT has cost a replica.
+   *
+   * @param abort the likeliest. If no replica has its record of the key any more, nothing ties it
+   *     to the key, and the finding names every ABORT that fits
+   */
   Finding finding(List<ValueFindings.Case> cases, MissedEnd abort) throws IOException {
     Map<Long, Difference> lost = new LinkedHashMap<>();
     cases.forEach(each -> lost.putIfAbsent(each.difference().offset(), each.difference()));
     Difference first = cases.get(0).difference();
     Replica replica = context.replicas().get(abort.replica());
-    Candidates places = places(abort, first.offset());
+    List<MissedEnd> aborts =
+        abort.isRecordGone()
+            ? first.key().everyMissedAbort(abort.replica(), first.offset())
+            : List.of(abort);
+    List<Long> producers = aborts.stream().map(MissedEnd::producerId).distinct().sorted().toList();
+    Candidates places =
+        aborts.isEmpty()
+            ? new Candidates(
+                List.of(new OffsetRange(first.offset() + 1, replica.logEndOffset() - 1)), true)
+            : places(aborts, first.offset());
     Exhibits exhibits = new Exhibits();
     Pictures picture = new Pictures(context);
     List<Effect> effects = new ArrayList<>();
@@ -64,14 +81,14 @@ public final class MisledCleanerFindings {
             context.fingerprint(FindingKind.LOST_ABORT_MARKER, replica, null, first.offset()),
             replica.name(),
             replica.name()
-                + " missed an ABORT marker of producer "
-                + abort.producerId()
+                + " missed an ABORT marker"
+                + ofProducers(producers)
                 + ", and its cleaner has since removed committed records in favour of aborted ones")
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
-        .producerId(abort.producerId())
-        .reasoning(steps(cases.get(0), abort, lost.size()))
-        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .producerId(producers.size() == 1 ? producers.get(0) : null)
+        .reasoning(steps(cases.get(0), replica.name(), producers, lost.size()))
+        .assumptions(assumptions(abort))
         .effects(effects)
         .exhibits(exhibits.toList())
         .event(LifeEvent.MISLED_CLEANER)
@@ -80,9 +97,24 @@ public final class MisledCleanerFindings {
         .build();
   }
 
-  private List<Step> steps(ValueFindings.Case first, MissedEnd abort, int keys) {
+  private static List<String> assumptions(MissedEnd abort) {
+    List<String> assumptions = new ArrayList<>(KeyFindings.CLEANER_ASSUMPTIONS);
+    if (abort.isRecordGone()) {
+      assumptions.add(
+          "some replica still has a later marker of the producer whose ABORT was missed");
+    }
+    return assumptions;
+  }
+
+  private static String ofProducers(List<Long> producers) {
+    return producers.isEmpty() || producers.size() > PRODUCERS_LISTED
+        ? ""
+        : " of producer " + Words.or(producers.stream().map(String::valueOf).toList());
+  }
+
+  private List<Step> steps(ValueFindings.Case first, String loser, List<Long> producers, int keys) {
     Difference value = first.difference();
-    String loser = context.name(abort.replica());
+
     return List.of(
         new Step(
             Confidence.OBSERVED,
@@ -97,12 +129,19 @@ public final class MisledCleanerFindings {
         new Step(
             Confidence.INFERRED,
             loser
-                + " was out of the ISR and missed an ABORT of producer "
-                + abort.producerId()
+                + " was out of the ISR and missed an ABORT"
+                + ofProducers(producers)
                 + "; a later COMMIT ended the transaction there instead, and its own cleaner let"
                 + " aborted records supersede "
                 + (keys == 1 ? "the value" : "the values of " + keys + " keys"),
             "5.1 c'"));
+  }
+
+  private Candidates places(List<MissedEnd> aborts, long value) {
+    List<Candidates> ofEach = aborts.stream().map(abort -> places(abort, value)).toList();
+    return new Candidates(
+        OffsetRanges.of(ofEach.stream().flatMap(each -> each.ranges().stream()).toList()).toList(),
+        ofEach.stream().anyMatch(Candidates::isCut));
   }
 
   /** Where the ABORT was: where others have it, or where nobody has a batch above its data. */

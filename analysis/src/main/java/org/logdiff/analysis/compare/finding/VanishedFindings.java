@@ -59,7 +59,18 @@ public final class VanishedFindings {
                         && reading.kind() != FindingKind.LOST_TOMBSTONE))) {
       finding.confidence(Confidence.INFERRED);
     }
-    return finding.event(LifeEvent.MISLED_CLEANER).readings(readings).build();
+    List<Long> values = keys.stream().map(Difference::offset).distinct().toList();
+    return finding
+        .event(LifeEvent.MISLED_CLEANER)
+        .readings(
+            readings.stream()
+                .map(
+                    reading ->
+                        reading.kind() == FindingKind.LOST_TOMBSTONE
+                            ? reading.by(LifeEvent.AWAY, values)
+                            : reading)
+                .toList())
+        .build();
   }
 
   private FindingBuilder finding(Story.CommitBetweenIndexes indexes, List<Difference> keys)
@@ -69,7 +80,9 @@ public final class VanishedFindings {
     long othersFirst = indexes.others().entry().firstOffset();
     String witness = context.name(indexes.witness());
     Candidates places =
-        transactions.ledger().gapsBetween(own.firstOffset(), othersFirst, CANDIDATES);
+        transactions
+            .ledger()
+            .placesOfCommit(own.producerId(), own.firstOffset(), othersFirst, CANDIDATES);
     Exhibits exhibits =
         new Exhibits().batch(replica, own.lastOffset(), "the ABORT that ends it there instead");
     return lostCommit(
@@ -217,7 +230,8 @@ public final class VanishedFindings {
     Candidates candidates =
         transactions
             .ledger()
-            .gapsBetween(
+            .placesOfCommit(
+                transaction.producerId(),
                 transaction.snapshot().offset() - 1,
                 transaction.nextEnd().firstOffset(),
                 CANDIDATES);

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogEnd;
@@ -26,8 +28,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *       comparison.
  *   <li>A producer snapshot without its segment, at the cleaner's checkpoint. Seen by: {@code
  *       check} and the comparison.
- *   <li>Such a snapshot above the checkpoint, and the next snapshot names a batch of the stretch.
- *       Seen by: the same.
+ *   <li>Such a snapshot above the checkpoint, and the next snapshot shows a batch or a marker of
+ *       the stretch. Seen by: the same.
  *   <li>Such a snapshot with no transaction open, and all other replicas have batches there. Seen
  *       by: the comparison, if something is suspicious.
  *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
@@ -182,17 +184,31 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
 
   /** A cleaner that is misled by a missed end marker also removes what all others keep. */
   private static boolean wasInTransaction(Replica replica, long snapshotOffset) {
-    return replica.snapshots().stream()
-        .filter(snapshot -> snapshot.offset() == snapshotOffset)
-        .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+    return producersAt(replica, snapshotOffset).stream()
         .anyMatch(ProducerEntry::hasOpenTransaction);
   }
 
+  /** The next snapshot names a batch of the stretch, or has a transaction ended that was open. */
   private static boolean wasReceived(Replica replica, OffsetRange offsets) {
+    List<ProducerEntry> after = producersAt(replica, offsets.last() + 1);
+    Set<Long> withoutTransaction =
+        after.stream()
+            .filter(producer -> !producer.hasOpenTransaction())
+            .map(ProducerEntry::producerId)
+            .collect(Collectors.toSet());
+    return after.stream().anyMatch(producer -> offsets.contains(producer.lastOffset()))
+        || producersAt(replica, offsets.first()).stream()
+            .anyMatch(
+                producer ->
+                    producer.hasOpenTransaction()
+                        && withoutTransaction.contains(producer.producerId()));
+  }
+
+  private static List<ProducerEntry> producersAt(Replica replica, long snapshotOffset) {
     return replica.snapshots().stream()
-        .filter(snapshot -> snapshot.offset() == offsets.last() + 1)
+        .filter(snapshot -> snapshot.offset() == snapshotOffset)
         .flatMap(snapshot -> snapshot.state().producerEntries().stream())
-        .anyMatch(producer -> offsets.contains(producer.lastOffset()));
+        .toList();
   }
 
   private static boolean allHaveBatches(List<Replica> sources, OffsetRange offsets)

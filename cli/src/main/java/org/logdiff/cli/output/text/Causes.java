@@ -169,7 +169,7 @@ public final class Causes {
             .toList();
     List<String> where = PlacedFinding.partitions(open);
     Optional<String> choice =
-        grave.stream().flatMap(finding -> MissedKinds.choice(finding).stream()).findFirst();
+        grave.stream().map(MissedKinds.choiceAmong(grave)).flatMap(Optional::stream).findFirst();
     if (open.isEmpty() && choice.isPresent()) {
       return Optional.of(
           "the files show which replica is wrong, but not "

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -173,12 +174,15 @@ final class MissedRecords implements Cause {
   private String counts() {
     Map<String, Long> byName = new LinkedHashMap<>();
     Map<String, Long> byChoice = new TreeMap<>();
+    Function<Finding, Optional<String>> choices =
+        MissedKinds.choiceAmong(findings.stream().map(PlacedFinding::finding).toList());
     findings.stream()
         .map(PlacedFinding::finding)
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(
             finding ->
-                MissedKinds.choice(finding)
+                choices
+                    .apply(finding)
                     .ifPresentOrElse(
                         choice -> byChoice.merge(choice + mostLikely(finding), 1L, Long::sum),
                         () -> byName.merge(name(finding.kind()), 1L, Long::sum)));
