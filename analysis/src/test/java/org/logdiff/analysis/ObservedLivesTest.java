@@ -86,6 +86,16 @@ class ObservedLivesTest {
     assertEquals(List.of(), correct(life, observe(life, OFTEN_MS, 0, middleMs)), "a late start");
   }
 
+  /** Between the value and the first observation, the logs have no offset for a lost record. */
+  @Test
+  void observationsThatBeginAfterTheValueWasWritten() {
+    RealLife life =
+        new RealLife(History.history(TWINS.formatted("a=1 b=1 | wait 5000 | leader 2", "k=-")), 3);
+    long electedMs = events(life).get(1).timestampMs();
+    assertEquals(List.of(), correct(life, Optional.empty()));
+assertEquals(List.of("kafka1", "kafka3"), correct(life, observe(life, OFTEN_MS, 0, electedMs - 200)));
+  }
+
   @Test
   void anUncleanElectionIsNotTakenForAMissedTombstone() {
     String election = "cut 2 | k=2 | clean | unclean 2 at once | back 1 3";
@@ -107,12 +117,12 @@ class ObservedLivesTest {
   private static Optional<ObservedHistory> observeAtRandom(RealLife life, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<ControllerNote> notes = life.witnessed().controllerNotes();
-    long fromMs = notes.get(random.nextInt(notes.size())).atMs();
+    long atMs = notes.get(random.nextInt(notes.size())).atMs();
+    boolean beginsLate = random.nextBoolean();
     return observe(
         life,
         1 + random.nextLong(1L << random.nextInt(11)),
-        fromMs,
-        fromMs + random.nextLong(3000));
+        beginsLate ? 0 : atMs, beginsLate ? atMs : atMs + random.nextLong(3000));
   }
 
   private static long createdMs(RealLife life) {
@@ -146,9 +156,6 @@ class ObservedLivesTest {
     return with(history, life, events, endMs, endMs, everyMs);
   }
 
-  /**
-   * The high watermark is only known at the partition's creation; later, the leader epoch tells.
-   */
   private static Optional<ObservedHistory> with(
       Optional<ObservedHistory> before,
       RealLife life,
@@ -172,13 +179,23 @@ class ObservedLivesTest {
             state.isr(),
             retentionMs(life, firstMs),
             false,
-            firstMs == createdMs(life) ? 0 : ObservedPeriod.UNKNOWN,
+            firstMs == createdMs(life) ? 0 : highestWatermark(life, state.leaderEpoch()),
             before
                 .map(ObservedHistory::last)
                 .filter(last -> hasRun(notes, last.leader(), last.lastMs(), firstMs))
                 .isPresent());
     return Optional.of(
         before.map(history -> history.then(now)).orElse(ObservedHistory.startingWith(null, now)));
+  }
+
+  /** The model does not note it, but no offset of a later leader epoch was committed yet. */
+  private static long highestWatermark(RealLife life, int leaderEpoch) {
+    return life.witnessed().hadUncleanElection()
+        ? ObservedPeriod.UNKNOWN
+        : life.aftermath().replicas().stream()
+            .flatMap(replica -> replica.leaderEpochs().tailMap(leaderEpoch + 1).values().stream())
+            .min(Long::compare)
+            .orElse(ObservedPeriod.UNKNOWN);
   }
 
   private static List<PartitionEvent> events(RealLife life) {

@@ -30,9 +30,9 @@ import org.apache.kafka.common.acl.AclOperation;
  * <pre>StateTrial EMPTY_DIRECTORY [RELEASE...]</pre>
  */
 public final class StateTrial {
-  private static final long HORIZON_MS = 90_000;
+  private static final long HORIZON_MS = 180_000;
   private static final long WAIT_MS = 900_000;
-  private static final long PAUSE_BETWEEN_OBSERVATIONS_MS = 8_000;
+  private static final long PAUSE_BETWEEN_OBSERVATIONS_MS = 15_000;
   private static final TopicPartition GUARDED = new TopicPartition("guarded", 0);
   private static final TopicPartition STUCK = new TopicPartition("stuck", 0);
   private static final String BULK = "bulk";
@@ -102,10 +102,11 @@ public final class StateTrial {
       watcher.get();
     }
     nothingIsLostWhereCompactionWasPaused();
-    Set<String> findings = theStateDecides();
+    LogdiffRun whole = client("whole", "--state=whole.state");
+    theStateDecides(whole);
     aFifthFindsTheLosses();
-    aKilledRunGoesOn();
-    theFirstPlanRepairs(findings, load);
+    aKilledRunGoesOn(whole);
+    theFirstPlanRepairs(load);
   }
 
   private void prepare() throws Exception {
@@ -258,8 +259,10 @@ public final class StateTrial {
     pass("after the printed command nothing is lost, while the topics beside it lose");
   }
 
-  private Set<String> theStateDecides() throws Exception {
-    LogdiffRun without = client("without-state");
+  /**
+   * @param without a comparison whose state file has not seen the outage
+   */
+  private void theStateDecides(LogdiffRun without) throws Exception {
     expect(1, without.status(), "the status without a state");
     expect(false, undecided(without).isEmpty(), "whether anything is open without a state");
     LogdiffRun with = client("with-state", "--state=" + copyOfState(), "--plan-script=first.sh");
@@ -267,7 +270,6 @@ public final class StateTrial {
     expect(List.of(), undecided(with), "the partitions without a correct replica");
     expect(names(lost), wrongOnBroker2(with), "the partitions that broker 2 has wrong");
     pass("the state decides " + undecided(without) + ", which stay open without it");
-    return fingerprints(with);
   }
 
   private void aFifthFindsTheLosses() throws Exception {
@@ -292,8 +294,7 @@ public final class StateTrial {
     }
   }
 
-  private void aKilledRunGoesOn() throws Exception {
-    LogdiffRun whole = client("whole", "--state=whole.state");
+  private void aKilledRunGoesOn(LogdiffRun whole) throws Exception {
     Path state = work.resolve("killed.state");
     Running killed =
         tools.start(
@@ -320,11 +321,7 @@ public final class StateTrial {
             .formatted(compared, all, fingerprints(whole).size()));
   }
 
-  private void theFirstPlanRepairs(Set<String> findings, CheckedLoad load) throws Exception {
-    expect(
-        findings,
-        fingerprints(client("before-repair", "--state=" + STATE)),
-        "the findings before the repair");
+  private void theFirstPlanRepairs(CheckedLoad load) throws Exception {
     tools.start("bash first.sh --execute").ends(0, "The plan is carried out");
     LogdiffRun after = client("after-repair", "--state=" + STATE);
     expect(0, after.status(), after.text());

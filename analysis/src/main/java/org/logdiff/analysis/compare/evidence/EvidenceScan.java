@@ -266,7 +266,7 @@ public final class EvidenceScan implements AutoCloseable {
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
     }
-    Outages outages = new Outages(context.with(ranges), ledger, gaps);
+    Outages outages = new Outages(context.with(ranges), ledger, gaps, survey.events);
     TransactionUse use = transactionUse();
     UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps, use);
     TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedHistory;
@@ -12,7 +14,7 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
 
 /**
  * What earlier runs saw of a partition's leaders and ISR, as evidence. It only ever rules causes
- * out, and only for records whose whole later life lies within the observed time.
+ * out, and only if the cause would have happened within the observed time.
  */
 public final class Observations {
   public static final Observations NONE = new Observations(Optional::empty, false);
@@ -54,18 +56,46 @@ public final class Observations {
   }
 
   /**
-   * The observations since a time at which all replicas had everything that a cleaner had reached
-   * of the log from an offset on; empty if there is no such time, or if nothing is to be ruled out.
+   * The observations that cover every time at which a replica can have missed a tombstone or a
+   * marker from an offset on; empty if they do not, or if nothing is to be ruled out.
    *
    * @param epoch the leader epoch of that offset or of a lower one; -1 if unknown
+   * @param isCompleteBelow whether the logs show that nothing was missed from that offset up to
+   *     another, which is the high watermark at the first observation
    */
-  synchronized Optional<ObservedPast> since(long offset, int epoch) {
-    int first = rulesOut ? firstPeriod(offset, epoch) : -1;
-    return first < 0
+  Optional<ObservedPast> ofMissesFrom(long offset, int epoch, LongPredicate isCompleteBelow) {
+    return since(
+        offset,
+        epoch,
+        first -> first.highWatermark() >= 0 && isCompleteBelow.test(first.highWatermark()));
+  }
+
+  /** The same for every election after an offset was written in a leader epoch. */
+  Optional<ObservedPast> ofElectionsAfter(long offset, int epoch) {
+    return since(offset, epoch, first -> first.leaderEpoch() <= epoch);
+  }
+
+  /**
+   * @param isEarlyEnough asked of the first period if the offset was committed before it
+   */
+  private synchronized Optional<ObservedPast> since(
+      long offset, int epoch, Predicate<ObservedPeriod> isEarlyEnough) {
+    if (!rulesOut || history().isEmpty()) {
+      return Optional.empty();
+    }
+    List<ObservedPeriod> periods = history.periods();
+    int first = firstPeriod(offset, epoch);
+    return first < 0 && !isEarlyEnough.test(periods.get(0))
         ? Optional.empty()
         : byFirstPeriod.computeIfAbsent(
-            first,
-            any -> ObservedPast.of(history.periods().subList(first, history.periods().size())));
+            Math.max(0, first), from -> ObservedPast.of(periods.subList(from, periods.size())));
+  }
+
+  /** Whether an offset was committed before the observations began, and was never compared clean. */
+  public boolean beginAfter(long offset) {
+    return history().isPresent()
+        && history.agreedAtMs() == ObservedPeriod.UNKNOWN
+        && history.periods().get(0).highWatermark() > offset;
   }
 
   /**
@@ -90,13 +120,12 @@ public final class Observations {
     return Math.max(agreed, uncommitted);
   }
 
-  /** Whether a node was seen outside the ISR for long enough, since a period. */
+  /** Whether a node was seen outside the ISR for long enough, and late enough for an offset. */
   boolean wasSeenAway(int node, long offset, int epoch) {
-    return !seenAbsences(node, offset, epoch).isEmpty();
+    return !seenAbsences(node, Math.max(0, firstPeriod(offset, epoch))).isEmpty();
   }
 
-  private List<ObservedAbsence> seenAbsences(int node, long offset, int epoch) {
-    int first = firstPeriod(offset, epoch);
+  private List<ObservedAbsence> seenAbsences(int node, int first) {
     return first < 0
         ? List.of()
         : history.absences().stream()
@@ -114,7 +143,7 @@ public final class Observations {
    * @param name of the broker
    */
   public List<ClusterWord.Absence> absences(int node, String name, long offset, int epoch) {
-    List<ObservedAbsence> seen = seenAbsences(node, offset, epoch);
+    List<ObservedAbsence> seen = seenAbsences(node, firstPeriod(offset, epoch));
     return seen.stream().allMatch(Observations::isWellDated)
         ? seen.stream().map(each -> absence(each, name)).toList()
         : List.of();

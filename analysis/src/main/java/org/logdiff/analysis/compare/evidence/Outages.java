@@ -1,7 +1,10 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.logdiff.analysis.transaction.ProducerEvent;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -27,6 +30,12 @@ public final class Outages {
 
   private final PartitionContext context;
   private final List<PartitionEvent> events;
+  private final RecordGaps gaps;
+  private final List<ProducerEvent> batches;
+
+  /** By an offset, the last marker below it that is not whole on all replicas; -1 for none. */
+  private final Map<Long, Long> lastIncompleteMarker = new ConcurrentHashMap<>();
+
   private final IsrHistory isr;
   private final CleanableSince cleanable;
   private final List<RestartTraces> traces;
@@ -43,7 +52,9 @@ public final class Outages {
   private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
   private final IsrHistory.Length probablyLong = this::isProbablyLong;
 
-  Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps) {
+  Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, List<ProducerEvent> batches) {
+    this.gaps = gaps;
+    this.batches = batches;
     this.context = context;
     events = context.cluster().leadership().events();
     isr = new IsrHistory(events);
@@ -91,6 +102,22 @@ public final class Outages {
     DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
     return untilMs - fromMs
         >= (kept.isCertain() || isRetentionPlausible ? kept.ms() : longestMs / 2);
+  }
+
+  /** Whether some replica has a record at each offset of a range, and all have each marker in it. */
+  private boolean isComplete(long fromOffset, long endOffset) {
+    int all = (1 << context.replicas().size()) - 1;
+    return gaps.areAbsent(fromOffset, endOffset - 1)
+        && fromOffset
+            > lastIncompleteMarker.computeIfAbsent(
+                endOffset,
+                end ->
+                    batches.stream()
+                        .filter(each -> each.firstOffset() < end && each.kind() != ProducerEvent.Kind.DATA)
+                        .filter(each -> !each.kind().isEnd() || each.mask() != all)
+                        .mapToLong(ProducerEvent::lastOffset)
+                        .max()
+                        .orElse(-1));
   }
 
   /** About whatever followed the record at an offset. */
@@ -171,7 +198,7 @@ public final class Outages {
     }
 
     private Optional<ObservedPast> observed() {
-      return context.observations().since(lowestOffset, epoch);
+      return context.observations().ofMissesFrom(lowestOffset, epoch, end -> isComplete(lowestOffset, end));
     }
 
     /** What a replica's own files show. They tell of any restart, be it ever so short. */

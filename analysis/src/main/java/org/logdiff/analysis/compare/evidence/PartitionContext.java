@@ -146,7 +146,7 @@ public record PartitionContext(
   public boolean isCutOffRuledOutByObservations(
       long offset, List<Integer> lacking, List<Integer> having) {
     return observations
-        .since(offset, epochAt(offset))
+        .ofElectionsAfter(offset, epochAt(offset))
         .filter(past -> !past.allowsCutOff(nodeIds(lacking), nodeIds(having)))
         .isPresent();
   }

@@ -8,6 +8,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Trust;
 
 /**
@@ -25,13 +26,22 @@ public final class ObservationCheck {
   public static boolean fit(
       List<Finding> unaided, List<Finding> aided, PartitionEvidence evidence) {
     Set<String> before = unaided.stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return aided.stream().anyMatch(Trust::isShakenBy)
+    return unaided.stream().noneMatch(finding -> isOlder(finding, evidence.context()))
+        && aided.stream().anyMatch(Trust::isShakenBy)
         && aided.stream()
             .noneMatch(
                 finding ->
                     (finding.kind() == FindingKind.UNEXPLAINED_LOSS
                             && !before.contains(finding.fingerprint()))
                         || (Trust.needsHealing(finding) && blamesOneInSync(finding, evidence)));
+  }
+
+  /** Whether the logs show the offset of a missed record that is older than the observations. */
+  private static boolean isOlder(Finding finding, PartitionContext context) {
+    List<OffsetRange> places = finding.candidateOffsets();
+    return Trust.needsHealing(finding)
+        && !places.isEmpty()
+        && context.observations().beginAfter(places.get(places.size() - 1).last());
   }
 
   private static boolean blamesOneInSync(Finding finding, PartitionEvidence evidence) {

@@ -59,6 +59,11 @@ public final class RecordGaps {
     }
   }
 
+  /** Whether it is known that there is no gap from one offset to another, both inclusive. */
+  public boolean areAbsent(long from, long to) {
+    return from >= lowestOffset && within(from, to, 1).isEmpty();
+  }
+
   /** The gaps from one offset to another, both inclusive, of which so many are told apart. */
   public Candidates within(long from, long to, int most) {
     return from > to ? Candidates.NONE : gaps.candidates(from, to, most);
