@@ -93,7 +93,8 @@ class ObservedLivesTest {
         new RealLife(History.history(TWINS.formatted("a=1 b=1 | wait 5000 | leader 2", "k=-")), 3);
     long electedMs = events(life).get(1).timestampMs();
     assertEquals(List.of(), correct(life, Optional.empty()));
-assertEquals(List.of("kafka1", "kafka3"), correct(life, observe(life, OFTEN_MS, 0, electedMs - 200)));
+    assertEquals(
+        List.of("kafka1", "kafka3"), correct(life, observe(life, OFTEN_MS, 0, electedMs - 200)));
   }
 
   @Test
@@ -122,7 +123,8 @@ assertEquals(List.of("kafka1", "kafka3"), correct(life, observe(life, OFTEN_MS, 
     return observe(
         life,
         1 + random.nextLong(1L << random.nextInt(11)),
-        beginsLate ? 0 : atMs, beginsLate ? atMs : atMs + random.nextLong(3000));
+        beginsLate ? 0 : atMs,
+        beginsLate ? atMs : atMs + random.nextLong(3000));
   }
 
   private static long createdMs(RealLife life) {

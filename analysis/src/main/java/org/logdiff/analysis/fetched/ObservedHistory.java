@@ -76,7 +76,8 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
 
   /**
    * Merges the two periods that lose the least by it: two in one state, or else the two that last
-   * the shortest time. The last period is the present state, and stays exact.
+   * the shortest time. The last period is the present state, and stays exact, as does the beginning
+   * of an absence that still lasts.
    */
   private static void mergeOnePair(List<ObservedPeriod> all) {
     int first =
@@ -84,10 +85,20 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
             .boxed()
             .min(
                 Comparator.comparing((Integer i) -> !all.get(i).hasSameStateAs(all.get(i + 1)))
+                    .thenComparing(i -> beginsPresentAbsence(all, i + 1))
                     .thenComparingLong(i -> all.get(i + 1).lastMs() - all.get(i).firstMs()))
             .orElseThrow();
     ObservedPeriod second = all.remove(first + 1);
     all.set(first, all.get(first).mergedWith(second));
+  }
+
+  private static boolean beginsPresentAbsence(List<ObservedPeriod> all, int index) {
+    return all.get(index).replicas().stream()
+        .anyMatch(
+            node ->
+                !all.get(index - 1).isOutOfSync(node)
+                    && all.subList(index, all.size()).stream()
+                        .allMatch(each -> each.isOutOfSync(node)));
   }
 
   /** With the description that was taken when the replicas had been fetched. */

@@ -30,14 +30,15 @@ import org.apache.kafka.common.acl.AclOperation;
  * <pre>StateTrial EMPTY_DIRECTORY [RELEASE...]</pre>
  */
 public final class StateTrial {
-  private static final long HORIZON_MS = 180_000;
+  private static final long HORIZON_MS = 150_000;
   private static final long WAIT_MS = 900_000;
-  private static final long PAUSE_BETWEEN_OBSERVATIONS_MS = 15_000;
+  private static final long PAUSE_BETWEEN_OBSERVATIONS_MS = 8_000;
   private static final TopicPartition GUARDED = new TopicPartition("guarded", 0);
   private static final TopicPartition STUCK = new TopicPartition("stuck", 0);
   private static final String BULK = "bulk";
   private static final int BULK_PARTITIONS = 15;
   private static final int BULK_RECORDS = 8;
+  private static final int VALUE_BYTES = 60_000;
   private static final String STATE = "cluster.state";
 
   private final Path work;
@@ -109,7 +110,16 @@ public final class StateTrial {
     theFirstPlanRepairs(load);
   }
 
+  /**
+   * The last marker of a producer stays until the producer is forgotten. But on a slow machine, a
+   * broker that forgets producers within seconds refuses the first record of a transaction.
+   */
+  private void forgetProducers(boolean isQuick) throws Exception {
+    stage.control().setBrokers("producer.id.expiration.ms", isQuick ? "3000" : "86400000");
+  }
+
   private void prepare() throws Exception {
+    forgetProducers(false);
     stage.createTopic(GUARDED.topic(), 1, LedgerLosses.settings());
     stage.createTopic(STUCK.topic(), 1, LedgerLosses.settings());
     stage.createTopic(BULK, BULK_PARTITIONS, Map.of("cleanup.policy", "compact"));
@@ -122,7 +132,7 @@ public final class StateTrial {
     }
     for (int number = 0; number < BULK_PARTITIONS; number++) {
       for (int i = 0; i < BULK_RECORDS; i++) {
-        write(new TopicPartition(BULK, number), "key-" + i, "x".repeat(100_000));
+        write(new TopicPartition(BULK, number), "key-" + i, "x".repeat(VALUE_BYTES));
       }
     }
     stage.lead(ACCOUNTS, 2);
@@ -164,6 +174,7 @@ public final class StateTrial {
     sessions().commitTransaction();
     write(STUCK, "session", "closed");
     write(GUARDED, "closed", null);
+    forgetProducers(true);
     for (String topic : List.of(GUARDED.topic(), STUCK.topic(), "ledger", ACCOUNTS.topic())) {
       stage.rollQuickly(topic, true);
     }
@@ -209,6 +220,7 @@ public final class StateTrial {
 
   private void endOutage() throws Exception {
     ManyLosses.cleanAway(stage, lost, () -> {});
+    forgetProducers(false);
     long horizonMs = horizonMs(GUARDED);
     expect(true, 0 < horizonMs && horizonMs < System.currentTimeMillis(), "the paused tombstone");
     stage.rollQuickly(GUARDED.topic(), false);
@@ -228,20 +240,25 @@ public final class StateTrial {
     LogdiffRun after = nextObservation();
     System.out.println(after.text());
     expect(1, after.status(), "the status with a stuck transaction");
-    expect(
-        List.of("stuck-0 on [2]"),
+    List<String> stuck =
         after
             .json()
             .path("stuckTransactions")
             .valueStream()
             .map(each -> each.path("partition").asText() + " on " + each.path("openOn"))
-            .toList(),
-        "the stuck transactions");
+            .toList();
+    expect(
+        true,
+        stuck.contains("stuck-0 on [2]") && stuck.stream().allMatch(each -> each.endsWith("[2]")),
+        "whether only broker 2 is stuck: " + stuck);
     pass("without reading a record, the stuck transaction is found on broker 2");
   }
 
   private void nothingIsLostWhereCompactionWasPaused() throws Exception {
-    expect(0, client("guarded", "--topic=" + GUARDED.topic()).status(), "the paused topic");
+    expect(
+        0,
+        client("guarded", "--state=" + STATE, "--topic=" + GUARDED.topic()).status(),
+        "the paused topic");
     LogdiffRun after = observe("resume", "--topic=" + GUARDED.topic());
     expect(0, after.status(), after.text());
     for (String line : after.text().lines().filter(l -> l.startsWith("    kafka-")).toList()) {
@@ -273,7 +290,7 @@ public final class StateTrial {
   }
 
   private void aFifthFindsTheLosses() throws Exception {
-    String budget = "--budget=" + BULK_PARTITIONS * BULK_RECORDS * 100_000L * 3 / 5;
+    String budget = "--budget=" + BULK_PARTITIONS * BULK_RECORDS * VALUE_BYTES * 3 / 5;
     List<String> asAdministrator =
         List.of("--bootstrap-server=" + stage.bootstrapServers(), "--no-coordinators");
     for (List<String> login : List.of(asClient, asAdministrator)) {

@@ -91,7 +91,9 @@ public final class Observations {
             Math.max(0, first), from -> ObservedPast.of(periods.subList(from, periods.size())));
   }
 
-  /** Whether an offset was committed before the observations began, and was never compared clean. */
+  /**
+   * Whether an offset was committed before the observations began, and was never compared clean.
+   */
   public boolean beginAfter(long offset) {
     return history().isPresent()
         && history.agreedAtMs() == ObservedPeriod.UNKNOWN

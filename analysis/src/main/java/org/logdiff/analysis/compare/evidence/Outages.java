@@ -3,14 +3,14 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import org.logdiff.analysis.transaction.ProducerEvent;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.witness.PartitionEvent;
 
@@ -52,7 +52,11 @@ public final class Outages {
   private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
   private final IsrHistory.Length probablyLong = this::isProbablyLong;
 
-  Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, List<ProducerEvent> batches) {
+  Outages(
+      PartitionContext context,
+      TransactionLedger ledger,
+      RecordGaps gaps,
+      List<ProducerEvent> batches) {
     this.gaps = gaps;
     this.batches = batches;
     this.context = context;
@@ -104,7 +108,9 @@ public final class Outages {
         >= (kept.isCertain() || isRetentionPlausible ? kept.ms() : longestMs / 2);
   }
 
-  /** Whether some replica has a record at each offset of a range, and all have each marker in it. */
+  /**
+   * Whether some replica has a record at each offset of a range, and all have each marker in it.
+   */
   private boolean isComplete(long fromOffset, long endOffset) {
     int all = (1 << context.replicas().size()) - 1;
     return gaps.areAbsent(fromOffset, endOffset - 1)
@@ -113,7 +119,9 @@ public final class Outages {
                 endOffset,
                 end ->
                     batches.stream()
-                        .filter(each -> each.firstOffset() < end && each.kind() != ProducerEvent.Kind.DATA)
+                        .filter(
+                            each ->
+                                each.firstOffset() < end && each.kind() != ProducerEvent.Kind.DATA)
                         .filter(each -> !each.kind().isEnd() || each.mask() != all)
                         .mapToLong(ProducerEvent::lastOffset)
                         .max()
@@ -198,7 +206,9 @@ public final class Outages {
     }
 
     private Optional<ObservedPast> observed() {
-      return context.observations().ofMissesFrom(lowestOffset, epoch, end -> isComplete(lowestOffset, end));
+      return context
+          .observations()
+          .ofMissesFrom(lowestOffset, epoch, end -> isComplete(lowestOffset, end));
     }
 
     /** What a replica's own files show. They tell of any restart, be it ever so short. */
