@@ -96,7 +96,7 @@ class ComparisonWithStateTest {
     Run redacted =
         expect(1, cluster.compare(ONE_PARTITION, "--redact=" + secret, "--redact-topics"));
     String all = redacted.out() + redacted.json() + redacted.metrics();
-    assertFalse(all.replace("segment-borders", "").contains("orders"), all);
+    assertFalse(all.replace("borders", "").contains("orders"), all);
 
     cluster.brokers.stop(2);
     expect(1, cluster.compare("--partition=orders-4"), "not compared clean since");

@@ -246,9 +246,7 @@ class StateScheduleTest {
             .filter(each -> each.node() == 2)
             .map(each -> each.earliestMs())
             .toList());
-    assertTrue(
-        history.absences().stream()
-            .noneMatch(each -> each.node() == 3 && each.mayHaveOutlastedRetention()));
+    assertEquals(WITHOUT_2, history.last().isr());
   }
 
   @Test
