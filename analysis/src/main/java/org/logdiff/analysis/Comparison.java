@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
@@ -33,6 +34,14 @@ public final class Comparison {
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
     return result(request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
+  }
+
+  /** The same for replicas that are never all on the disk at once. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static ComparisonInParts<ComparisonReport> inParts(
+      ComparisonRequest request, Progress progress) {
+    return new PartwiseComparison<>(request, progress, Sequel.NONE, result -> result);
   }
 
   /** The result of a report that was changed, for example by redaction. */

@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.risk.PartitionRiskAssessment;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.plan.PartitionResult;
@@ -79,40 +80,31 @@ public final class RiskAssessment {
   }
 
   /**
-   * An assessment of replicas that are never all on the disk at once. It serves the fetch from a
-   * running cluster, and is not part of the library's API.
+   * Assesses replicas that are never all on the disk at once.
+   *
+   * @param clock gives the time to speak about, in place of the request's: for each partition, and
+   *     at last for the report
    */
   @Internal
-  public static final class InParts {
-    private final RiskAssessment assessment;
-    private final ComparisonInParts comparison;
+  @SuppressWarnings("exports")
+  public static ComparisonInParts<RiskReport> inParts(
+      RiskRequest request, LongSupplier clock, Progress progress) {
+    RiskAssessment assessment = new RiskAssessment(request, clock, progress);
+    return new PartwiseComparison<>(
+        request.comparison().withItemized(false),
+        progress,
+        assessment::assess,
+        compared -> assessment.resultOfParts(compared.report()));
+  }
 
-    /**
-     * @param clock gives the time to speak about, in place of the request's: for each partition,
-     *     and at last for the report
-     */
-    public InParts(RiskRequest request, LongSupplier clock, Progress progress) {
-      assessment = new RiskAssessment(request, clock, progress);
-      comparison = new ComparisonInParts(request.comparison().memoryBytes(), assessment::assess);
-    }
-
-    /** It assesses each partition that it compares. */
-    public ComparisonInParts comparison() {
-      return comparison;
-    }
-
-    /**
-     * @param compared the report with which the comparison has finished
-     */
-    @SuppressWarnings("exports")
-    public Result<RiskReport> result(ComparisonReport compared) {
-      Map<String, PartitionRisk> all = Map.copyOf(assessment.risks);
-      assessment.risks.clear();
-      compared.partitions().stream()
-          .filter(each -> !each.replicas().isEmpty() && all.containsKey(each.partition()))
-          .forEach(each -> assessment.risks.put(each.partition(), all.get(each.partition())));
-      return assessment.resultOf(compared);
-    }
+  /** A partition may have been assessed in a read that did not count in the end. */
+  private Result<RiskReport> resultOfParts(ComparisonReport compared) {
+    Map<String, PartitionRisk> all = Map.copyOf(risks);
+    risks.clear();
+    compared.partitions().stream()
+        .filter(each -> !each.replicas().isEmpty() && all.containsKey(each.partition()))
+        .forEach(each -> risks.put(each.partition(), all.get(each.partition())));
+    return resultOf(compared);
   }
 
   private Result<RiskReport> run(long chunkBytes) {

@@ -8,36 +8,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.logdiff.analysis.ComparisonInParts;
-import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
 
 /** Fetches a part of a cluster, compares it, confirms its findings, and goes on to the next. */
-public final class StreamedComparison {
+public final class StreamedComparison<R> {
   private final ClusterStream stream;
   private final ClusterFetch fetch;
-  private final ComparisonInParts comparison;
-  private final ComparisonRequest request;
+  private final ComparisonInParts<R> comparison;
 
-  /**
-   * @param request without the fetched directories
-   */
-  public StreamedComparison(
-      ClusterStream stream, ComparisonInParts comparison, ComparisonRequest request) {
+  public StreamedComparison(ClusterStream stream, ComparisonInParts<R> comparison) {
     this.stream = stream;
     this.comparison = comparison;
-    this.request = request;
     fetch = stream.fetch();
   }
 
   /**
    * @param isKept whether a partition's replicas are still needed after the run
-   * @return the report that a comparison of a whole fetch would give
+   * @return the result that a comparison of a whole fetch would give
    */
-  public Result<ComparisonReport> run(Predicate<PartitionReport> isKept) throws IOException {
+  public Result<R> run(Predicate<PartitionReport> isKept) throws IOException {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       ComparisonReport report = compare(Set.copyOf(part));
       if (Confirmation.run(fetch, report, this::compare)) {
@@ -59,14 +52,13 @@ public final class StreamedComparison {
       }
       stream.schedule().compared(compared);
     }
-    return comparison.finish(fetch.addedTo(request), fetch.available(), fetch.progress());
+    return comparison.finish(fetch.directories(), fetch.available());
   }
 
   private ComparisonReport compare(Set<TopicPartition> partitions) throws IOException {
-    ComparisonReport report =
-        comparison.compare(fetch.addedTo(request), partitions, fetch.progress());
+    ComparisonReport report = comparison.compare(fetch.directories(), partitions);
     return comparison.hasAskedSiblings() && stream.fetchSiblings()
-        ? comparison.compare(fetch.addedTo(request), partitions, fetch.progress())
+        ? comparison.compare(fetch.directories(), partitions)
         : report;
   }
 }

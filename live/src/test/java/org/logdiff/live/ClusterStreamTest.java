@@ -28,9 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.ComparisonInParts;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.RiskAssessment;
+import org.logdiff.analysis.RiskRequest;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
@@ -41,6 +43,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -119,7 +122,7 @@ class ClusterStreamTest {
 
   private ComparisonReport streamed() throws IOException {
     stream = new ClusterStream(newFetch(), schedule, partitionsInPart);
-    return new StreamedComparison(stream, new ComparisonInParts(request.memoryBytes()), request)
+    return new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
         .run(
             report -> {
               mostBytesOnDisk.accumulateAndGet(bytesOnDisk(), Math::max);
@@ -219,6 +222,45 @@ class ClusterStreamTest {
     assertEquals(
         split.findings().stream().map(Finding::summary).toList(),
         streamed().partitions().get(0).findings().stream().map(Finding::summary).toList());
+  }
+
+  @Test
+  void partsGiveTheRisksOfAWholeFetch() throws IOException {
+    write("a-0", "k=1");
+    write("b-0", "k=1", "k=-", "x=1");
+    on("b-0", 3).clean(1, 2);
+    on("b-0", 3).highWatermark = 1;
+    loseTombstone("c-0", 2);
+    long atMs = 1_700_000_100_000L;
+    ClusterFetch fetch = newFetch();
+    fetch.run();
+    RiskReport whole =
+        RiskAssessment.run(
+            new RiskRequest(fetch.addedTo(request), atMs, GivenConfig.NONE, Set.of()),
+            Progress.NONE);
+    RiskReport streamed =
+        new StreamedComparison<>(
+                new ClusterStream(newFetch(), schedule, 1),
+                RiskAssessment.inParts(
+                    new RiskRequest(request, 0, GivenConfig.NONE, Set.of()),
+                    () -> atMs,
+                    Progress.NONE))
+            .run(report -> false)
+            .report();
+    assertEquals(1, streamed.partitions().get(1).atRisk().size());
+    assertEquals(risks(whole), risks(streamed));
+  }
+
+  private static List<String> risks(RiskReport report) {
+    return report.partitions().stream()
+        .map(
+            each ->
+                report.atMs()
+                    + each.partition()
+                    + each.answer()
+                    + each.atRisk()
+                    + each.errors().size())
+        .toList();
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.logdiff.analysis.ComparisonInParts;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
@@ -240,9 +240,7 @@ public final class FetchedEvidence implements AutoCloseable {
       ClusterStream stream, ComparisonRequest request, Predicate<PartitionReport> isKept)
       throws IOException {
     return showing(
-        () ->
-            new StreamedComparison(stream, new ComparisonInParts(request.memoryBytes()), request)
-                .run(isKept));
+        () -> new StreamedComparison<>(stream, Comparison.inParts(request, reporter)).run(isKept));
   }
 
   /**
@@ -253,14 +251,10 @@ public final class FetchedEvidence implements AutoCloseable {
    */
   public Result<RiskReport> assess(ClusterStream stream, RiskRequest request, LongSupplier clock)
       throws IOException {
-    RiskAssessment.InParts risks = new RiskAssessment.InParts(request, clock, reporter);
-    return risks.result(
-        showing(
-                () ->
-                    new StreamedComparison(
-                            stream, risks.comparison(), request.comparison().withItemized(false))
-                        .run(report -> false))
-            .report());
+    return showing(
+        () ->
+            new StreamedComparison<>(stream, RiskAssessment.inParts(request, clock, reporter))
+                .run(report -> false));
   }
 
   /**

@@ -1,14 +1,17 @@
 package org.logdiff.analysis;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.logdiff.analysis.ClusterComparison.Examined;
 import org.logdiff.analysis.ClusterComparison.Uncompared;
 import org.logdiff.analysis.ClusterComparison.Unfinished;
+import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.plan.Result;
@@ -18,17 +21,13 @@ import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 
-/**
- * A comparison of replicas that are never all on the disk at once. Each part is examined while its
- * directories exist, and what concerns the whole run is decided at the end, so the report is that
- * of a {@link Comparison} of everything. It serves the fetch from a running cluster, and is not
- * part of the library's API. For one thread at a time.
- */
-@Internal
-public final class ComparisonInParts {
+/** Keeps the reports of a run's parts, and completes them as a {@link Comparison} does. */
+final class PartwiseComparison<R> implements ComparisonInParts<R> {
+  private final ComparisonRequest request;
+  private final Progress progress;
+  private final Function<Result<ComparisonReport>, Result<R>> conclusion;
   private final PagePool memory;
   private final Sequel sequel;
   private final SortedMap<TopicPartition, Unfinished> outcomes = new TreeMap<>();
@@ -44,25 +43,23 @@ public final class ComparisonInParts {
       Set<TopicPartition> partitions, ClusterComparison cluster, Examined examined) {}
 
   /**
-   * @param memoryBytes as of a {@link ComparisonRequest}
+   * @param conclusion makes the run's result of the comparison's
    */
-  public ComparisonInParts(long memoryBytes) {
-    this(memoryBytes, Sequel.NONE);
-  }
-
-  ComparisonInParts(long memoryBytes, Sequel sequel) {
-    memory = new PagePool(memoryBytes);
+  PartwiseComparison(
+      ComparisonRequest request,
+      Progress progress,
+      Sequel sequel,
+      Function<Result<ComparisonReport>, Result<R>> conclusion) {
+    this.request = request;
+    this.progress = progress;
     this.sequel = sequel;
+    this.conclusion = conclusion;
+    memory = new PagePool(request.memoryBytes());
   }
 
-  /**
-   * Compares one part, and plans nothing. The part counts for the run only after {@link #accept}.
-   *
-   * @param request with the directories as they are now
-   */
-  public ComparisonReport compare(
-      ComparisonRequest request, Set<TopicPartition> part, Progress progress) {
-    ClusterComparison cluster = examine(request, Scope.part(part), part, progress);
+  @Override
+  public ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part) {
+    ClusterComparison cluster = examine(fetched, Scope.part(part), part);
     return Comparison.reportOf(
         cluster.failures(),
         cluster.notes(),
@@ -70,9 +67,10 @@ public final class ComparisonInParts {
         cluster.uncompared());
   }
 
-  private ClusterComparison examine(
-      ComparisonRequest request, Scope scope, Set<TopicPartition> part, Progress progress) {
-    ClusterComparison cluster = new ClusterComparison(request, memory, scope);
+  private ClusterComparison examine(List<Path> fetched, Scope scope, Set<TopicPartition> part) {
+    List<List<Path>> all = new ArrayList<>(request.directories());
+    fetched.forEach(directory -> all.add(List.of(directory)));
+    ClusterComparison cluster = new ClusterComparison(request.withDirectories(all), memory, scope);
     if (last != null && !hasCoordinatorLog(last.partitions()) && !hasCoordinatorLog(part)) {
       cluster.witnesses().shareCoordinatorLogOf(last.cluster().witnesses());
     }
@@ -92,17 +90,12 @@ public final class ComparisonInParts {
     return part.stream().anyMatch(each -> each.topic().equals(TransactionCoordinatorLog.TOPIC));
   }
 
-  /** Whether the last comparison has looked for a transaction in other partitions. */
+  @Override
   public boolean hasAskedSiblings() {
     return last.cluster().witnesses().siblings().wereAsked();
   }
 
-  /**
-   * Makes the last comparison count, in place of any earlier one of its partitions.
-   *
-   * @return the partitions of earlier parts that must be compared again, because their answers rest
-   *     on a statement of the operator that this part has refuted
-   */
+  @Override
   public List<TopicPartition> accept() {
     last.partitions().forEach(outcomes::remove);
     last.partitions().forEach(uncompared::remove);
@@ -131,17 +124,10 @@ public final class ComparisonInParts {
     return outdated;
   }
 
-  /**
-   * Compares what belongs to no part, and gives the result of the whole run.
-   *
-   * @param request with the directories that are left
-   * @param ofParts the partitions that belong to parts, even if the run has not come to all of them
-   */
-  @SuppressWarnings("exports")
-  public Result<ComparisonReport> finish(
-      ComparisonRequest request, Set<TopicPartition> ofParts, Progress progress) {
+  @Override
+  public Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts) {
     Scope rest = Scope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
-    ClusterComparison cluster = examine(request, rest, Set.of(), progress);
+    ClusterComparison cluster = examine(fetched, rest, Set.of());
     List<NotExamined> leftAside = new ArrayList<>(cluster.notes());
     leftAside.addAll(notes);
     for (TopicPartition outdated : accept()) {
@@ -160,6 +146,6 @@ public final class ComparisonInParts {
             leftAside.stream().distinct().filter(note -> !all.notes().contains(note)).toList(),
             all,
             uncompared.values().stream().flatMap(List::stream).toList());
-    return Comparison.resultOf(report, all);
+    return conclusion.apply(Comparison.resultOf(report, all));
   }
 }

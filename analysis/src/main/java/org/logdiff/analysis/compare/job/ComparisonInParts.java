@@ -1,0 +1,42 @@
+package org.logdiff.analysis.compare.job;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * A comparison of replicas that are never all on the disk at once. Each part is examined while its
+ * directories exist, and what concerns the whole run is decided at the end, so the result is that
+ * of a comparison of everything. For one thread at a time.
+ *
+ * @param <R> the report of the whole run
+ */
+public interface ComparisonInParts<R> {
+  /**
+   * Compares one part, and plans nothing. The part counts for the run only after {@link #accept}.
+   *
+   * @param fetched the directories that follow the request's own, as they are now
+   */
+  ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part);
+
+  /** Whether the last comparison has looked for a transaction in other partitions. */
+  boolean hasAskedSiblings();
+
+  /**
+   * Makes the last comparison count, in place of any earlier one of its partitions.
+   *
+   * @return the partitions of earlier parts that must be compared again, because their answers rest
+   *     on a statement of the operator that this part has refuted
+   */
+  List<TopicPartition> accept();
+
+  /**
+   * Compares what belongs to no part, and gives the result of the whole run.
+   *
+   * @param ofParts the partitions that belong to parts, even if the run has not come to all of them
+   */
+  Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts);
+}
