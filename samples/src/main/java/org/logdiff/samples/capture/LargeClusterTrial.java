@@ -136,9 +136,10 @@ public final class LargeClusterTrial {
     refuseTooLarge();
     measured("tenth", cluster.bootstrapServers(), "--topic", "tenth-1");
     measured("tenth-counted", proxy.bootstrapServer(), "--topic", "tenth-1");
-    check(
-        "the traffic is within 5% of the data",
-        traffic() < 1.05 * REPLICA_BYTES * scale / 10 + (1 << 20));
+    // The partitions are filled with whole records, so they hold a little more than was asked for.
+    long records = REPLICA_BYTES / Cluster.BROKERS.size() / PARTITIONS / VALUE_BYTES + 1;
+    long dataBytes = records * VALUE_BYTES * tenth * Cluster.BROKERS.size();
+    check("the traffic is within 5% of the data", traffic() < 1.05 * dataBytes + (1 << 20));
     compareWith(streamed);
     compareEmpty((int) (PARTITIONS * scale / 2));
     otherCommands();
