@@ -80,14 +80,17 @@ public final class ProtocolMock implements AutoCloseable {
     private final Map<Integer, Map<Long, MemoryRecords>> logs = new ConcurrentHashMap<>();
     private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
     private volatile List<Integer> isr;
+    private volatile int leader;
+    private volatile int leaderEpoch;
     private volatile long endOffset;
 
     private Partition(List<Integer> replicas) {
       this.replicas = replicas;
       isr = replicas;
+      leader = replicas.get(0);
     }
 
-    /** The first replica stays the leader, in epoch 0. */
+    /** The leader stays. */
     public void setIsr(Integer... nodes) {
       isr = List.of(nodes);
     }
@@ -167,11 +170,15 @@ public final class ProtocolMock implements AutoCloseable {
     return topic;
   }
 
-  /** Takes a broker out of the list of brokers, and out of every ISR of which it is no leader. */
+  /** Takes a broker out of the list of brokers, and out of every ISR, and elects other leaders. */
   public void stop(int node) {
     stopped.add(node);
     for (Partition each : partitions()) {
-      each.isr = each.isr.stream().filter(n -> n != node || each.replicas.get(0) == node).toList();
+      each.isr = each.isr.stream().filter(other -> other != node).toList();
+      if (each.leader == node) {
+        each.leader = each.isr.get(0);
+        each.leaderEpoch = each.leaderEpoch + 1;
+      }
     }
   }
 
@@ -313,8 +320,8 @@ public final class ProtocolMock implements AutoCloseable {
       all.add(
           new MetadataResponseData.MetadataResponsePartition()
               .setPartitionIndex(all.size())
-              .setLeaderId(each.replicas.get(0))
-              .setLeaderEpoch(0)
+              .setLeaderId(each.leader)
+              .setLeaderEpoch(each.leaderEpoch)
               .setReplicaNodes(each.replicas)
               .setIsrNodes(each.isr));
     }
@@ -413,7 +420,7 @@ public final class ProtocolMock implements AutoCloseable {
         Partition partition = partition(topic.name(), each.partitionIndex());
         boolean isServed =
             request.replicaId() == ListOffsetsRequest.DEBUGGING_REPLICA_ID
-                || partition.replicas.get(0) == node;
+                || partition.leader == node;
         answer
             .partitions()
             .add(

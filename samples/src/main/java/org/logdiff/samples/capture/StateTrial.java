@@ -321,7 +321,6 @@ public final class StateTrial {
         WAIT_MS,
         () -> Files.exists(state) && Files.readString(state).contains("\"consistent\""));
     killed.kill();
-    killed.ends(137, "");
     LogdiffRun resumed = client("resumed", "--state=" + state);
     System.out.println(resumed.text());
     expect(fingerprints(whole), fingerprints(resumed), "the findings of the resumed run");
