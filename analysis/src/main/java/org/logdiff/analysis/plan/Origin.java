@@ -7,6 +7,7 @@ import java.util.Map;
  * Where exported or salvaged records are from, as far as that decides how they get back.
  *
  * @param isSetAside whether they are from a directory that a broker has renamed
+ * @param isInDeleteDirectory whether that is a {@code -delete} directory, which the broker erases
  * @param hasDeletedRecords whether retention or DeleteRecords had removed some of them
  * @param assignment the replicas that the topic had, by partition; empty if they are unknown
  * @param topicConfig the topic's own settings
@@ -14,6 +15,13 @@ import java.util.Map;
 public record Origin(
     Replacement.Topic topic,
     boolean isSetAside,
+    boolean isInDeleteDirectory,
     boolean hasDeletedRecords,
     List<List<Integer>> assignment,
-    Map<String, String> topicConfig) {}
+    Map<String, String> topicConfig) {
+
+  /** Whether the directories of a deleted topic have to be moved before a broker erases them. */
+  public boolean needsSaving() {
+    return isInDeleteDirectory && topic != Replacement.Topic.SAME;
+  }
+}

@@ -9,14 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
-import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
@@ -29,6 +27,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** An opened replica that somebody wants records from, with the account of its offsets. */
@@ -39,7 +38,7 @@ final class GivenReplica implements Closeable {
   private final Optional<KafkaUuid> topicId;
   private final IndexedAborts aborts;
   private final LogExtent extent;
-  private final long storedEndOffset;
+
   private ReplicaConfig config;
 
   private GivenReplica(
@@ -64,7 +63,6 @@ final class GivenReplica implements Closeable {
         files.isPresent()
             ? files.get().partitionMetadata().value().map(PartitionMetadata::topicId)
             : Optional.empty();
-    storedEndOffset = Math.max(storedEndOffset(replica()), extent.missingEndOffset());
   }
 
   /**
@@ -141,20 +139,6 @@ final class GivenReplica implements Closeable {
     }
   }
 
-  /** A number that no segment of this log could reach is itself damaged. */
-  private static long storedEndOffset(Replica replica) {
-    long limit = replica.logEndOffset() + Integer.MAX_VALUE;
-    return Stream.of(
-            replica.highWatermark().stream(),
-            replica.lastStop().recoveryPoint().stream(),
-            replica.snapshots().stream().mapToLong(Replica.SnapshotAt::offset),
-            replica.leaderEpochs().entries().stream().mapToLong(LeaderEpochs.Entry::startOffset))
-        .flatMapToLong(offsets -> offsets)
-        .filter(offset -> offset < limit)
-        .max()
-        .orElse(0);
-  }
-
   /** The log as it is read; see {@link LogExtent#replica}. */
   Replica replica() {
     return extent.replica();
@@ -218,7 +202,7 @@ final class GivenReplica implements Closeable {
 
   /** How far the log went at least, by the checkpoints and producer snapshots. */
   long storedEndOffset() {
-    return storedEndOffset;
+    return extent.storedEndOffset();
   }
 
   /** A clean shutdown stores the log end as the recovery point. */
@@ -252,7 +236,19 @@ final class GivenReplica implements Closeable {
                   .values()
                   .forEach(partition -> assignment.add(partition.last().replicas()));
             });
-    return new Origin(topic, isSetAside(), extent.readsDeletedRecords(), assignment, settings);
+    boolean isInDeleteDirectory =
+        found
+            .source()
+            .directory()
+            .toString()
+            .endsWith(PartitionDirectoryName.State.DELETE.suffix());
+    return new Origin(
+        topic,
+        isSetAside(),
+        isInDeleteDirectory,
+        extent.readsDeletedRecords(),
+        assignment,
+        settings);
   }
 
   ReplicaConfig config() {

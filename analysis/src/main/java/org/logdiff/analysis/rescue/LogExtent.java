@@ -166,13 +166,8 @@ final class LogExtent {
         .findFirst();
   }
 
-  /** The offset up to which the end of the log is missing; 0 if it is not. */
-  long missingEndOffset() {
-    return account.entries().stream()
-        .filter(entry -> entry.reason() == Reason.END_MISSING)
-        .mapToLong(entry -> entry.offsets().last() + 1)
-        .max()
-        .orElse(0);
+  long storedEndOffset() {
+    return account.storedEndOffset();
   }
 
   /** Whether the offsets before the first segment are in tiered storage, or may be. */

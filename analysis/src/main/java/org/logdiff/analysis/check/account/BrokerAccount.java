@@ -122,16 +122,17 @@ public final class BrokerAccount {
     Optional<PartitionDirectory> listing =
         replica.isEmpty() ? Optional.empty() : PartitionDirectory.list(replica.get().directory());
     PartitionEvidence evidence = evidenceOf(partition, listing);
-    List<Entry> entries = new ArrayList<>();
-    if (replica.isPresent()) {
-      entries.addAll(LogEntries.of(evidence, replica.get(), listing, others));
-    }
+    PartitionAccount ofLog =
+        replica.isPresent()
+            ? LogEntries.of(evidence, replica.get(), listing, others)
+            : new PartitionAccount(partition, List.of(), 0);
+    List<Entry> entries = new ArrayList<>(ofLog.entries());
     for (Path directory : setAside.getOrDefault(partition, List.of())) {
       if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
         SetAsideDirectory.entryOf(evidence, directory, replica).ifPresent(entries::add);
       }
     }
-    return new PartitionAccount(partition, entries);
+    return new PartitionAccount(partition, entries, ofLog.storedEndOffset());
   }
 
   /**

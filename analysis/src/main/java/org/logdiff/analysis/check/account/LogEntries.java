@@ -60,7 +60,7 @@ final class LogEntries {
   /**
    * @param listing empty if the replica is a single file
    */
-  static List<Entry> of(
+  static PartitionAccount of(
       PartitionEvidence evidence,
       Replica replica,
       Optional<PartitionDirectory> listing,
@@ -70,8 +70,9 @@ final class LogEntries {
     log.addExpiredSegments();
     log.addHead();
     log.addBody();
-    log.addTail();
-    return log.entries;
+    long storedEnd = log.storedEndOffset();
+    log.addTail(storedEnd);
+    return new PartitionAccount(evidence.partition(), log.entries, storedEnd);
   }
 
   private long firstOffset() {
@@ -308,9 +309,9 @@ final class LogEntries {
   }
 
   /** Offsets after the log end that this broker had, or that another one has committed. */
-  private void addTail() {
+  private void addTail(long stored) {
     long end = replica.logEndOffset();
-    long stored = storedEndOffset();
+
     addMissing(
         end,
         stored,

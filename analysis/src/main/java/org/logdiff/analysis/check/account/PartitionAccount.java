@@ -15,8 +15,11 @@ import org.logdiff.format.TopicPartition;
  * reads its batches, and is left out of what that reader passes to {@link #dropouts}.
  *
  * @param entries by first offset; those of different directories may overlap
+ * @param storedEndOffset how far the log in use went at least, by its checkpoints, indexes and
+ *     producer snapshots; 0 if there is no such log
  */
-public record PartitionAccount(TopicPartition partition, List<Entry> entries) {
+public record PartitionAccount(
+    TopicPartition partition, List<Entry> entries, long storedEndOffset) {
 
   public PartitionAccount {
     entries =
