@@ -109,6 +109,9 @@ class SalvageCommandTest {
             1, brokers.get(0), "--beside", brokers.get(1).toString(), brokers.get(2).toString());
     says(steps, "Stop broker 1 (kafka1), broker 2 and broker 3, and replace foo-0");
     assertFalse(steps.contains("also had"), steps);
+    says(
+        salvage(1, brokers.get(0), "--keep-stopped", "--beside", brokers.get(1).toString()),
+        "Start the brokers that are stopped, but none that the plan keeps stopped");
   }
 
   @Test
@@ -128,6 +131,23 @@ class SalvageCommandTest {
     says(console.out(), "consumers can go on at offset 4");
     says(console.out(), "logdiff salvage");
     assertFalse(console.out().contains("Rebuild"), console::out);
+
+    // The plan starts the broker after all its repairs, so the steps of its salvage command must
+    // not.
+    says(console.out(), "--keep-stopped");
+    says(console.out(), "Start broker 1");
+    TestConsole salvage = TestConsole.pipe();
+    Program.run(
+        salvage.console,
+        "salvage",
+        logDir.toString(),
+        "-p",
+        "events-0",
+        "--keep-stopped",
+        "--out",
+        temporary.resolve("salvaged/events-0").toString());
+    says(salvage.out(), "Leave broker 1 stopped");
+    assertFalse(salvage.out().contains("Start "), salvage::out);
   }
 
   /** It reads so slowly that it is killed while it writes. */

@@ -93,19 +93,27 @@ public final class SpacePlanner {
       }
     }
     List<Action> actions = new ArrayList<>();
-    // What is a remark beside a lost record is a step of its own here.
+    boolean makesRoom =
+        targets.containsKey(SpaceAction.MAKE_ROOM)
+            || targets.containsKey(SpaceAction.ENLARGE_VOLUME);
     targets.forEach(
         (type, all) ->
             actions.add(
-                new Action(
-                    type,
-                    type instanceof Note ? Phase.DECIDE : type.phase(),
-                    broker,
-                    List.copyOf(all.values()))));
+                new Action(type, phaseOf(type, makesRoom), broker, List.copyOf(all.values()))));
     actions.sort(
         Comparator.comparingInt(SpacePlanner::rank).thenComparingLong(action -> -bytes(action)));
     return new Plan(
         actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList());
+  }
+
+  private static Phase phaseOf(ActionType type, boolean makesRoom) {
+    if (makesRoom && type == SpaceAction.CHECK_UNSERVED_RECORDS) {
+      // The plan of logdiff start ends with the broker's start, which must wait until there is
+      // room.
+      return Phase.KEEP_STOPPED;
+    }
+    // What is a remark beside a lost record is a step of its own here.
+    return type instanceof Note ? Phase.DECIDE : type.phase();
   }
 
   private static Target target(Broker broker, Need need) {

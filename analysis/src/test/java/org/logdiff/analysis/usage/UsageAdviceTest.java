@@ -33,6 +33,7 @@ import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
@@ -291,6 +292,9 @@ class UsageAdviceTest {
       assertEquals(0, alone.sum(DirectoryUsage::excessBytes));
       assertEquals(SpaceAction.CHECK_UNSERVED_RECORDS, alone.plan().actions().get(0).type());
       assertTrue(isOpen(alone));
+      // The plan of logdiff start would start the broker, so it has to wait until there is room.
+      assertEquals(
+          makesRoom ? Phase.KEEP_STOPPED : Phase.DECIDE, alone.plan().actions().get(0).phase());
     }
   }
 

@@ -102,6 +102,12 @@ public final class SalvageCommand extends ConsoleCommand {
               + " abort or open. May be repeated.")
   private List<String> outcomes = new ArrayList<>();
 
+  @Option(
+      names = "--keep-stopped",
+      description =
+          "End the steps with this broker still stopped. A plan adds this if it starts the broker itself.")
+  private boolean keepsStopped;
+
   @Mixin private ConfigOption config;
   @Mixin private FormOptions form;
   @Mixin private ReadingOptions reading;
@@ -137,7 +143,7 @@ public final class SalvageCommand extends ConsoleCommand {
   }
 
   private ExitStatus tell(SalvageReport report) {
-    List<Advice> steps = RescueWords.of(report.replacement());
+    List<Advice> steps = RescueWords.of(report.replacement(), keepsStopped);
     List<Advice> withoutDowntime = RescueWords.withoutDowntime(report.replacement());
     boolean isTold =
         form.write(

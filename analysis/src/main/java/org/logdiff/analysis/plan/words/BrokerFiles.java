@@ -19,6 +19,10 @@ final class BrokerFiles {
   /** The simulation that precedes every start of a broker. */
   static final Command SIMULATE_START = Command.of("logdiff start", LOG_DIRS);
 
+  /** How to use {@link #SIMULATE_START}. One broker's files do not show what it has missed. */
+  static final String BEFORE_START =
+      "Give the other nodes' log dirs after --beside. Unless the answer is \"safe to start\", follow its plan before you start that broker.";
+
   private BrokerFiles() {}
 
   /**

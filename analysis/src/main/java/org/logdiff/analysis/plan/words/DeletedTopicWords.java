@@ -55,7 +55,7 @@ final class DeletedTopicWords {
     }
     return new AdviceBuilder("Create " + topic + " again")
         .say(
-            "Check each broker that is stopped, and do what the answer says first.",
+            "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
             BrokerFiles.SIMULATE_START)
         .say("Start the brokers that are stopped.")
         .say(

@@ -59,7 +59,7 @@ public final class ExportWords {
     List<Advice> steps = new ArrayList<>();
     topics.forEach(
         (topic, origin) -> {
-          if (origin.topic() == Replacement.Topic.DELETED && origin.isSetAside()) {
+          if (origin.needsSaving()) {
             steps.add(DeletedTopicWords.save(topic));
           }
         });
@@ -108,7 +108,7 @@ public final class ExportWords {
                 .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
                 .toList())
         .say(
-            "Check each broker that is stopped, and do what the answer says first.",
+            "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
             BrokerFiles.SIMULATE_START)
         .say("Start the brokers that are stopped.")
         .build();

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
 
@@ -136,9 +137,10 @@ record FileWords(Subject subject) {
                       .map(
                           name ->
                               Command.of(
-                                  "logdiff salvage " + BrokerFiles.LOG_DIR,
-                                  "-p " + Shell.word(name),
-                                  "--out \"${BACKUP_DIR:?}\"/" + Shell.word("salvaged/" + name)))
+                                      "logdiff salvage " + BrokerFiles.LOG_DIR,
+                                      "-p " + Shell.word(name),
+                                      "--out \"${BACKUP_DIR:?}\"/" + Shell.word("salvaged/" + name))
+                                  .and(isStartedLater() ? List.of("--keep-stopped") : List.of()))
                       .toList())
               .build();
       case MOVE_PRODUCER_SNAPSHOT ->
@@ -169,6 +171,11 @@ record FileWords(Subject subject) {
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
     };
+  }
+
+  /** As an alternative to a rebuild, the action has to start the broker itself. */
+  private boolean isStartedLater() {
+    return subject.action().phase() == Phase.REPAIR_FILES;
   }
 
   private boolean mayHaveOtherReplicas() {

@@ -62,12 +62,16 @@ public final class RescueWords {
             .build());
   }
 
-  /** The steps that put the directory in place, in order. */
-  public static List<Advice> of(Replacement replacement) {
-    return new RescueWords(replacement).steps();
+  /**
+   * The steps that put the directory in place, in order.
+   *
+   * @param keepsStopped whether another plan starts the broker, after further repairs
+   */
+  public static List<Advice> of(Replacement replacement, boolean keepsStopped) {
+    return new RescueWords(replacement).steps(keepsStopped);
   }
 
-  private List<Advice> steps() {
+  private List<Advice> steps(boolean keepsStopped) {
     if (!replacement.objections().isEmpty()) {
       return List.of(
           new AdviceBuilder("Do not put the new directory in place")
@@ -82,10 +86,10 @@ public final class RescueWords {
     if (replacement.nodesNotGiven().map(nodes -> !nodes.isEmpty()).orElse(true)) {
       steps.add(otherReplicas());
     }
+    if (replacement.origin().needsSaving()) {
+      steps.add(DeletedTopicWords.save(topic));
+    }
     if (replacement.topic() == Replacement.Topic.DELETED) {
-      if (replacement.origin().isSetAside()) {
-        steps.add(DeletedTopicWords.save(topic));
-      }
       steps.add(DeletedTopicWords.create(topic, replacement.origin(), noRetention()));
     } else if (replacement.expires()) {
       steps.add(
@@ -102,7 +106,7 @@ public final class RescueWords {
               .build());
     }
     steps.add(replace());
-    steps.add(start());
+    steps.add(start(keepsStopped));
     return steps;
   }
 
@@ -250,21 +254,41 @@ public final class RescueWords {
     return "test \"$(wc -c " + directory + "/*.log | awk 'END {print $1}')\" = " + bytes + " &&";
   }
 
-  private Advice start() {
+  private Advice start(boolean keepsStopped) {
     boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
     boolean hasNoId = !replacement.hasTopicId() && !isNewTopic;
+    String own = replacement.brokers().get(0).name();
+    boolean startsOthers = replacement.brokers().size() > 1;
     AdviceBuilder advice =
-        new AdviceBuilder("Check each of these brokers, and start it")
+        new AdviceBuilder(
+                keepsStopped
+                    ? "Leave " + own + " stopped, and go back to the plan that sent you here"
+                    : "Check each of these brokers, and start it")
             .say(
                 hasNoId
                     ? "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
-                        + " this says that the directory becomes a stray."
-                    : "Once all have the new directory, check each, and do what the answer says first.",
+                        + " logdiff start says that the directory becomes a stray."
+                    : "");
+    if (!keepsStopped) {
+      advice
+          .say(
+              "Once all have the new directory, check each. " + BrokerFiles.BEFORE_START,
+              BrokerFiles.SIMULATE_START)
+          .say("Start the brokers.");
+    } else {
+      if (startsOthers) {
+        advice
+            .say(
+                "Check each of the other brokers. " + BrokerFiles.BEFORE_START,
                 BrokerFiles.SIMULATE_START)
-            .say("Start the brokers.");
+            .say("Start the brokers that are stopped, but none that the plan keeps stopped.");
+      }
+      advice.say(
+          "A later step of that plan starts " + own + ", when its other partitions are ready too.");
+    }
     if (replacement.expires() && replacement.topic() != Replacement.Topic.DELETED) {
       advice.say(
-          "If retention is not turned off yet, do that at once.",
+          "If retention is not turned off yet, do that as soon as a broker runs.",
           TOOLS.alterConfig(List.of(topic), noRetention(), List.of()));
     }
     return advice

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
@@ -238,16 +239,22 @@ final class SpaceWords {
   }
 
   private Advice checkUnservedRecords() {
+    boolean makesRoomFirst = subject.action().phase() == Phase.KEEP_STOPPED;
     AdviceBuilder advice =
         new AdviceBuilder(
-            "Run logdiff start, and follow its plan: "
-                + subject.broker()
+            (makesRoomFirst
+                    ? "Do not start " + subject.broker() + " yet: it"
+                    : "Run logdiff start, and follow its plan: " + subject.broker())
                 + " holds records that it does not serve, and that may be needed");
     remarks().forEach(advice::say);
-    return advice
-        .say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START)
-        .risk(
-            "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
+    if (makesRoomFirst) {
+      advice.say(
+          "The steps below make room without these files. They end with logdiff start, whose plan saves the records or brings them back.");
+    } else {
+      advice.say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START);
+    }
+    return advice.risk(
+        "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
   }
 
   private List<Command> startAfterMoves() {
@@ -285,7 +292,8 @@ final class SpaceWords {
                 advice.say(
                     "If the change was intended, repeat this command with " + options + "."));
     return advice
-        .say("If it was a mistake, follow the plan of logdiff start, which keeps the records.")
+        .say(
+            "If it was a mistake, go on with the steps below. They end with logdiff start, whose plan keeps the records.")
         .risk("The broker deletes these records at its first retention check.");
   }
 
