@@ -104,7 +104,8 @@ final class Application implements AutoCloseable {
 
   /** With what a form of export could take for a separator. */
   private static String valueOf(String key) {
-    return "value of " + key + " a<|>b\t\u20ac\\ " + "x".repeat(48);
+    int padding = key.startsWith(PreparedClusters.IMAGES) ? 150_000 : 48;
+    return "value of " + key + " a<|>b\t\u20ac\\ " + "x".repeat(padding);
   }
 
   private static List<Header> headers(TopicPartition partition) {

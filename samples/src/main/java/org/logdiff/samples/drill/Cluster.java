@@ -260,7 +260,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Creates a topic whose segments take about 25 records.
+   * Creates a topic whose segments take about 25 records, unless the settings give their size.
    *
    * @param settings lines of the form {@code name=value}
    */
@@ -271,10 +271,12 @@ final class Cluster implements AutoCloseable {
       assignment.put(partition, replicas.stream().map(server -> server.id).toList());
     }
     Map<String, String> config = BrokerSettings.parse(settings);
-    // In Kafka 4.4, segment.bytes is at least 1 MiB.
-    config.put(
-        broker.release().version().startsWith("3.") ? "segment.bytes" : "internal.segment.bytes",
-        "3000");
+    if (!config.containsKey("segment.bytes")) {
+      // In Kafka 4.4, segment.bytes is at least 1 MiB.
+      config.put(
+          broker.release().version().startsWith("3.") ? "segment.bytes" : "internal.segment.bytes",
+          "3000");
+    }
     await(
         topic + " is created",
         () -> {

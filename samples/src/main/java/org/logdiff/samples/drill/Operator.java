@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -32,6 +33,9 @@ final class Operator {
 
   private final List<Scene.Act> afterNextStart = new ArrayList<>();
 
+  /** The brokers that a plan has said to leave stopped, until a step starts them by name. */
+  final Set<Server> keptStopped = new HashSet<>();
+
   private String knownOption = "";
 
   Operator(Scene scene) {
@@ -50,13 +54,27 @@ final class Operator {
       return; // the plan for the other mishap has brought it back
     }
     if (scene.random.nextBoolean()) {
-      follow(
-          ask(
-              "export %s --topic %s --skip-open --as %s --out %2$s-export/"
-                  .formatted(allLogDirs(), topic, formFor(topic))));
+      export(topic, allLogDirs());
     } else {
       salvage(scene.ledger.partitionsOf(topic), "");
     }
+  }
+
+  /** The same entry, if the topic has been created again: only the old directories are given. */
+  void topicWasCreatedAgain(String topic) throws Exception {
+    String logDirs = cluster.setup.jbod() ? "kafka1/*/" : "kafka1/";
+    if (scene.random.nextBoolean()) {
+      export(topic, logDirs + topic + "-*-delete");
+    } else {
+      salvage(scene.ledger.partitionsOf(topic), partition -> logDirs + partition + ".*-delete", "");
+    }
+  }
+
+  private void export(String topic, String directories) throws Exception {
+    follow(
+        ask(
+            "export %s --topic %s --skip-open --as %s --out %2$s-export/"
+                .formatted(directories, topic, formFor(topic))));
   }
 
   /**
@@ -99,8 +117,14 @@ final class Operator {
     salvage(List.of(partition), "");
   }
 
-  /** Salvages all partitions first, and takes each step for all of them before the next. */
   private void salvage(List<TopicPartition> partitions, String options) throws Exception {
+    salvage(partitions, partition -> logDirs(cluster.broker), options);
+  }
+
+  /** Salvages all partitions first, and takes each step for all of them before the next. */
+  private void salvage(
+      List<TopicPartition> partitions, Function<TopicPartition, String> source, String options)
+      throws Exception {
     Server broker = cluster.broker;
     boolean avoidsDowntime = scene.random.nextBoolean();
     List<List<Step>> plans = new ArrayList<>();
@@ -108,7 +132,7 @@ final class Operator {
       Answer answer =
           ask(
               "salvage %s -p %s%s --out salvaged/%2$s%s"
-                  .formatted(logDirs(broker), partition, options, beside(broker)));
+                  .formatted(source.apply(partition), partition, options, beside(broker)));
       List<Step> withoutDowntime = answer.stepsWithoutDowntime();
       plans.add(avoidsDowntime && !withoutDowntime.isEmpty() ? withoutDowntime : answer.steps());
     }
@@ -213,7 +237,27 @@ final class Operator {
     return answer;
   }
 
-  void start(List<Server> brokers) throws Exception {
+  /**
+   * Starts the brokers as a step says, except those for which {@code start} says DO NOT START. A
+   * plan that contradicts that answer has failed.
+   */
+  void startUnlessRefused(List<Server> brokers) throws Exception {
+    List<Server> allowed = new ArrayList<>();
+    for (Server broker : brokers) {
+      if (!broker.isRunning() && askStart(broker).text().contains("DO NOT START")) {
+        scene.failures.add("a step starts " + broker.name() + ", although start says DO NOT START");
+      } else {
+        allowed.add(broker);
+      }
+    }
+    start(allowed);
+  }
+
+  void afterNextStart(Scene.Act act) {
+    afterNextStart.add(act);
+  }
+
+  private void start(List<Server> brokers) throws Exception {
     List<Server> stopped = brokers.stream().filter(broker -> !broker.isRunning()).toList();
     if (!stopped.isEmpty()) {
       scene.terminal.note("starts " + stopped.stream().map(Server::name).toList());
@@ -221,6 +265,7 @@ final class Operator {
         scene.warnings.close();
       }
       forgetAnswers();
+      keptStopped.removeAll(stopped);
       cluster.start(stopped);
       for (Scene.Act act : afterNextStart) {
         act.run();
@@ -262,7 +307,7 @@ final class Operator {
   }
 
   /** With commas, or with spaces as a wildcard gives them. */
-  private String logDirs(Server broker) {
+  String logDirs(Server broker) {
     return broker.logDirs().stream()
         .map(cluster.directory::relativize)
         .map(Path::toString)

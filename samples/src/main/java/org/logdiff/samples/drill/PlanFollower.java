@@ -41,7 +41,6 @@ final class PlanFollower {
   private final Scene scene;
   private final Cluster cluster;
   private final Operator operator;
-  private final List<Server> keptStopped = new ArrayList<>();
 
   PlanFollower(Scene scene, Operator operator) {
     this.scene = scene;
@@ -67,8 +66,11 @@ final class PlanFollower {
       operator.forgetAnswers();
     }
     if (step.type().equals("keep-stopped")) {
-      keptStopped.addAll(brokersOf(step, step.title()));
+      operator.keptStopped.addAll(brokersOf(step, step.title()));
       return;
+    }
+    if (step.title().matches("Leave .* stopped, .*")) {
+      operator.keptStopped.addAll(brokersOf(step, step.title()));
     }
     if (step.title().startsWith("Produce the records")) {
       // Producing takes a running broker, so the operator goes by "May I start this broker?".
@@ -130,10 +132,10 @@ final class PlanFollower {
       awaitOutOfIsr(step, brokers.get(0));
     }
     if (restarts || START.matcher(sentence).find()) {
-      if (sentence.contains("none that this plan keeps stopped")) {
-        brokers.removeAll(keptStopped);
+      if (sentence.matches(".*none that th(is|e) plan keeps stopped.*")) {
+        brokers.removeAll(operator.keptStopped);
       }
-      operator.start(brokers);
+      operator.startUnlessRefused(brokers);
     }
     if (WAIT_FOR_ISR.matcher(sentence).find()) {
       cluster.awaitInSync();
@@ -175,7 +177,12 @@ final class PlanFollower {
         operator.mute(command.substring(command.indexOf(" --known ")));
       }
       boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
-      for (Server broker : isForAll ? cluster.brokers : brokersOf(step, step.title())) {
+      List<Server> checked =
+          new ArrayList<>(isForAll ? cluster.brokers : brokersOf(step, step.title()));
+      if (instruction.text().contains("each of the other brokers")) {
+        checked.removeAll(operator.keptStopped);
+      }
+      for (Server broker : checked) {
         checkStart(
             broker,
             instruction.text().contains("about others than") ? step.partitions() : List.of());
@@ -193,6 +200,9 @@ final class PlanFollower {
           }
         }
       }
+    } else if (instruction.text().contains("as soon as a broker runs")
+        && cluster.running().isEmpty()) {
+      operator.afterNextStart(() -> runOnce(command, Map.of()));
     } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
       scene.terminal.note("no broker runs for: " + command);
       scene.expect(

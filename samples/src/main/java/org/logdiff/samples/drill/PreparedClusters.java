@@ -38,6 +38,9 @@ final class PreparedClusters {
   /** On both brokers, if there are two, and compacted. */
   static final TopicPartition PROFILES = new TopicPartition("profiles", 0);
 
+  /** Has large records. A mishap that needs this topic creates it. */
+  static final String IMAGES = "images";
+
   static final String LEDGER = "ledger.json";
   private static final Duration OLD = Duration.ofDays(20);
   private static final int RECORDS = 110;

@@ -146,9 +146,13 @@ final class Server {
 
   /** Sends a signal that Java cannot send, such as STOP. */
   void signal(String name) throws IOException, InterruptedException {
+    signal(process, name);
+  }
+
+  static void signal(Process process, String name) throws IOException, InterruptedException {
     if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()
         != 0) {
-      throw new IOException("SIG" + name + " could not be sent to " + name());
+      throw new IOException("SIG" + name + " could not be sent to process " + process.pid());
     }
   }
 

@@ -52,6 +52,11 @@ final class Terminal {
     }
   }
 
+  /** What happens while a command runs. */
+  interface Meanwhile {
+    void happen(Process command) throws Exception;
+  }
+
   Terminal(Cluster cluster, ClassArchives archives) throws IOException {
     this.cluster = cluster;
     this.archives = archives;
@@ -70,7 +75,7 @@ final class Terminal {
   }
 
   /** Saves {@code topics.txt}, as the runbook says for a cluster with ZooKeeper. */
-  void describeTopics() throws IOException, InterruptedException {
+  void describeTopics() throws Exception {
     List<String> options = archives.usingOrWriting(kind());
     Result result =
         run(
@@ -87,8 +92,11 @@ final class Terminal {
         .formatted(cluster.setup.release(), cluster.setup.kafka().jars().hashCode());
   }
 
-  Result run(String command, Map<String, String> variables)
-      throws IOException, InterruptedException {
+  Result run(String command, Map<String, String> variables) throws Exception {
+    return run(command, variables, process -> {});
+  }
+
+  Result run(String command, Map<String, String> variables, Meanwhile meanwhile) throws Exception {
     List<Path> earlier = LogFiles.list(answers);
     Path printed = cluster.directory.resolve("printed.txt");
     ProcessBuilder shell =
@@ -119,10 +127,14 @@ final class Terminal {
             + command);
     Process process = shell.start();
     process.getOutputStream().close();
-    if (!process.waitFor(Cluster.WAIT_MS, TimeUnit.MILLISECONDS)) {
+    try {
+      meanwhile.happen(process);
+      if (!process.waitFor(Cluster.WAIT_MS, TimeUnit.MILLISECONDS)) {
+        throw new IOException("this command did not end: " + command);
+      }
+    } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
-      throw new IOException("this command did not end: " + command);
     }
     String text = Files.readString(printed);
     append(text.indent(4) + "    [exit " + process.exitValue() + "]\n");
