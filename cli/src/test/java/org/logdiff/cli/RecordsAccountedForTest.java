@@ -147,7 +147,31 @@ class RecordsAccountedForTest {
 
   @Test
   void ordinaryRetentionIsNamedAndIsNoFault() throws IOException {
-    says(export(0, afterRetention(10)), "Left out: offsets 0 to 9 are in 1 .log.deleted file");
+    Path logDir = afterRetention(10);
+    says(
+        export(0, logDir, "--config", "retention.bytes=200"),
+        "Left out: offsets 0 to 9 are in 1 .log.deleted file");
+  }
+
+  @Test
+  void oneDeletedSegmentThatNoSettingExplainsLeavesItOpen() throws IOException {
+    Path logDir = afterRetention(10);
+    says(export(3, logDir), "offsets 0 to 9 are in 1 .log.deleted file", "--config");
+    run(3, "start", logDir.toString());
+    run(0, "start", logDir.toString(), "--config", "retention.bytes=200");
+  }
+
+  @Test
+  void onlyDeleteDirectoriesAreMovedAwayBeforeTheTopicIsCreatedAgain() throws IOException {
+    Path logDir = logDir();
+    String name = FOO + "." + "1".repeat(32);
+    Path stray = Files.move(logDir.resolve(FOO), logDir.resolve(name + "-stray"));
+    String report = export(0, stray, "--as", "kcat");
+    says(report, "Create foo again");
+    assertFalse(report.contains("-delete directories"), report);
+    says(
+        export(0, Files.move(stray, logDir.resolve(name + "-delete")), "--as", "kcat"),
+        "Move the -delete directories");
   }
 
   @Test
@@ -265,6 +289,7 @@ class RecordsAccountedForTest {
     says(
         run(3, logDir.toString(), other, sample.broker("kafka3").toString(), "-p", FOO),
         "offsets 0 to 685");
+    says(run(3, logDir.toString(), other, "-p", FOO), "offsets 0 to 685");
     says(salvage(0, logDir, "--beside", other), "Filled offsets");
   }
 

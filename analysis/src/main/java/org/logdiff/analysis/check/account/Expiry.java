@@ -22,7 +22,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * <tr><td>a</td><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
  * <tr><td>b</td><td>the settings in force delete them</td><td>discarded</td></tr>
  * <tr><td>c</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
- * <tr><td>d</td><td>they lie below a log start offset inside a segment, are of a repartition topic, or are the smaller part of the log</td><td>discarded</td></tr>
+ * <tr><td>d</td><td>they lie below a log start offset inside a segment, or are of a repartition topic</td><td>discarded</td></tr>
  * <tr><td>e</td><td>else</td><td>in doubt</td></tr>
  * </table>
  */
@@ -87,15 +87,14 @@ final class Expiry implements RetentionRule.Segments {
     if (evidence.partition().topic().endsWith("-repartition")) {
       return new Judgement(Reason.EXPIRED, "Kafka Streams purges its repartition topics");
     }
-    return bytes(0, count) <= bytes(count, count())
-        ? new Judgement(
-            Reason.EXPIRED,
-            "retention or DeleteRecords has removed the oldest segments, and most of the log remains")
-        : new Judgement(
-            Reason.DELETION_UNEXPLAINED,
-            "they were most of the log, and would not expire under "
-                + limits(now)
-                + "; a lower retention setting or DeleteRecords removed them");
+    return new Judgement(
+        Reason.DELETION_UNEXPLAINED,
+        "they would not expire under "
+            + limits(now)
+            + ", so "
+            + (KEYS.stream().allMatch(key -> now.value(key).isKnown())
+                ? "a lower retention setting or DeleteRecords removed them"
+                : "DeleteRecords or another retention setting removed them (give the settings of the topic and the broker with --config)"));
   }
 
   private int expired(ReplicaConfig config, long atMs) throws IOException {
@@ -136,10 +135,6 @@ final class Expiry implements RetentionRule.Segments {
                     + config.value(key).text()
                     + (config.value(key).isKnown() ? "" : " (assumed)"))
         .collect(Collectors.joining(" and "));
-  }
-
-  private long bytes(int from, int to) {
-    return segments.subList(from, to).stream().mapToLong(StoredSegment::sizeBytes).sum();
   }
 
   @Override

@@ -14,7 +14,7 @@ public enum Reason {
 
   /** Only a retention setting that was lowered shortly before makes them expire. */
   RETENTION_LOWERED(Status.IN_DOUBT),
-  /** Most of the log was deleted, and no known setting explains that. */
+  /** The first segments were deleted, and no known setting explains that. */
   DELETION_UNEXPLAINED(Status.IN_DOUBT),
   /** The broker has truncated its log below them. */
   TRUNCATED(Status.IN_DOUBT),

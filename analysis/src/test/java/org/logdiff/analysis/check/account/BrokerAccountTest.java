@@ -106,9 +106,9 @@ class BrokerAccountTest {
   }
 
   @Test
-  void withoutAnExplanationOnlyTheOldestPartMayGo() throws IOException {
+  void aDeletionThatNoSettingExplainsLeavesDoubtHoweverSmall() throws IOException {
     expire(0);
-    assertEquals(List.of("0-5 DELETED_SEGMENTS EXPIRED"), notServed());
+    assertEquals(List.of("0-5 DELETED_SEGMENTS DELETION_UNEXPLAINED"), notServed());
     expire(6, 16, 26);
     assertEquals(List.of("0-35 DELETED_SEGMENTS DELETION_UNEXPLAINED"), notServed());
   }
