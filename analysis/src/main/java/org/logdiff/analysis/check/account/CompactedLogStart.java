@@ -37,7 +37,7 @@ public final class CompactedLogStart {
   /**
    * For the comparison: the offsets that one replica lacks in this way and another has. Trimmed
    * leader epochs look like a log start that the leader has moved, so with them the verdict stays
-   * open only if two replicas that are not behind have kept the lower start.
+   * open only if a replica that is not behind has kept the lower start.
    */
   public static List<NotExamined> notes(List<Replica> replicas, TopicConfiguration topic) {
     long lowest = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
@@ -52,7 +52,7 @@ public final class CompactedLogStart {
                     + (topic.areOwnSettingsKnown()
                         ? ""
                         : ". If the topic also has retention, add --config cleanup.policy=compact,delete"),
-                !hasTrimmedEpochs(replica) || isOutvoted(replica, replicas)));
+                !hasTrimmedEpochs(replica) || isContradicted(replica, replicas)));
       }
     }
     return notes;
@@ -62,11 +62,9 @@ public final class CompactedLogStart {
     return !replica.leaderEpochs().entries().isEmpty() || replica.fetched().isPresent();
   }
 
-  private static boolean isOutvoted(Replica replica, List<Replica> replicas) {
+  private static boolean isContradicted(Replica replica, List<Replica> replicas) {
     return replicas.stream()
-            .filter(other -> other.logStartOffset() < replica.logStartOffset())
-            .filter(other -> other.logEndOffset() >= replica.logEndOffset())
-            .count()
-        >= 2;
+        .filter(other -> other.logStartOffset() < replica.logStartOffset())
+        .anyMatch(other -> other.logEndOffset() >= replica.logEndOffset());
   }
 }
