@@ -97,6 +97,13 @@ class SalvageCommandTest {
   }
 
   @Test
+  void anErrorInTheNewDirectoryDoesNotNameItsTemporaryFolder() {
+    String report = salvage(1, Samples.named("last-surviving-marker").broker("kafka2"));
+    says(report, "the new directory missed the transaction marker");
+    assertFalse(report.contains(".tmp"), report);
+  }
+
+  @Test
   void whatAllReplicasHaveLostIsReplacedOnAll() throws IOException {
     Sample sample = copy("not-compacted");
     List<Path> brokers = sample.brokers();

@@ -22,6 +22,7 @@ import org.logdiff.analysis.check.start.ReplacementStart;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.words.RescueWords;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
@@ -330,13 +331,21 @@ public final class Salvage {
     check.partitions().stream()
         .flatMap(checked -> checked.findings().stream())
         .filter(finding -> finding.severity() == Severity.ERROR)
-        .forEach(finding -> errors.add("check: " + finding.kind().id() + ": " + finding.summary()));
+        .forEach(
+            finding -> errors.add("check: " + finding.kind().id() + ": " + summaryOf(finding)));
     start.hazards().stream()
         .filter(Salvage::isFatal)
         .map(hazard -> "start: " + hazard.path().getFileName() + ": " + hazard.seen())
         .distinct()
         .forEach(errors::add);
     return errors;
+  }
+
+  /** The check names the replica after its temporary folder, which means nothing to the reader. */
+  private static String summaryOf(Finding finding) {
+    return finding.replica() == null
+        ? finding.summary()
+        : finding.summary().replace(finding.replica(), "the new directory");
   }
 
   private static boolean isFatal(Hazard hazard) {
