@@ -62,8 +62,7 @@ public final class SecuredRepairTrial {
     List<String> passed = new ArrayList<>();
     for (String release : RepairTrial.releases(arguments)) {
       Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath().resolve(release);
-      try (Cluster cluster =
-          new Cluster(Files.createDirectory(work), RepairTrial.settings(release))) {
+      try (Cluster cluster = new Cluster(Files.createDirectory(work), settings(release))) {
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
         SecuredListener secured = new SecuredListener(cluster, work);
         cluster.formatAndStart();
@@ -76,6 +75,20 @@ public final class SecuredRepairTrial {
       }
     }
     passed.forEach(System.out::println);
+  }
+
+  /** A broker whose session expires on a busy machine loses its leaderships, which are compared. */
+  private static ClusterSettings settings(String release) {
+    return RepairTrial.settings(release)
+        .with(
+            release.equals(KafkaRelease.current().version())
+                ? "broker.session.timeout.ms"
+                : "zookeeper.session.timeout.ms",
+            "60000")
+        .with("broker.heartbeat.interval.ms", "2000")
+        .with("log.flush.offset.checkpoint.interval.ms", "60000")
+        .with("log.flush.start.offset.checkpoint.interval.ms", "60000")
+        .with("replica.high.watermark.checkpoint.interval.ms", "5000");
   }
 
   private void run() throws Exception {
