@@ -141,7 +141,7 @@ class ShellTest {
     Path file = folder.resolve("evidence.json");
     Sessions.run(SAMPLE, "cd kafka2/foo-0; goto 4; export " + file);
     String text = Files.readString(file);
-    int seen = text.indexOf("\"seen\"");
+    int seen = text.indexOf("\"seen\"", text.indexOf("\"session\""));
     int digest = text.indexOf("\"sha256\" : \"", seen) + "\"sha256\" : \"".length();
     char other = text.charAt(digest) == '0' ? '1' : '0';
     Files.writeString(file, text.substring(0, digest) + other + text.substring(digest + 1));
