@@ -236,7 +236,8 @@ final class FileAccounts {
    * The metadata log is trimmed only below a snapshot. Source: {@code
    * KafkaMetadataLog.cleanSnapshots}, Kafka 4.2.1.
    */
-  static void metadataLog(Account account, PartitionDirectory directory, StoredLog log)
+  static void metadataLog(
+      Usage.Survey survey, Account account, PartitionDirectory directory, StoredLog log)
       throws IOException {
     long snapshotOffset =
         directory.kraftSnapshots().stream()
@@ -255,8 +256,11 @@ final class FileAccounts {
     }
     long firstMs = log.firstTimestampMs(first);
     long spanMs = firstMs < 0 ? 0 : log.largestTimestampMs(log.active()) - firstMs;
+    // SnapshotGenerator counts the interval from the node's start, so time that the node was down
+    // does not count.
     if (bytes > MOST_BYTES_WITHOUT_SNAPSHOT
-        || spanMs > LONGEST_WITHOUT_SNAPSHOT_MS
+        || (spanMs > LONGEST_WITHOUT_SNAPSHOT_MS
+            && survey.unfencedUntilMs(firstMs, LONGEST_WITHOUT_SNAPSHOT_MS).isPresent())
         || (snapshotOffset == 0 && log.count() > 1)) {
       account.add(
           new Obstacle(

@@ -2,7 +2,6 @@ package org.logdiff.analysis.usage;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -15,7 +14,6 @@ import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.TopicHistory;
 
@@ -173,29 +171,11 @@ final class OverdueRetention {
         lastWriteMs = Math.max(lastWriteMs, writeMs);
       }
     }
-    OptionalLong byMetadata = unfencedUntilMs(dueMs);
+    OptionalLong byMetadata = survey.unfencedUntilMs(dueMs, LONG_MS);
     return byMetadata.isPresent()
             || lastWriteMs < firstWriteMs
             || lastWriteMs - firstWriteMs < TWO_CHECKS_MS
         ? byMetadata
         : OptionalLong.of(lastWriteMs);
-  }
-
-  /** The end of the broker's last long time in the cluster after a moment. */
-  private OptionalLong unfencedUntilMs(long dueMs) {
-    List<BrokerEvent> events =
-        Optional.ofNullable(survey.broker().nodeId())
-            .map(survey.metadata()::brokerEvents)
-            .orElse(List.of());
-    long endMs = survey.metadata().lastRecordMs();
-    for (int i = events.size() - 1; i >= 0; i--) {
-      long untilMs = Math.min(endMs, survey.lastRunMs());
-      endMs = events.get(i).timestampMs();
-      if (events.get(i).kind() == BrokerEvent.Kind.UNFENCED
-          && untilMs - Math.max(dueMs, endMs) > LONG_MS) {
-        return OptionalLong.of(untilMs);
-      }
-    }
-    return OptionalLong.empty();
   }
 }

@@ -217,7 +217,7 @@ final class PartitionAccounts {
             - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
     FileAccounts.leftovers(account, directory, unserved);
     if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
-      FileAccounts.metadataLog(account, directory, log);
+      FileAccounts.metadataLog(survey, account, directory, log);
     } else if (log != null) {
       serve(account, place, directory, log);
       served.put(account, log);

@@ -33,6 +33,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.usage.PartitionAccounts.Place;
 import org.logdiff.analysis.usage.UsageReport.Clock;
+import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
@@ -75,6 +76,25 @@ public final class Usage {
           .flatMap(metadata::metadataVersion)
           .map(CleanerProfile::ofMetadataVersion)
           .orElse(CleanerProfile.V4_4);
+    }
+
+    /**
+     * The end of the last period after {@code sinceMs} in which the broker was unfenced for longer
+     * than {@code leastMs}. Empty if the metadata log shows no such period.
+     */
+    OptionalLong unfencedUntilMs(long sinceMs, long leastMs) {
+      List<BrokerEvent> events =
+          Optional.ofNullable(broker.nodeId()).map(metadata::brokerEvents).orElse(List.of());
+      long endMs = metadata.lastRecordMs();
+      for (int i = events.size() - 1; i >= 0; i--) {
+        long untilMs = Math.min(endMs, lastRunMs);
+        endMs = events.get(i).timestampMs();
+        if (events.get(i).kind() == BrokerEvent.Kind.UNFENCED
+            && untilMs - Math.max(sinceMs, endMs) > leastMs) {
+          return OptionalLong.of(untilMs);
+        }
+      }
+      return OptionalLong.empty();
     }
 
     /** The pass that is due and the one over the whole log each read it twice, at most. */

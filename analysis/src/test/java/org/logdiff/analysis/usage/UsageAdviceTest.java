@@ -163,6 +163,20 @@ class UsageAdviceTest {
   }
 
   @Test
+  void aBrokerThatRanForHoursShouldHaveWrittenAMetadataSnapshot() throws Exception {
+    create();
+    assertTrue(obstacle(usage(5, false), Kind.NO_METADATA_SNAPSHOT).isPresent());
+  }
+
+  @Test
+  void noMetadataSnapshotIsDueWhileTheBrokerIsDown() throws Exception {
+    create();
+    record(0.5, new BrokerRegistrationChangeRecord().setBrokerId(1).setFenced((byte) 1));
+    register(4.5);
+    assertEquals(Optional.empty(), obstacle(usage(5, false), Kind.NO_METADATA_SNAPSHOT));
+  }
+
+  @Test
   void retentionIsNotOverdueIfItWasLoweredJustNow() throws Exception {
     create();
     set(96, "retention.ms", DAY);
