@@ -465,7 +465,9 @@ public final class ClusterFetch implements AutoCloseable {
     return "nothing was fetched. " + String.join(". ", reasons);
   }
 
-  /** Completes the evidence about the partitions in work: settings, metadata log and manifests. */
+  /**
+   * Completes the evidence about the partitions of this part: settings, metadata log and manifests.
+   */
   void describe() throws IOException {
     Map<Integer, SortedSet<String>> topicsByNode = new TreeMap<>();
     for (TopicPartition partition : inWork) {
@@ -543,7 +545,7 @@ public final class ClusterFetch implements AutoCloseable {
     }
   }
 
-  /** The partitions in work. */
+  /** The partitions that are on the disk for the current comparison. */
   List<TopicPartition> part() {
     return List.copyOf(inWork);
   }

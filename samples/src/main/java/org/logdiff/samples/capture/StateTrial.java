@@ -139,7 +139,7 @@ public final class StateTrial {
     tools.archiveClasses();
   }
 
-  /** The run of every minute, every few seconds. */
+  /** Runs {@code risk --metadata-only} every few seconds, as a CronJob would every minute. */
   private Void watch() throws Exception {
     while (isWatching) {
       observations.add(observe("watch-" + observations.size()));
