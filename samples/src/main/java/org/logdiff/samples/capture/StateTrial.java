@@ -304,7 +304,12 @@ public final class StateTrial {
       LogdiffRun next = logdiff("next-" + state, login, List.of("--state=" + state, budget));
       System.out.println(next.text());
       expect(1, next.status(), "the status of the next run");
-      expect(false, next.json().at("/state/earlierFindings").isEmpty(), "whether findings stay");
+      // These partitions are small, so they may fit into the rest of the budget again.
+      Set<String> reported = wrongOnBroker2(next);
+      next.json()
+          .at("/state/earlierFindings")
+          .forEach(each -> reported.add(each.path("partition").asText()));
+      expect(names(lost), reported, "the partitions whose findings stay");
       pass(
           "with a budget of a fifth and %s sizes, the first run compares %d of %d partitions and finds the losses; the next run remembers them"
               .formatted(login.equals(asClient) ? "unknown" : "known", compared, all));
