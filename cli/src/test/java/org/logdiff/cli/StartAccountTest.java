@@ -146,6 +146,24 @@ class StartAccountTest {
     assertEquals(List.of("not-safe", "safe", "safe"), answers);
   }
 
+  @Test
+  void anAcceptedLossIsNotSaidToBeFetchedAgain() throws IOException {
+    int accepted = 0;
+    for (Path broker : copy("healthy").brokers()) {
+      dropWithDisk(broker, "bar", 0);
+      JsonNode started = JsonRun.of("start", broker);
+      if (started.path("answer").asText().equals("not-safe")) {
+        assertTrue(started.path("plan").toString().contains("To accept the loss"));
+        Path known = Files.writeString(folder.resolve("known.json"), started.toString());
+        TestConsole test = TestConsole.pipe();
+        assertEquals(0, Program.run(test.console, "start", broker.toString(), "--known=" + known));
+        assertTrue(test.out().contains("The start creates bar-0 empty: "), test.out());
+        accepted++;
+      }
+    }
+    assertEquals(1, accepted);
+  }
+
   /** Only the broker that was stopped last is elected, and its controller knows a later epoch. */
   @Test
   void anOldSnapshotOfTheDiskIsNotGreen() throws IOException {

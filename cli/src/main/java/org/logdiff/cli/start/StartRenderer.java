@@ -163,7 +163,8 @@ public final class StartRenderer {
             + ": safe to start.",
         List.of("Only simulated.", startup),
         Stream.concat(
-                intended(brokers).stream(), QuorumLines.latestAmongVoters(report.quorum()).stream())
+                intended(brokers, false).stream(),
+                QuorumLines.latestAmongVoters(report.quorum()).stream())
             .map(Paragraph::new)
             .toList(),
         new Causes(
@@ -247,7 +248,9 @@ public final class StartRenderer {
                   + ", so it can take over soon after it starts."));
     }
     if (!broker.mustNotStart()) {
-      intended(List.of(broker)).map(Paragraph::new).ifPresent(paragraphs::add);
+      intended(List.of(broker), NotExaminedLines.countKnown(report.notExamined()))
+          .map(Paragraph::new)
+          .ifPresent(paragraphs::add);
     }
     return new Summary(
         style,
@@ -260,7 +263,8 @@ public final class StartRenderer {
   }
 
   /** The first thing that the start changes or drops on purpose, and how many more there are. */
-  private static Optional<String> intended(List<StartReport.StartedBroker> brokers) {
+  private static Optional<String> intended(
+      List<StartReport.StartedBroker> brokers, boolean hidesFindings) {
     List<String> all = new ArrayList<>();
     for (StartReport.StartedBroker broker : brokers) {
       Set<Path> served =
@@ -278,10 +282,11 @@ public final class StartRenderer {
       changes(broker.logs().stream().filter(log -> !named.contains(log.directory())).toList())
           .forEach(change -> all.add("The start would change " + change));
       if (broker.findings().isEmpty() && !broker.absent().isEmpty()) {
+        // A finding that --known hides can say that no other replica has the records.
         all.add(
             "The start creates "
                 + Phrases.partitions(broker.absent().stream().map(Object::toString).toList())
-                + " empty, to be fetched from the leader");
+                + (hidesFindings ? " empty" : " empty, to be fetched from the leader"));
       }
     }
     return all.stream()

@@ -3,6 +3,7 @@ package org.logdiff.samples.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +33,18 @@ record Answer(int status, String text, JsonNode json) {
 
   /** The fingerprints of its errors and warnings. */
   Set<String> findings() {
+    return findings(summary -> true);
+  }
+
+  /** The same, of the findings whose summary begins with one of these partitions. */
+  Set<String> findingsOf(List<String> partitions) {
+    return findings(
+        summary -> partitions.stream().anyMatch(each -> summary.startsWith(each + ":")));
+  }
+
+  private Set<String> findings(Predicate<String> isWanted) {
     return json.findParents("fingerprint").stream()
+        .filter(finding -> isWanted.test(finding.path("summary").asText()))
         .filter(finding -> !finding.path("severity").asText().equals("info"))
         .map(finding -> finding.path("fingerprint").asText())
         .collect(Collectors.toSet());

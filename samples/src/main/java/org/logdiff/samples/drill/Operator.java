@@ -1,6 +1,10 @@
 package org.logdiff.samples.drill;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class Operator {
   private static final Set<String> REPEATED = Set.of("keep-stopped", "start-broker", "compare");
+  private static final String ACCEPTED = "accepted-losses.known";
 
   private final Scene scene;
   private final Cluster cluster;
@@ -36,7 +41,7 @@ final class Operator {
   /** The brokers that a plan has said to leave stopped, until a step starts them by name. */
   final Set<Server> keptStopped = new HashSet<>();
 
-  private String knownOption = "";
+  private final Set<String> knownFiles = new LinkedHashSet<>();
 
   Operator(Scene scene) {
     this.scene = scene;
@@ -193,14 +198,36 @@ final class Operator {
         + ownFiles(broker)
         + beside(broker)
         + (release.equals(cluster.setup.release()) ? "" : " --release " + release)
-        + knownOption
+        + knownOption()
         + " --plan";
   }
 
-  /** Keeps the {@code --known} option of a plan for each later {@code start}. */
-  void mute(String option) {
-    knownOption = option;
+  private String knownOption() {
+    List<String> files = new ArrayList<>(knownFiles);
+    if (Files.exists(cluster.directory.resolve(ACCEPTED))) {
+      files.add(ACCEPTED);
+    }
+    return switch (files.size()) {
+      case 0 -> "";
+      case 1 -> " --known " + files.get(0);
+      default -> " --known <(cat " + String.join(" ", files) + ")";
+    };
+  }
+
+  /** Keeps the file that a plan gives to {@code --known} for each later {@code start}. */
+  void mute(String file) {
+    knownFiles.add(file);
     forgetAnswers();
+  }
+
+  /** Mutes the findings that {@code start} still has for these partitions. */
+  void acceptLosses(Server broker, List<String> partitions) throws Exception {
+    Set<String> lost = askStart(broker).findingsOf(partitions);
+    if (!lost.isEmpty()) {
+      scene.terminal.note("accepts " + lost.size() + " losses");
+      Files.write(cluster.directory.resolve(ACCEPTED), lost, CREATE, APPEND);
+      forgetAnswers();
+    }
   }
 
   /** Whether the operator has not yet followed an answer with just these findings. */

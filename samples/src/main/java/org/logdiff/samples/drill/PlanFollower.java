@@ -119,6 +119,10 @@ final class PlanFollower {
       operator.mayIStart(brokersOf(step, sentence).get(0));
       return;
     }
+    if (sentence.startsWith("To accept the loss")) {
+      operator.acceptLosses(brokersOf(step, sentence).get(0), step.partitions());
+      return;
+    }
     List<Server> brokers = new ArrayList<>(brokersOf(step, sentence));
     boolean restarts = RESTART.matcher(sentence).find();
     if ((restarts || STOP.matcher(sentence).find())
@@ -174,7 +178,7 @@ final class PlanFollower {
   private void run(Step step, Step.Instruction instruction, String command) throws Exception {
     if (command.startsWith("logdiff start")) {
       if (command.contains(" --known ")) {
-        operator.mute(command.substring(command.indexOf(" --known ")));
+        operator.mute(command.replaceFirst(".* --known ", ""));
       }
       boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
       List<Server> checked =

@@ -99,9 +99,9 @@ final class AssignedLogs {
             isFirst ? Hazard.Cause.ABSENT_REPLICA : Hazard.Cause.MAY_LEAD_WITHOUT_LOG,
             own.first().resolve(partition.toString()),
             (isOnly
-                    ? "this broker has its only replica"
-                    : isFirst ? "this broker is the first to be elected its leader" : leads.get())
-                + ", but none of the log dirs has its directory"
+                    ? "the only replica is assigned to this broker"
+                    : isFirst ? "this broker is the first to be elected leader" : leads.get())
+                + ", but none of the log dirs has the partition's directory"
                 + absentLogDir(partition)
                     .map(id -> " (it was in the log dir with directory.id " + id + ")")
                     .orElse("")));

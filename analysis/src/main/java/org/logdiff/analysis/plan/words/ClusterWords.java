@@ -336,7 +336,7 @@ record ClusterWords(Subject subject) {
                         + subject.broker()
                         + (truncates ? ", which deletes the records that only it has" : ""))
         .say(
-            "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything but what you have accepted above, follow its plan first.",
+            "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
             BrokerFiles.SIMULATE_START)
         .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
         .risk(

@@ -201,7 +201,8 @@ record FileWords(Subject subject) {
               "If a partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.");
     }
     return advice
-        .say("If no replica has the records, they are lost: tell the topic's consumers.")
+        .say(
+            "If no replica has the records, they are lost. Tell the topic's consumers. To accept the loss, give the fingerprints of these findings to --known; logdiff start --verbose shows them.")
         .build();
   }
 
