@@ -175,6 +175,25 @@ public final class TopicConfiguration {
     return history;
   }
 
+  /**
+   * Whether a key can have got its last value after a time, although {@link #history} has no such
+   * change. A value that the operator has given as {@code K=V} counts as confirmed.
+   */
+  public boolean mayHaveChangedUnseen(ConfigKey key, Optional<Integer> nodeId, long afterMs) {
+    ConfigValue value = last(nodeId).value(key);
+    return switch (value.origin()) {
+      case GIVEN -> given.value(ConfigScope.all(Level.OVERRIDE), key, key.names()).isEmpty();
+      case TOPIC, BROKER, CLUSTER ->
+          value
+              .setting()
+              .map(ConfigSetting::at)
+              .filter(at -> at.isSnapshot() && at.timestampMs() > afterMs)
+              .isPresent();
+      case DEFAULT, REPORTED -> !isMetadataRead;
+      case INTERNAL_TOPIC, CLEANER_CHECKPOINT -> false;
+    };
+  }
+
   /** What is set for the topic itself, or was before compaction was paused; empty for nothing. */
   public Optional<String> valueToRestore(ConfigKey key) {
     List<ConfigSetting> unpaused =

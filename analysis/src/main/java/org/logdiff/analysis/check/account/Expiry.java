@@ -3,6 +3,7 @@ package org.logdiff.analysis.check.account;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,15 +21,19 @@ import org.logdiff.format.layout.SegmentFiles;
  * <table>
  * <caption>Rows; the first that applies</caption>
  * <tr><td>a</td><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
- * <tr><td>b</td><td>the settings in force delete them</td><td>discarded</td></tr>
- * <tr><td>c</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
- * <tr><td>d</td><td>they lie below a log start offset inside a segment, or are of a repartition topic</td><td>discarded</td></tr>
- * <tr><td>e</td><td>else</td><td>in doubt</td></tr>
+ * <tr><td>b</td><td>the settings in force delete them, nothing shows when they were set, and they would have deleted the first segment much earlier, or they purge the topic</td><td>in doubt</td></tr>
+ * <tr><td>c</td><td>the settings in force delete them</td><td>discarded</td></tr>
+ * <tr><td>d</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
+ * <tr><td>e</td><td>they lie below a log start offset inside a segment, or are of a repartition topic</td><td>discarded</td></tr>
+ * <tr><td>f</td><td>else</td><td>in doubt</td></tr>
  * </table>
  */
 final class Expiry implements RetentionRule.Segments {
   /** By default, retention is checked every five minutes, and files are erased a minute later. */
   private static final long SHORTLY_MS = Duration.ofHours(1).toMillis();
+
+  /** Operators purge a topic with a {@code retention.ms} below the default interval of checks. */
+  private static final long PURGE_MS = Duration.ofMinutes(5).toMillis();
 
   private static final List<ConfigKey> KEYS =
       List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
@@ -44,14 +49,25 @@ final class Expiry implements RetentionRule.Segments {
    * @param segments the whole log as it was before any of them expired
    */
   Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, Replica replica) {
-    this.evidence = evidence;
-    this.segments = segments;
-    logEndOffset = replica.logEndOffset();
     // A log start offset inside a segment was set by DeleteRecords, or taken from the leader.
-    movedStartOffset =
+    this(
+        evidence,
+        segments,
+        replica.logEndOffset(),
         replica.logStartOffset() > replica.segments().get(0).baseOffset()
             ? replica.logStartOffset()
-            : 0;
+            : 0);
+  }
+
+  private Expiry(
+      PartitionEvidence evidence,
+      List<SegmentFiles> segments,
+      long logEndOffset,
+      long movedStartOffset) {
+    this.evidence = evidence;
+    this.segments = segments;
+    this.logEndOffset = logEndOffset;
+    this.movedStartOffset = movedStartOffset;
   }
 
   /**
@@ -79,7 +95,14 @@ final class Expiry implements RetentionRule.Segments {
       }
     }
     if (expired >= count) {
-      return new Judgement(Reason.EXPIRED, "they have expired under " + limits(now));
+      return signOfUnseenChange(now)
+          .map(
+              sign ->
+                  new Judgement(
+                      Reason.RETENTION_LOWERED,
+                      "they expire under %s, which may have been set just now: %s"
+                          .formatted(limits(now), sign)))
+          .orElse(new Judgement(Reason.EXPIRED, "they have expired under " + limits(now)));
     }
     if (movedStartOffset >= endOffset(count - 1)) {
       return new Judgement(Reason.EXPIRED, "the log start offset was moved to " + movedStartOffset);
@@ -95,6 +118,43 @@ final class Expiry implements RetentionRule.Segments {
             + (KEYS.stream().allMatch(key -> now.value(key).isKnown())
                 ? "a lower retention setting or DeleteRecords removed them"
                 : "DeleteRecords or another retention setting removed them (give the settings of the topic and the broker with --config)"));
+  }
+
+  /** Row b. On ZooKeeper and for a broker's properties file, only the log can show a change. */
+  private Optional<String> signOfUnseenChange(ReplicaConfig now) throws IOException {
+    long earlierMs = evidence.lastWriteMs() - SHORTLY_MS;
+    if (Stream.of(ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)
+        .filter(key -> now.value(key).isKnown() && now.longValue(key) >= 0)
+        .noneMatch(
+            key -> evidence.config().mayHaveChangedUnseen(key, evidence.nodeId(), earlierMs))) {
+      return Optional.empty();
+    }
+    RetentionRule rule = RetentionRule.of(now);
+    if (rule.expired(writtenBefore(earlierMs), 0, logEndOffset, earlierMs) > 0) {
+      return Optional.of(
+          "under that setting, the first of them would have been deleted more than an hour before the broker's last write");
+    }
+    int expired = expired(now, evidence.lastWriteMs() + PURGE_MS);
+    return rule.retentionMs() >= 0
+            && rule.retentionMs() < PURGE_MS
+            && expired > 0
+            && endOffset(expired - 1) == logEndOffset
+        ? Optional.of("such a short retention is used to purge a topic, and it leaves no record")
+        : Optional.empty();
+  }
+
+  /** The first segments, as far as they were complete at a time. */
+  private RetentionRule.Segments writtenBefore(long timeMs) {
+    int count =
+        (int)
+            segments.stream()
+                .takeWhile(each -> each.log().entry().lastModifiedMs() < timeMs)
+                .count();
+    return new Expiry(
+        evidence,
+        segments.subList(0, count),
+        count < segments.size() ? segments.get(count).baseOffset() : logEndOffset,
+        movedStartOffset);
   }
 
   private int expired(ReplicaConfig config, long atMs) throws IOException {

@@ -12,7 +12,7 @@ public enum Reason {
   REASSIGNED(Status.DISCARDED),
   TOPIC_DELETED(Status.DISCARDED),
 
-  /** Only a retention setting that was lowered shortly before makes them expire. */
+  /** They expire under a retention setting that was, or may have been, lowered shortly before. */
   RETENTION_LOWERED(Status.IN_DOUBT),
   /** The first segments were deleted, and no known setting explains that. */
   DELETION_UNEXPLAINED(Status.IN_DOUBT),

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -19,6 +20,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
@@ -103,6 +106,42 @@ class BrokerAccountTest {
     write(WRITTEN_MS - MINUTE_MS, setting("retention.ms", "1000"));
     expire(0, 6, 16, 26);
     assertEquals(List.of("0-35 DELETED_SEGMENTS EXPIRED"), notServed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // An hour is the usual retention, and the segments were deleted when it was over.
+    "retention.ms=3600000, 65, EXPIRED",
+    "retention.ms=3600000, 600, RETENTION_LOWERED",
+    "retention.bytes=1, 10, EXPIRED",
+    "retention.bytes=1, 600, RETENTION_LOWERED",
+    "retention.ms=1000, 10, RETENTION_LOWERED"
+  })
+  void onZooKeeperTheLogShowsThatRetentionWasLowered(
+      String setting, int minutesLater, Reason reason) throws Exception {
+    expire(0, 6, 16, 26);
+    try (Stream<Path> files = Files.walk(logDir)) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(WRITTEN_MS));
+      }
+    }
+    Files.setLastModifiedTime(
+        logDir.resolve("replication-offset-checkpoint"),
+        FileTime.fromMillis(WRITTEN_MS + minutesLater * MINUTE_MS));
+    String described =
+        "Topic: foo\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: cleanup.policy=delete,%s\n"
+            .formatted(ID, setting);
+    assertEquals(reason, reasonOfDeleted(GivenConfig.of(List.of(), List.of(described))));
+    assertEquals(
+        Reason.EXPIRED, reasonOfDeleted(GivenConfig.of(List.of(setting), List.of(described))));
+  }
+
+  private Reason reasonOfDeleted(GivenConfig given) throws IOException {
+    return new BrokerAccount(List.of(logDir), ClusterMetadataLog.read(List.of(), Set.of()), given)
+        .of(FOO)
+        .entries()
+        .get(0)
+        .reason();
   }
 
   @Test
