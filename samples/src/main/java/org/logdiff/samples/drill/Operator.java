@@ -42,6 +42,7 @@ final class Operator {
   final Set<Server> keptStopped = new HashSet<>();
 
   private final Set<String> knownFiles = new LinkedHashSet<>();
+  private String answerOptions = "";
 
   Operator(Scene scene) {
     this.scene = scene;
@@ -199,6 +200,7 @@ final class Operator {
         + beside(broker)
         + (release.equals(cluster.setup.release()) ? "" : " --release " + release)
         + knownOption()
+        + answerOptions
         + " --plan";
   }
 
@@ -217,6 +219,12 @@ final class Operator {
   /** Keeps the file that a plan gives to {@code --known} for each later {@code start}. */
   void mute(String file) {
     knownFiles.add(file);
+    forgetAnswers();
+  }
+
+  /** Keeps the answer to a plan's question for each later {@code start}. */
+  void answer(String options) {
+    answerOptions = options;
     forgetAnswers();
   }
 

@@ -35,6 +35,9 @@ final class PlanFollower {
       Pattern.compile(
           "\\b(each|every broker|the brokers|all nodes|these brokers|stopped brokers)\\b");
 
+  /** The options that answer a plan's question. The likeliest answer is true in every drill. */
+  private static final Pattern ANSWER = Pattern.compile("( --no-unclean-election| --away \\S+)+");
+
   private static final Pattern NAMED_LOG_DIR =
       Pattern.compile("log dir that was read as (\\S+)\\.");
 
@@ -179,6 +182,10 @@ final class PlanFollower {
     if (command.startsWith("logdiff start")) {
       if (command.contains(" --known ")) {
         operator.mute(command.replaceFirst(".* --known ", ""));
+      }
+      Matcher answer = ANSWER.matcher(command);
+      if (answer.find()) {
+        operator.answer(answer.group());
       }
       boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
       List<Server> checked =
