@@ -1,8 +1,10 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Origin;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
@@ -39,6 +41,7 @@ final class DeletedTopicWords {
     Command command =
         KafkaTools.WITH_VARIABLES
             .create(topic)
+            .and("--if-not-exists")
             .and(
                 isKnown
                     ? "--replica-assignment "
@@ -65,6 +68,17 @@ final class DeletedTopicWords {
                     : "Give it as many partitions as it had, and add its settings.")
                 + (overrides.isEmpty() ? "" : " Retention is turned off for now."),
             command)
+        .say(
+            "If a client or a person had already created the topic again, that command has changed nothing. In that case, make sure that the topic has its old number of partitions and its old settings"
+                + (overrides.isEmpty() ? "." : ", and turn retention off."),
+            Stream.concat(
+                    Stream.of(KafkaTools.WITH_VARIABLES.describe(List.of(topic))),
+                    overrides.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of(
+                            KafkaTools.WITH_VARIABLES.alterConfig(
+                                List.of(topic), overrides, List.of())))
+                .toList())
         .build();
   }
 }

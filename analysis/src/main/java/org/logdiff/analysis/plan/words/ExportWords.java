@@ -160,7 +160,8 @@ public final class ExportWords {
         .risk(
             files.stream().allMatch(file -> file.origin().topic() == Replacement.Topic.DELETED)
                 ? "The consumer groups lost their offsets with the topic. They begin by"
-                    + " auto.offset.reset, and may process records a second time."
+                    + " auto.offset.reset, and may process records a second time. If the new"
+                    + " topic already has records, the old records override their keys' values."
                 : "They come after all that the topic has now, so they override newer values of"
                     + " their keys, and consumers that have had them get them again.");
   }
