@@ -14,6 +14,11 @@ import org.logdiff.format.disk.StandIns;
 public final class Main {
   private static final int NOT_DONE = 2;
 
+  /** Encoded beforehand, because nothing can be allocated when this message is needed. */
+  private static final byte[] OUT_OF_MEMORY =
+      "logdiff: out of memory: allow more with LOGDIFF_OPTS=-Xmx2g\n"
+          .getBytes(StandardCharsets.UTF_8);
+
   private Main() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -23,19 +28,24 @@ public final class Main {
     System.setProperty("picocli.disable.closures", "true");
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     int status = NOT_DONE;
+    FileOutputStream err = new FileOutputStream(FileDescriptor.err);
+    // Left to the JVM, these errors would give status 1, which says that logdiff found an error.
+    try {
+      status = run(arguments);
+    } catch (LinkageError e) {
+      err.write(("logdiff: incomplete installation: " + e + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (OutOfMemoryError e) {
+      err.write(OUT_OF_MEMORY);
+    }
+    System.exit(status);
+  }
+
+  private static int run(String[] arguments) throws Exception {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     TemporaryFiles.removeAbandoned(temporary);
     StandIns.unpackWith(new Unpacker(temporary));
-    try {
-      Console console = Console.ofProcess();
-      FailedRun.reportOnSignals(console, arguments);
-      status = Program.run(console, arguments);
-    } catch (LinkageError e) { // left to the JVM, this would be status 1: an error was found
-      try (var err = new FileOutputStream(FileDescriptor.err)) {
-        err.write(
-            ("logdiff: incomplete installation: " + e + "\n").getBytes(StandardCharsets.UTF_8));
-      }
-    }
-    System.exit(status);
+    Console console = Console.ofProcess();
+    FailedRun.reportOnSignals(console, arguments);
+    return Program.run(console, arguments);
   }
 }
