@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.report.Finding;
 
 /**
  * Commands for a broker's host. They name no path that was read, since that may be a copy, and they
@@ -24,6 +25,23 @@ final class BrokerFiles {
       "Give the other nodes' log dirs after --beside. Unless the answer is \"safe to start\", follow its plan before you start that broker.";
 
   private BrokerFiles() {}
+
+  /**
+   * {@link #SIMULATE_START} without some findings.
+   *
+   * @param name of the file in the backup directory that gets their fingerprints
+   */
+  static List<Command> simulateStartWithout(List<Finding> findings, String name) {
+    if (findings.isEmpty()) {
+      return List.of(SIMULATE_START);
+    }
+    String file = "\"${BACKUP_DIR:?}\"/" + name + ".known";
+    return List.of(
+        Command.of("printf '%s\\n'")
+            .and(findings.stream().map(Finding::fingerprint).distinct().toList())
+            .and(">" + file),
+        SIMULATE_START.and("--known " + file));
+  }
 
   /**
    * @param files relative to the log dir

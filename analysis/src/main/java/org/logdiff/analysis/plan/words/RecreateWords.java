@@ -2,12 +2,13 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** The words for getting topics back that the metadata lacks, from their directories. */
 record RecreateWords(Subject subject) {
   Advice advice() {
-    List<PartitionDirectoryName> directories = directories();
+    List<PartitionDirectoryName> directories = directories(subject.findings());
     List<String> topics =
         directories.stream()
             .map(name -> name.partition().topic())
@@ -19,12 +20,18 @@ record RecreateWords(Subject subject) {
         new AdviceBuilder(
                 "If the topics on " + subject.broker() + " are still wanted, create them again")
             .say("Do not delete their directories.");
-    if (has(directories, PartitionDirectoryName.State.CURRENT)) {
+    // A start keeps all directories except those that end in -delete.
+    List<Finding> kept =
+        subject.findings().stream()
+            .filter(
+                finding -> !has(directories(List.of(finding)), PartitionDirectoryName.State.DELETE))
+            .toList();
+    if (!kept.isEmpty()) {
       advice
           .say(
-              "Check the broker, and do what the answer says about other topics first.",
-              BrokerFiles.SIMULATE_START)
-          .say("Start the broker, which renames these directories to -stray.");
+              "A start keeps these directories under names that end in -stray. So check the broker without this finding, and follow the plan for any other finding first.",
+              BrokerFiles.simulateStartWithout(kept, "stray-directories"))
+          .say("Then start the broker.");
     }
     if (topics.isEmpty()) {
       return advice
@@ -46,8 +53,8 @@ record RecreateWords(Subject subject) {
   }
 
   /** Each detail of these hazards begins with the name of a directory and a colon. */
-  private List<PartitionDirectoryName> directories() {
-    return subject.findings().stream()
+  private static List<PartitionDirectoryName> directories(List<Finding> findings) {
+    return findings.stream()
         .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
         .flatMap(hazard -> hazard.details().stream())
         .flatMap(line -> PartitionDirectoryName.parse(line.split(":", 2)[0]).stream())

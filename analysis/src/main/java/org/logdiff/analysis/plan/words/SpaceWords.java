@@ -16,7 +16,6 @@ import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
@@ -62,7 +61,7 @@ final class SpaceWords {
                       ? CHECK_START
                       : CHECK_START
                           + " With --known it does not report the moved segments as lost.",
-                  startAfterMoves())
+                  BrokerFiles.simulateStartWithout(subject.findings(), "moved-segments"))
               .say("Start the broker only when logdiff start ends with exit status 0.")
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
@@ -255,18 +254,6 @@ final class SpaceWords {
     }
     return advice.risk(
         "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
-  }
-
-  private List<Command> startAfterMoves() {
-    if (subject.findings().isEmpty()) {
-      return List.of(BrokerFiles.SIMULATE_START);
-    }
-    String file = "\"${BACKUP_DIR:?}\"/moved-segments.known";
-    return List.of(
-        Command.of("printf '%s\\n'")
-            .and(subject.findings().stream().map(Finding::fingerprint).distinct().toList())
-            .and(">" + file),
-        BrokerFiles.SIMULATE_START.and("--known " + file));
   }
 
   private Advice confirmRetention() {
