@@ -234,6 +234,12 @@ final class Control {
     if (leader(partition) == broker) {
       return;
     }
+    prefer(partition, broker);
+    elect(partition, broker);
+  }
+
+  /** Makes a broker the preferred leader. On ZooKeeper, this raises the leader epoch. */
+  void prefer(TopicPartition partition, int broker) throws Exception {
     List<Integer> replicas = new ArrayList<>(List.of(broker));
     Cluster.BROKERS.stream().filter(other -> other != broker).forEach(replicas::add);
     admin
@@ -245,6 +251,10 @@ final class Control {
         "reassignment over",
         WAIT_MS,
         () -> admin.listPartitionReassignments(Set.of(partition)).reassignments().get().isEmpty());
+  }
+
+  /** Elects a broker that is the preferred leader. */
+  void elect(TopicPartition partition, int broker) throws Exception {
     admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions().get();
     Waiting.until(
         "broker " + broker + " leads " + partition, WAIT_MS, () -> leader(partition) == broker);

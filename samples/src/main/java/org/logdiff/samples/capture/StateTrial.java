@@ -235,8 +235,11 @@ public final class StateTrial {
     stage.awaitIsr(GUARDED, 1, 2, 3);
     losses.afterOutage();
     nextObservation();
-    stage.lead(ACCOUNTS, 2);
-    stage.lead(LEDGER.get(0), 2);
+    // Two leader epochs between two observations could hide an unclean election.
+    stage.control().prefer(LEDGER.get(0), 2);
+    nextObservation();
+    stage.control().elect(ACCOUNTS, 2);
+    stage.control().elect(LEDGER.get(0), 2);
     LogdiffRun after = nextObservation();
     System.out.println(after.text());
     expect(1, after.status(), "the status with a stuck transaction");
