@@ -105,6 +105,23 @@ class QuestionInPlanTest {
   }
 
   @Test
+  void aDeletedTopicIsSavedButNotCreatedBeforeTheAnswer() throws IOException {
+    copy(VANISHED_ABORT);
+    for (String broker : brokers) {
+      Path deleted = Files.createDirectory(Path.of(broker, "gone-0." + "1".repeat(32) + "-delete"));
+      String segment = "0".repeat(20) + ".log";
+      Files.copy(
+          Samples.named("not-compacted").broker("kafka1").resolve("foo-0").resolve(segment),
+          deleted.resolve(segment));
+    }
+    List<String> asking = types(actions(run("start", "--json", "-")));
+    assertTrue(asking.contains("save-discarded-directories"), asking::toString);
+    assertFalse(asking.contains("recreate-topics"), asking::toString);
+    List<String> answered = types(actions(run("start", "--away", "2", "--json", "-")));
+    assertTrue(answered.contains("recreate-topics"), answered::toString);
+  }
+
+  @Test
   void aRefusedControllerIsReportedAtTheTop() throws IOException {
     copy(VANISHED_ABORT);
     FetchManifest.Note refusal =

@@ -67,6 +67,10 @@ final class UntilAnswered {
     if (needsStoppedBroker(action)) {
       return false;
     }
+    // Its steps start every stopped broker.
+    if (action.type() == FileAction.RECREATE_TOPICS) {
+      return partitions.isEmpty();
+    }
     if (action.type() == ClusterAction.RESUME_COMPACTION
         || action.type() == ClusterAction.RESUME_RECONCILIATION) {
       return !topics.contains(target.assessment().topic());
