@@ -140,6 +140,22 @@ class TopicExportTest {
   }
 
   @Test
+  void salvageNamesTheOldDirectoriesIfTheTopicMayExistAgain() throws IOException {
+    Path logDir = deletedInto(null);
+    Files.move(logDir.resolve("__cluster_metadata-0"), temporary.resolve("metadata"));
+    Path successor = Files.createDirectory(logDir.resolve("events-1"));
+    Files.createFile(successor.resolve("0".repeat(20) + ".log"));
+    Path old = logDir.resolve("events-0" + DELETE);
+    String command =
+        JsonRun.of("salvage", old, "--out", temporary + "/new/events-0")
+            .at("/stepsWithoutDowntime/0/instructions/0/commands/0")
+            .asText();
+    assertTrue(command.startsWith("logdiff export " + old + " "), command);
+    assertTrue(
+        command.endsWith("--topic events --skip-open --as kcat --out events-export/"), command);
+  }
+
+  @Test
   void aDeletedTopicIsNeverMixedWithItsSuccessor() throws IOException {
     Path logDir = deletedInto(null);
     Files.delete(logDir.resolve("recovery-point-offset-checkpoint"));

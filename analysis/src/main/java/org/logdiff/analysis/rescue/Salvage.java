@@ -29,7 +29,9 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Writes a new partition directory with all that can be saved of a replica, and checks it. */
 public final class Salvage {
@@ -496,12 +498,11 @@ public final class Salvage {
   }
 
   /** No coordinator ends the open transactions of a deleted topic, so the export goes past them. */
-  private List<String> exportArguments() {
+  private List<String> exportArguments() throws IOException {
     List<String> arguments = new ArrayList<>();
-    if (destination.topic() == Replacement.Topic.DELETED && !given.logDirs().isEmpty()) {
-      Stream.concat(Stream.of(given), others.stream().map(OtherReplica::given))
-          .flatMap(each -> each.logDirs().stream())
-          .forEach(logDir -> arguments.add(logDir.toAbsolutePath().normalize().toString()));
+    List<Path> wholeTopic = directoriesOfWholeTopic();
+    if (!wholeTopic.isEmpty()) {
+      wholeTopic.forEach(path -> arguments.add(path.toAbsolutePath().normalize().toString()));
       arguments.addAll(List.of("--topic", partition.topic()));
     } else {
       arguments.add(given.replica().directory().toAbsolutePath().normalize().toString());
@@ -519,6 +520,34 @@ public final class Salvage {
       return List.of();
     }
     return partition.topic().startsWith("__") ? List.of() : arguments;
+  }
+
+  /**
+   * The directories from which export reads all partitions of a deleted topic; none for another
+   * topic. In whole log dirs, export would prefer a new topic of the same name, so the {@code
+   * -delete} directories are named unless the metadata log shows that there is no new topic.
+   */
+  private List<Path> directoriesOfWholeTopic() throws IOException {
+    List<Path> logDirs =
+        Stream.concat(Stream.of(given), others.stream().map(OtherReplica::given))
+            .flatMap(each -> each.logDirs().stream())
+            .toList();
+    if (!destination.isNewTopic() || given.logDirs().isEmpty()) {
+      return List.of();
+    }
+    boolean isDeleted = destination.topic() == Replacement.Topic.DELETED;
+    if (isDeleted && given.topicHistory().isPresent()) {
+      return logDirs;
+    }
+    List<Path> old = new ArrayList<>();
+    for (Path logDir : logDirs) {
+      LogDirectory.list(logDir).stream()
+          .flatMap(listed -> listed.partitions().stream())
+          .filter(name -> name.state() == PartitionDirectoryName.State.DELETE)
+          .filter(name -> name.partition().topic().equals(partition.topic()))
+          .forEach(name -> old.add(logDir.resolve(name.name())));
+    }
+    return old.isEmpty() && isDeleted ? logDirs : old;
   }
 
   /** The first batch with a record that another replica has and the draft lacks by no cleaning. */

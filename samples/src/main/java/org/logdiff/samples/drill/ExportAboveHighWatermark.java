@@ -37,7 +37,7 @@ final class ExportAboveHighWatermark implements Mishap {
         operator.ask(
             "export %s -p %s -f '%%k\\n' --out own.keys"
                 .formatted(operator.logDirs(scene.cluster.broker), INVOICES));
-    JsonNode named = answer.json().path("aboveHighWatermark");
+    JsonNode named = answer.json().findPath("aboveHighWatermark");
     scene.expect(
         !uncommitted.isEmpty() && keysIn(scene, "own.keys").containsAll(keysOf(uncommitted)),
         "the export of the crashed leader lacks its last records");

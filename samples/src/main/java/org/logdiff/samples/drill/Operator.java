@@ -41,6 +41,9 @@ final class Operator {
   /** The brokers that a plan has said to leave stopped, until a step starts them by name. */
   final Set<Server> keptStopped = new HashSet<>();
 
+  /** The deleted topics that have been exported with all their partitions. */
+  final Set<String> exportedTopics = new HashSet<>();
+
   private final Set<String> knownFiles = new LinkedHashSet<>();
   private String answerOptions = "";
 

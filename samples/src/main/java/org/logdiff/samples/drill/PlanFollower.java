@@ -219,6 +219,8 @@ final class PlanFollower {
       scene.expect(
           command.contains("--describe") || instruction.text().startsWith("If a broker is running"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
+    } else if (instruction.text().contains("Add the old directories")) {
+      exportWholeTopic(command);
     } else if (command.contains("${PARTITIONS")) {
       // "Give it as many partitions as it had."
       String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");
@@ -230,6 +232,25 @@ final class PlanFollower {
           command.replace("DIR DIR...", operator.allLogDirs()).replaceFirst(" --json \\S+", ""),
           Map.of());
     }
+  }
+
+  /** Adds the {@code -delete} directories that the command lacks. A topic is exported only once. */
+  private void exportWholeTopic(String command) throws Exception {
+    String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");
+    if (!operator.exportedTopics.add(topic)) {
+      return;
+    }
+    StringBuilder whole = new StringBuilder(command);
+    for (Server broker : cluster.brokers) {
+      for (Path entry : LogFiles.entries(broker)) {
+        if (entry.getFileName().toString().matches(Pattern.quote(topic) + "-\\d+\\..*-delete")
+            && !command.contains(entry + " ")
+            && !command.contains(entry.getParent() + " ")) {
+          whole.append(' ').append(entry);
+        }
+      }
+    }
+    runOnce(whole.toString(), Map.of());
   }
 
   /**

@@ -47,7 +47,10 @@ public final class RescueWords {
     if (replacement.export().isEmpty()) {
       return List.of();
     }
-    String out = replacement.partition().topic() + "-export/";
+    boolean isWholeTopic = replacement.export().contains("--topic");
+    String out =
+        (isWholeTopic ? replacement.partition().topic() : replacement.partition().toString())
+            + "-export/";
     return List.of(
         new AdviceBuilder("Export the records, and follow the steps that the export prints")
             .say(
@@ -55,7 +58,10 @@ public final class RescueWords {
                         ? "Those steps create the topic again, and produce"
                         : "Those steps produce")
                     + " the records, which get new offsets and timestamps. Export before a stopped"
-                    + " broker is started. If the records have headers, use --as console-producer.",
+                    + " broker is started. If the records have headers, use --as console-producer."
+                    + (isWholeTopic
+                        ? " One export is enough for the whole topic. Add the old directories of its other partitions, if they are in other log dirs."
+                        : ""),
                 Command.of("logdiff export")
                     .and(replacement.export().stream().map(Shell::word).toList())
                     .and("--as kcat", "--out " + Shell.path(out)))
