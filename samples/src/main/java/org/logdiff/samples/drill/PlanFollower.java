@@ -137,6 +137,10 @@ final class PlanFollower {
     }
     if (sentence.contains("has left both the ISR and the ELR")) {
       awaitOutOfIsr(step, brokers.get(0));
+      if (cluster.setup.zooKeeper()) {
+        scene.terminal
+            .describeTopics(); // the saved description may still have the broker in the ISR
+      }
     }
     if (restarts || START.matcher(sentence).find()) {
       if (sentence.matches(".*none that th(is|e) plan keeps stopped.*")) {
