@@ -175,6 +175,13 @@ class RecordsAccountedForTest {
   }
 
   @Test
+  void recordsThatHaveBeenPutBackAreNotProducedAgain() throws IOException {
+    String report = export(0, logDir(), "--with-deleted", "--as", "kcat");
+    says(report, "Do not produce these records");
+    assertFalse(report.contains("kcat -P"), report);
+  }
+
+  @Test
   void aDeletedSegmentThatIsErasedAlreadyIsAHole() throws IOException {
     Path logDir = afterRetention(30);
     Files.delete(file(logDir.resolve(FOO), 10, ".log.deleted"));

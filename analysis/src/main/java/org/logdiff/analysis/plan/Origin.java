@@ -20,6 +20,11 @@ public record Origin(
     List<List<Integer>> assignment,
     Map<String, String> topicConfig) {
 
+  /** Whether the records are all in the live log of a partition that still exists. */
+  public boolean isServed() {
+    return topic == Replacement.Topic.SAME && !isSetAside && !hasDeletedRecords;
+  }
+
   /** Whether the directories of a deleted topic have to be moved before a broker erases them. */
   public boolean needsSaving() {
     return isInDeleteDirectory && topic != Replacement.Topic.SAME;

@@ -285,7 +285,8 @@ public final class ExportCommand extends ConsoleCommand {
                 ? ExportWords.Producer.NONE
                 : form.equals(KCAT)
                     ? ExportWords.Producer.KCAT
-                    : ExportWords.Producer.CONSOLE_PRODUCER);
+                    : ExportWords.Producer.CONSOLE_PRODUCER,
+            withDeleted);
     Optional<TopicExportReport> whole =
         topicExport.map(
             all -> new TopicExportReport(reports, all.absentPartitions(), all.notes(), failures));

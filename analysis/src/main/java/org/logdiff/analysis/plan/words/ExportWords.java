@@ -52,8 +52,12 @@ public final class ExportWords {
 
   private ExportWords() {}
 
-  /** The steps, in order. */
-  public static List<Advice> of(List<ExportedFile> all, Producer producer) {
+  /**
+   * The steps, in order.
+   *
+   * @param wantsDeleted whether the user has asked for deleted records
+   */
+  public static List<Advice> of(List<ExportedFile> all, Producer producer, boolean wantsDeleted) {
     Map<String, Origin> topics = new TreeMap<>();
     all.forEach(file -> topics.putIfAbsent(file.topic(), file.origin()));
     List<Advice> steps = new ArrayList<>();
@@ -70,6 +74,13 @@ public final class ExportWords {
       return List.of(
           new AdviceBuilder("Do not produce these records")
               .say("Only Kafka's own coordinators may write to its internal topics.")
+              .build());
+    }
+    if (wantsDeleted && all.stream().allMatch(file -> file.origin().isServed())) {
+      return List.of(
+          new AdviceBuilder("Do not produce these records: none of them is deleted")
+              .say(
+                  "They are all in live segments, perhaps because the deleted segments have been put back. Consumers would get them twice. If the cluster does lack them, export again without --with-deleted.")
               .build());
     }
     if (!all.stream().allMatch(ExportedFile::isComplete)) {
