@@ -10,8 +10,11 @@ import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -326,23 +329,57 @@ record ClusterWords(Subject subject) {
   private Advice start() {
     boolean truncates =
         subject.targets().stream().anyMatch(each -> each.replica().is(ReplicaState.ONLY_COPY));
-    return new AdviceBuilder(
-            isOfQuorum()
-                ? "Start the voters, and then the other nodes"
-                : subject.findings().stream()
-                        .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START)
-                    ? "Check with logdiff start, and only then start " + subject.broker()
-                    : "Start "
-                        + subject.broker()
-                        + (truncates ? ", which deletes the records that only it has" : ""))
-        .say(
-            "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
-            BrokerFiles.SIMULATE_START)
-        .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
-        .risk(
-            truncates
-                ? "It truncates what the leader lacks. Compare again before it leads: its cleaner may have removed older values because of these records."
-                : null);
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                isOfQuorum()
+                    ? "Start the voters, and then the other nodes"
+                    : subject.findings().stream()
+                            .anyMatch(
+                                finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START)
+                        ? "Check with logdiff start, and only then start " + subject.broker()
+                        : "Start "
+                            + subject.broker()
+                            + (truncates ? ", which deletes the records that only it has" : ""))
+            .say(
+                "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
+                BrokerFiles.SIMULATE_START);
+    Map<TopicPartition, List<Integer>> absent = absentOnlyReplicas();
+    if (absent.isEmpty()) {
+      advice.say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.");
+    } else {
+      String file = "only-replicas.json";
+      advice
+          .say(subject.checks(COPIES_SAVED) + " Then start it.")
+          .say(
+              "If a log dir was replaced, the partitions that it held can stay without a leader. Elect their only replicas once the broker runs.",
+              TOOLS.writeAssignment(file, absent),
+              TOOLS.electPreferred(file))
+          .say("Wait until the broker has caught up.");
+    }
+    return advice.risk(
+        truncates
+            ? "It truncates what the leader lacks. Compare again before it leads: its cleaner may have removed older values because of these records."
+            : null);
+  }
+
+  /**
+   * When it unfences a broker, the controller does not elect a replica whose log dir is gone. Nor
+   * does it when the broker then reports the replica in another log dir (seen on Kafka 4.4.0).
+   */
+  private Map<TopicPartition, List<Integer>> absentOnlyReplicas() {
+    Integer node = subject.action().broker() == null ? null : subject.action().broker().nodeId();
+    Map<TopicPartition, List<Integer>> absent = new TreeMap<>();
+    for (Target target : subject.targets()) {
+      if (node != null
+          && target.assessment().hasOneReplica()
+          && target.findings().stream()
+              .map(finding -> finding.detail().hazard())
+              .anyMatch(
+                  hazard -> hazard != null && hazard.cause() == Hazard.Cause.ABSENT_REPLICA)) {
+        Subject.topicPartition(target).forEach(partition -> absent.put(partition, List.of(node)));
+      }
+    }
+    return absent;
   }
 
   private Advice chooseReplica() {
