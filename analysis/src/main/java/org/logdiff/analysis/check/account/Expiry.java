@@ -99,9 +99,7 @@ final class Expiry implements RetentionRule.Segments {
           .map(
               sign ->
                   new Judgement(
-                      Reason.RETENTION_LOWERED,
-                      "they expire under %s, which may have been set just now: %s"
-                          .formatted(limits(now), sign)))
+                      Reason.RETENTION_LOWERED, "they expire under " + limits(now) + ", " + sign))
           .orElse(new Judgement(Reason.EXPIRED, "they have expired under " + limits(now)));
     }
     if (movedStartOffset >= endOffset(count - 1)) {
@@ -132,14 +130,15 @@ final class Expiry implements RetentionRule.Segments {
     RetentionRule rule = RetentionRule.of(now);
     if (rule.expired(writtenBefore(earlierMs), 0, logEndOffset, earlierMs) > 0) {
       return Optional.of(
-          "under that setting, the first of them would have been deleted more than an hour before the broker's last write");
+          "which would have deleted the first of them long ago. So either that setting is new, or retention was stuck");
     }
     int expired = expired(now, evidence.lastWriteMs() + PURGE_MS);
     return rule.retentionMs() >= 0
             && rule.retentionMs() < PURGE_MS
             && expired > 0
             && endOffset(expired - 1) == logEndOffset
-        ? Optional.of("such a short retention is used to purge a topic, and it leaves no record")
+        ? Optional.of(
+            "which leaves no record. Such a value is used to purge a topic, and may have been set by mistake")
         : Optional.empty();
   }
 
