@@ -39,6 +39,14 @@ final class RetentionLowered implements Mishap {
     if (isPutBack) {
       putBack(scene);
     }
+    // The plan for the other mishap of a pair may ask for this first.
+    scene.byHand.put(
+        "raise-retention",
+        () -> {
+          if (!cluster.running().isEmpty()) {
+            putBack(scene);
+          }
+        });
   }
 
   private void putBack(Scene scene) throws Exception {
