@@ -241,7 +241,22 @@ class StartAccountTest {
   void thePlanExportsADeletedTopicFromTheSavedDirectories() throws IOException {
     Path logDir = Path.of("samples", "quorums", "4.4", "deleted-topic", "kafka1");
     String plan = JsonRun.of("start", logDir).path("plan").toString();
-    assertTrue(plan.matches(".*logdiff export [^,]*/copy\\.\\* --topic orders .*"), plan);
+    assertTrue(plan.matches(".*logdiff export [^,]*/deleted\\.\\* --topic orders .*"), plan);
+  }
+
+  @Test
+  void theBrokerMayStartOnceTheDeletedTopicIsSaved() throws Exception {
+    Path source = Path.of("samples", "quorums", "4.4", "deleted-topic", "kafka1");
+    Path logDir = folder.resolve("kafka1");
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, logDir.resolve(source.relativize(file).toString()));
+      }
+    }
+    JsonNode before = JsonRun.of("start", logDir);
+    assertEquals("not-safe", before.path("answer").asText());
+    carryOut(before, "save-discarded-directories", logDir);
+    assertEquals("safe", answer("start", logDir));
   }
 
   private static void toVersion0(Path logDir) throws IOException {

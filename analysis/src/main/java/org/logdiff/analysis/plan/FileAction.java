@@ -45,7 +45,7 @@ public enum FileAction implements ActionType {
 
   @Override
   public Effect effect() {
-    return phase() == Phase.EXPORT ? Effect.NONE : Effect.CHANGES;
+    return this == SAVE_DELETED_SEGMENTS ? Effect.NONE : Effect.CHANGES;
   }
 
   @Override

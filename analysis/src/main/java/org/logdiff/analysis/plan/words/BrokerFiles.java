@@ -24,6 +24,9 @@ final class BrokerFiles {
   static final String BEFORE_START =
       "Give the other nodes' log dirs after --beside. Unless the answer is \"safe to start\", follow its plan before you start that broker.";
 
+  /** The folders that {@link #saveDeleted} has made. */
+  static final String SAVED_DELETED = "\"${BACKUP_DIR:?}\"/deleted.*";
+
   private BrokerFiles() {}
 
   /**
@@ -55,6 +58,11 @@ final class BrokerFiles {
    */
   static List<Command> moveAway(List<String> files) {
     return toBackup("mv", "moved", files);
+  }
+
+  /** Moves {@code -delete} directories into one of {@link #SAVED_DELETED}. */
+  static List<Command> saveDeleted(List<String> directories) {
+    return toBackup("mv", "deleted", directories);
   }
 
   /**

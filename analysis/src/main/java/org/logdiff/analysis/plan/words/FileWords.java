@@ -121,8 +121,8 @@ record FileWords(Subject subject) {
       case SAVE_DISCARDED_DIRECTORIES ->
           new AdviceBuilder("If the deletion was not meant, save the directories on " + broker)
               .say(
-                  "Copy the directories that the finding lists out of the log dir before the broker starts. If the deletion was meant, only start it.",
-                  BrokerFiles.copy(subject.files()))
+                  "Move the directories that the finding lists out of the log dir, because the start erases them. If the deletion was meant, give the finding's fingerprint to --known instead.",
+                  BrokerFiles.saveDeleted(subject.files()))
               .build();
       case RECREATE_TOPICS -> new RecreateWords(subject).advice();
       case SALVAGE ->

@@ -40,7 +40,7 @@ record RecreateWords(Subject subject) {
     }
     Command export = Command.of("logdiff export", BrokerFiles.LOG_DIRS);
     if (has(directories, PartitionDirectoryName.State.DELETE)) {
-      export = export.and("\"${BACKUP_DIR:?}\"/copy.*");
+      export = export.and(BrokerFiles.SAVED_DELETED);
     }
     return advice
         .say(
