@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -62,10 +63,23 @@ final class Operator {
     if (cluster.broker.isRunning() && cluster.admin().listTopics().names().get().contains(topic)) {
       return; // the plan for the other mishap has brought it back
     }
-    if (scene.random.nextBoolean()) {
-      export(topic, allLogDirs());
+    String moved = foldersWithMoved(topic);
+    if (scene.random.nextBoolean() || !moved.isEmpty()) {
+      export(topic, allLogDirs() + moved);
     } else {
       salvage(scene.ledger.partitionsOf(topic), "");
+    }
+  }
+
+  /** "Add the folders that you moved the directories to", as another plan may have had done. */
+  private String foldersWithMoved(String topic) throws IOException {
+    Path backup = Files.createDirectories(cluster.directory.resolve("backup"));
+    try (Stream<Path> entries = Files.walk(backup, 2)) {
+      return entries
+          .filter(entry -> entry.getFileName().toString().matches(topic + "-\\d+\\..*-delete"))
+          .map(entry -> " " + entry.getParent())
+          .distinct()
+          .collect(Collectors.joining());
     }
   }
 
