@@ -16,6 +16,7 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.InputOptions;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.output.monitoring.JUnitReport;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
@@ -103,7 +104,7 @@ final class FailedRun {
                 : List.of("The reason is on standard error, because --redact is given."));
     String metrics = value("--metrics");
     write(
-        metrics,
+        "--metrics",
         out ->
             Metrics.writeFailure(
                 summary,
@@ -112,12 +113,13 @@ final class FailedRun {
                 STATUS,
                 Instant.now(),
                 out));
-    write(value("--markdown"), out -> MarkdownSummary.write(summary, out));
-    write(value("--junit"), out -> JUnitReport.write(summary, out));
+    write("--markdown", out -> MarkdownSummary.write(summary, out));
+    write("--junit", out -> JUnitReport.write(summary, out));
     console.log().monitored(STATUS);
   }
 
-  private void write(String file, FormOptions.Rendering rendering) {
+  private void write(String option, FormOptions.Rendering rendering) {
+    String file = value(option);
     if (file == null) {
       return;
     }
@@ -128,7 +130,9 @@ final class FailedRun {
       return;
     }
     OutputFile output = OutputFile.at(file);
-    String objection = output.objection(EvidenceGuard.of(evidence()));
+    String objection =
+        InputOptions.objection(command.commandSpec(), option, file)
+            .orElseGet(() -> output.objection(EvidenceGuard.of(evidence())));
     try {
       if (objection == null) {
         output.write(rendering::to);

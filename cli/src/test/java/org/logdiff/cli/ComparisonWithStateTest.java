@@ -155,7 +155,7 @@ class ComparisonWithStateTest {
   void wrongOptionsAreRefused() throws IOException {
     expect(2, cluster.run(Stream.of("--budget=1G")), "--budget needs --state");
     expect(2, cluster.compare("--max-age=7"), "not a length of time");
-    expect(2, cluster.compare("--junit=" + cluster.state), "will not write both");
+    expect(2, cluster.compare("--junit=" + cluster.state), "that is the file of --state");
     expect(2, cluster.run(Stream.of("--state=" + folder)), "it is a directory");
   }
 

@@ -99,7 +99,11 @@ public class FormOptions {
         return objection;
       }
     }
-    return null;
+    return earlier.entrySet().stream()
+        .flatMap(
+            output -> InputOptions.objection(command, output.getKey(), output.getValue()).stream())
+        .findFirst()
+        .orElse(null);
   }
 
   private static boolean isSame(String one, String other) {

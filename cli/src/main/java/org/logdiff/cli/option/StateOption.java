@@ -38,9 +38,10 @@ public final class StateOption {
     OutputFile output = OutputFile.at(file.toString());
     for (Map.Entry<String, String> other :
         FormOptions.outputs(command.getCommandSpec()).entrySet()) {
-      if (output.isSameAs(OutputFile.at(other.getValue()))) {
-        throw new ParameterException(
-            command, "will not write both --state and " + other.getKey() + " to " + file);
+      Optional<String> objection =
+          InputOptions.objection(command.getCommandSpec(), other.getKey(), other.getValue());
+      if (objection.isPresent()) {
+        throw new ParameterException(command, objection.get());
       }
     }
     String objection = output.objection(EvidenceGuard.of(examined));
