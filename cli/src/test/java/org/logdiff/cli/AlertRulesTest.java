@@ -86,6 +86,14 @@ class AlertRulesTest {
   }
 
   @Test
+  void anotherCommandThatIsTwoDaysOld() throws Exception {
+    assertFiring(
+        "LogdiffHasNotRun LogdiffCommandHasNotRun",
+        48,
+        metrics("risk " + HEALTHY, "orders") + metrics("check " + HEALTHY, "orders"));
+  }
+
+  @Test
   void aComparisonThatHasNeverRun() throws Exception {
     assertFiring("LogdiffHasNotRun", 1, metrics("risk " + HEALTHY, "nightly"));
   }

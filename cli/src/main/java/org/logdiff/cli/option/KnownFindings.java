@@ -34,8 +34,8 @@ public final class KnownFindings {
   /** In JSON, XML and HTML, a {@code #} within a line is content. */
   private static final Pattern STRUCTURED = Pattern.compile("\\A\\s*(\\{|<\\?xml|<!doctype)");
 
-  /** Markdown reports escape a {@code #} that is content. */
-  private static final Pattern COMMENT = Pattern.compile("(?<!\\\\)#");
+  /** Markdown reports escape a {@code #} that is content, and a URL has no space before its //. */
+  private static final Pattern COMMENT = Pattern.compile("(?<!\\\\)#|(?<!\\S)//");
 
   private static final Pattern MARKUP_COMMENT = Pattern.compile("(?s)<!--.*?(-->|\\z)");
 
@@ -46,6 +46,7 @@ public final class KnownFindings {
   private static final Pattern LIST_HEADING = Pattern.compile("\\W*(fingerprints?\\W*)?");
   private static final Pattern UNTIL = Pattern.compile("\\buntil\\b[\\s=:]*([\\w./-]*\\w|)");
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+  private static final Pattern DATE_ALONE = Pattern.compile("\\s*until\\W+" + DATE + "\\s*");
   private static final Pattern DATE_IN_ANY_ORDER = Pattern.compile("\\b\\d+([./-])\\d+\\1\\d+\\b");
 
   /** A file with such a line holds the text of a report, whose other lines need no fingerprint. */
@@ -99,6 +100,10 @@ public final class KnownFindings {
         Entry above = entries.remove(entries.size() - 1);
         LocalDate lastDay = Format.TEXT.lastDay(content, comment, number);
         entries.add(new Entry(above.number(), above.line(), above.fingerprints(), lastDay));
+      } else if (DATE_ALONE.matcher(COMMENT.split(lower, 2)[0]).matches()) {
+        throw new IOException(
+            "line %d: '%s' follows no fingerprint. Write each fingerprint on a line of its own, and the date after it"
+                .formatted(number, line.strip()));
       } else if (REPORT_TEXT.matcher(content).find()) {
         isReport = true;
       } else if (notAnEntry == null && !LIST_HEADING.matcher(content).matches()) {
@@ -170,7 +175,9 @@ public final class KnownFindings {
     /** Whether a line is a list entry or a comment, and so no part of the JSON or the markup. */
     private static boolean isAddedByHand(String line) {
       String stripped = line.strip();
-      return stripped.startsWith("#") || FINGERPRINT.matcher(stripped).lookingAt();
+      return stripped.startsWith("#")
+          || stripped.startsWith("//")
+          || FINGERPRINT.matcher(stripped).lookingAt();
     }
 
     List<String> fingerprints(String content) {

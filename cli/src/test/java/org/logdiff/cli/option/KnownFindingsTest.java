@@ -53,6 +53,8 @@ class KnownFindingsTest {
         "%s until 2020-01-31 (inconsistent since the outage)\n%s",
         "%s, until 2020-01-31.\n%s until 2999-01-31",
         "%s (until 2020-01-31)\n%s # inconsistent",
+        "// fingerprint %s\n%s // see https://example.org/1",
+        "{\n// \"fingerprint\": \"%s\"\n\"fingerprint\": \"%s\"}",
         "%s # until 2020-01-31\n%s # waits until the rebuild",
         "lost-tombstone: foo-0 is inconsistent (fingerprint %2$s)\n# %1$s\n",
         "foo-0: INCONSISTENT\nFingerprint: %2$s # but not %1$s\n",
@@ -66,6 +68,18 @@ class KnownFindingsTest {
       })
   void aCommentNeverMutesAndADateAlwaysCounts(String form) throws IOException {
     assertEquals(Set.of(TWO), read(form.formatted(ONE, TWO)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"fingerprint\": \"%s\"\n}\nuntil 2020-01-31\n",
+        "<?xml version=\"1.0\"?>\n<a>(fingerprint %s)\n</a>\nuntil 2020-01-31 # a week",
+        "Fingerprint: %s\nVerdict: inconsistent\nuntil 2020-01-31"
+      })
+  void aDateThatFollowsNoFingerprintIsRefused(String form) {
+    IOException refusal = assertThrows(IOException.class, () -> read(form.formatted(ONE)));
+    assertTrue(refusal.getMessage().contains("follows no fingerprint"), refusal::getMessage);
   }
 
   @ParameterizedTest
