@@ -198,8 +198,7 @@ final class KafkaWire implements Brokers {
       return ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext());
     } catch (RuntimeException | LinkageError e) {
       throw new IOException(
-          LoginProblems.ofTokenEndpoint(config, e)
-              .map(secrets::removedFrom)
+          LoginProblems.ofTokenEndpoint(config, e, secrets)
               .orElseGet(() -> UNUSABLE + explain(e, secrets)));
     }
   }

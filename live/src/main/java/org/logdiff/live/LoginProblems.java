@@ -65,7 +65,8 @@ final class LoginProblems {
   }
 
   /** Why no OAuth token could be fetched; empty if the login failed for another reason. */
-  static Optional<String> ofTokenEndpoint(AbstractConfig config, Throwable problem) {
+  static Optional<String> ofTokenEndpoint(
+      AbstractConfig config, Throwable problem, Secrets secrets) {
     String url = config.getString(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
     StringBuilder chain = new StringBuilder();
     for (Throwable each = problem; each != null; each = each.getCause()) {
@@ -80,9 +81,9 @@ final class LoginProblems {
           "Kafka's client uses an OAuth token endpoint only if that URL is allowed; set LOGDIFF_OPTS=-D"
               + ALLOWED_URLS
               + "="
-              + url);
+              + secrets.removedFrom(url));
     }
-    String endpoint = "the OAuth token endpoint " + url;
+    String endpoint = "the OAuth token endpoint " + secrets.removedFrom(url);
     if (said.matches("(?s).*(Connect|UnknownHost|NoRouteToHost|Socket(Timeout)?)Exception.*")) {
       return Optional.of(
           endpoint

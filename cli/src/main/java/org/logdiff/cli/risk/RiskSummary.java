@@ -131,7 +131,16 @@ final class RiskSummary {
         + (isAtRisk
             ? " in " + affected + " of " + partitions.size() + " partitions."
             : ". " + partitions.size() + " partitions assessed.")
+        + missingReplicas()
         + urgency;
+  }
+
+  private String missingReplicas() {
+    long count = partitions.stream().filter(PartitionRisk::isMissingReplicas).count();
+    return count == 0 || report.answer() != PartitionRisk.Answer.UNDETERMINED
+        ? ""
+        : " Replicas of %s were not given: add the other brokers."
+            .formatted(Phrases.count(count, "partition", "partitions"));
   }
 
   /** The worst: what is lost, then what may be lost already, then the nearest deadline. */
