@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.cli.input.unpack.Unpacker;
+import org.logdiff.format.disk.StandIns;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -257,6 +261,97 @@ class StartAccountTest {
     assertEquals("not-safe", before.path("answer").asText());
     carryOut(before, "save-discarded-directories", logDir);
     assertEquals("safe", answer("start", logDir));
+  }
+
+  @Test
+  void anEmptiedDirectoryCountsAsAMissingOne() throws IOException {
+    List<String> answers = new ArrayList<>();
+    for (Path broker : copy("healthy").brokers()) {
+      dropWithDisk(broker, "bar", 0);
+      Files.createDirectory(broker.resolve("bar-0"));
+      answers.add(answer("start", broker));
+    }
+    answers.sort(null);
+    assertEquals(List.of("not-safe", "safe", "safe"), answers);
+  }
+
+  @Test
+  void aCompressedSegmentIsNotGreenBecauseABrokerDoesNotLoadIt() throws IOException {
+    Path logDir = copy("not-compacted").broker("kafka1");
+    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
+    Path segment = logDir.resolve("foo-0/" + base(6) + ".log");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(Path.of(segment + ".gz")))) {
+      Files.copy(segment, out);
+    }
+    Files.delete(segment);
+    JsonNode started = JsonRun.of("start", logDir);
+    assertEquals("undetermined", started.path("answer").asText());
+    assertTrue(started.path("notExamined").toString().contains(base(6) + ".log.gz"));
+  }
+
+  @Test
+  void withoutMetadataADeleteDirectoryIsNotGreen() throws Exception {
+    Path logDir = copy("lost-tombstone-and-abort-zookeeper").broker("kafka1");
+    Files.move(logDir.resolve("foo-0"), logDir.resolve("foo-0." + "0".repeat(32) + "-delete"));
+    JsonNode before = JsonRun.of("start", logDir);
+    assertEquals("undetermined", before.path("answer").asText());
+    assertEquals(List.of("false"), before.findValuesAsText("intended"));
+  }
+
+  @Test
+  void aFutureDirectoryWithoutItsReplicaIsNotGreen() throws Exception {
+    Path logDir = copy("lost-tombstone-and-abort-zookeeper").broker("kafka1");
+    Files.move(logDir.resolve("foo-0"), logDir.resolve("foo-0." + "0".repeat(32) + "-future"));
+    assertEquals("undetermined", answer("start", logDir));
+  }
+
+  @Test
+  void firstSegmentsThatOnlyOtherReplicasStillHaveAreSalvagedFromThem() throws IOException {
+    Sample sample = copy("not-compacted");
+    Path logDir = sample.broker("kafka1");
+    for (Path file : files(logDir.resolve("foo-0"), base(0), base(6))) {
+      Files.delete(file);
+    }
+    Files.writeString(logDir.resolve("foo-0/leader-epoch-checkpoint"), "0\n2\n0 16\n3 40\n");
+    String keep = "--config=retention.ms=-1";
+    Path other = sample.broker("kafka2");
+    assertEquals("undetermined", answer("start", logDir, keep, "--beside", other));
+
+    Path salvaged = folder.resolve("foo-0");
+    String[] salvage = {
+      "salvage",
+      logDir.toString(),
+      "-p",
+      "foo-0",
+      keep,
+      "--with-deleted",
+      "--out=" + salvaged,
+      "--beside=" + other
+    };
+    TestConsole test = TestConsole.pipe();
+    assertEquals(0, Program.run(test.console, salvage), test.out());
+    assertTrue(test.out().startsWith("foo-0: 40 records salvaged"), test.out());
+  }
+
+  @Test
+  void segmentsWhoseUploadHasNotEndedAreNotInTieredStorage() throws IOException {
+    Path source = Path.of("samples", "usage", "kafka1");
+    Path logDir = folder.resolve("kafka1");
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, logDir.resolve(source.relativize(file).toString()));
+      }
+    }
+    String doubt = "shows no finished upload";
+    assertFalse(JsonRun.of("start", logDir).toString().contains(doubt));
+    for (Path file : files(logDir.resolve("traces-0"), base(90))) {
+      Files.move(file, file.resolveSibling(file.getFileName() + ".deleted"));
+    }
+    assertTrue(JsonRun.of("start", logDir).findValuesAsText("summary").toString().contains(doubt));
+    for (Path file : files(logDir.resolve("traces-0"), base(90))) {
+      Files.delete(file);
+    }
+    assertTrue(JsonRun.of("start", logDir).findValuesAsText("summary").toString().contains(doubt));
   }
 
   private static void toVersion0(Path logDir) throws IOException {

@@ -37,7 +37,9 @@ public record Hazard(
 
   /** Whether it is about directories that are named -delete. */
   public boolean concernsPendingDeletion() {
-    return cause == Cause.DELETED_TOPIC || cause == Cause.MARKED_FOR_DELETION;
+    return cause == Cause.DELETED_TOPIC
+        || cause == Cause.MARKED_FOR_DELETION
+        || cause == Cause.DELETE_DIRECTORY_HOLDS_RECORDS;
   }
 
   /** Whether it says already why the log is short, or the log is not loaded at all. */
@@ -109,6 +111,7 @@ public record Hazard(
     UNKNOWN_TOPIC(Result.RECORDS_LOST),
     METADATA_IS_GONE(Result.RECORDS_LOST),
     DELETED_TOPIC(Result.RECORDS_LOST),
+    DELETE_DIRECTORY_HOLDS_RECORDS(Result.RECORDS_LOST),
     DELETED_SEGMENTS(Result.RECORDS_LOST),
     LEADS_WITHOUT_FIRST_SEGMENTS(Result.RECORDS_LOST),
     ABSENT_REPLICA(Result.RECORDS_LOST),
@@ -123,10 +126,10 @@ public record Hazard(
     OLDER_THAN_METADATA(Result.UNACCOUNTED),
     PARTITIONS_NOT_GIVEN(Result.UNACCOUNTED),
     UNEXPLAINED_STRAY(Result.UNACCOUNTED),
+    MARKED_FOR_DELETION(Result.UNACCOUNTED),
     STRAY_HOLDS_RECORDS(Result.RECORDS_SET_ASIDE),
     STRAY_OF_UNKNOWN_TOPIC(Result.RECORDS_SET_ASIDE),
     TOPIC_IS_GONE(Result.DIRECTORY_DISCARDED),
-    MARKED_FOR_DELETION(Result.DIRECTORY_DISCARDED),
     FETCHES_UP_TO_HIGH_WATERMARK(Result.BELOW_HIGH_WATERMARK),
     FETCHES_UP_TO_RECOVERY_POINT(Result.BELOW_RECOVERY_POINT),
     TOPIC_NOT_CONFIRMED(Result.DIRECTORY_DISCARDED),

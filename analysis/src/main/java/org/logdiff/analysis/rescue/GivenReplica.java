@@ -246,7 +246,7 @@ final class GivenReplica implements Closeable {
         topic,
         isSetAside(),
         isInDeleteDirectory,
-        extent.readsDeletedRecords(),
+        extent.readsDeletedRecords() || extent.hasOnlyDeletedFiles(),
         assignment,
         settings);
   }

@@ -100,7 +100,7 @@ final class LogExtent {
   private void settle() {
     missing.clear();
     account.entries().stream()
-        .filter(LogExtent::isHole)
+        .filter(this::isHole)
         .forEach(entry -> missing.add(new Missing(entry.offsets(), entry.why())));
     long start = deleted == Deleted.NONE ? stored.logStartOffset() : segments.get(0).baseOffset();
     start = Math.min(start, missing.isEmpty() ? start : missing.get(0).offsets().first());
@@ -119,9 +119,14 @@ final class LogExtent {
   }
 
   /** Whatever the reason why a replica lacks offsets, they can be filled if another has them. */
-  private static boolean isHole(Entry entry) {
+  private boolean isHole(Entry entry) {
     return entry.reason() == Reason.MISSING
-        || (entry.reason() == Reason.PERHAPS_MISSING && entry.location() == Location.OTHER_REPLICA);
+        || (entry.reason() == Reason.PERHAPS_MISSING && entry.location() == Location.OTHER_REPLICA)
+        || isRestoredFromOther(entry);
+  }
+
+  private boolean isRestoredFromOther(Entry entry) {
+    return deleted != Deleted.NONE && entry.isDeletedOnlyHere();
   }
 
   /** The replica as its broker would load it. */
@@ -149,9 +154,23 @@ final class LogExtent {
 
   OptionalLong lastDeletedOffset() {
     return account.entries().stream()
-        .filter(entry -> isRead(entry) && entry.reason() != Reason.IN_LOG)
+        .filter(
+            entry ->
+                (isRead(entry) && entry.reason() != Reason.IN_LOG) || isRestoredFromOther(entry))
         .mapToLong(entry -> entry.offsets().last())
         .max();
+  }
+
+  /** Whether records that the broker has deleted are taken from another replica. */
+  boolean restoresFromOther() {
+    return account.entries().stream().anyMatch(this::isRestoredFromOther);
+  }
+
+  /**
+   * Whether all that was given is {@code .deleted} files, as in a folder that a plan has filled.
+   */
+  boolean hasOnlyDeletedFiles() {
+    return stored.segments().get(0).log().path().toString().endsWith(".deleted");
   }
 
   boolean isDeleted(Segment segment) {

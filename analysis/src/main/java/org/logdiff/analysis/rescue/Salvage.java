@@ -499,6 +499,9 @@ public final class Salvage {
 
   /** No coordinator ends the open transactions of a deleted topic, so the export goes past them. */
   private List<String> exportArguments() throws IOException {
+    if (given.extent().restoresFromOther()) {
+      return List.of(); // an export of this directory would lack those records
+    }
     List<String> arguments = new ArrayList<>();
     List<Path> wholeTopic = directoriesOfWholeTopic();
     if (!wholeTopic.isEmpty()) {

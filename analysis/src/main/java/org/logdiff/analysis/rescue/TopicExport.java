@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
@@ -15,10 +17,12 @@ import org.logdiff.format.TopicPartition;
 
 /** Exports several partitions, each from the best replica that the given brokers have. */
 public final class TopicExport {
-  /** The replica of the latest leader epoch has the cluster's history, and the longest has most. */
+  /**
+   * The replica whose last record has the latest leader epoch has the cluster's history, and the
+   * longest has most. An epoch without records counts for nothing: an empty log can have one.
+   */
   private static final Comparator<GivenReplica> BEST_FIRST =
-      Comparator.<GivenReplica>comparingInt(
-              given -> given.replica().leaderEpochs().latest().orElse(-1))
+      Comparator.<GivenReplica>comparingInt(given -> lastEpoch(given.replica()))
           .thenComparingLong(given -> given.replica().logEndOffset())
           .reversed()
           .thenComparing(given -> given.extent().missingIn(0, Long.MAX_VALUE).isPresent())
@@ -101,6 +105,9 @@ public final class TopicExport {
       }
       List<GivenReplica> others = new ArrayList<>(opened.stream().map(Opened::given).toList());
       others.remove(best.given());
+      for (GivenReplica other : others) {
+        otherHistory(best.given().replica(), other.replica()).ifPresent(best.notes()::add);
+      }
       best.given().extent().consider(others.stream().map(GivenReplica::extent).toList());
       Optional<Export> export = Export.of(request, best.given(), best.notes(), progress, failures);
       export.ifPresent(
@@ -114,6 +121,27 @@ public final class TopicExport {
         other.given().close();
       }
     }
+  }
+
+  private static int lastEpoch(Replica replica) {
+    return replica.leaderEpochs().epochAt(replica.logEndOffset() - 1).orElse(-1);
+  }
+
+  /** After an unclean election, another replica can have committed records of an earlier leader. */
+  private static Optional<NotExamined> otherHistory(Replica best, Replica other) {
+    long committed = Math.min(other.highWatermark().orElse(0), other.logEndOffset());
+    int epoch = other.leaderEpochs().epochAt(committed - 1).orElse(Integer.MAX_VALUE);
+    return best.leaderEpochs()
+        .firstAfter(epoch)
+        .map(LeaderEpochs.Entry::startOffset)
+        .filter(from -> best.logStartOffset() < from && from < committed)
+        .map(
+            from ->
+                new NotExamined(
+                    null,
+                    "offsets %d to %d of %s".formatted(from, committed - 1, other.directory()),
+                    "they were committed under an earlier leader, and the exported replica has other records there or none. To export them, give only that directory",
+                    true));
   }
 
   private record Opened(GivenReplica given, List<NotExamined> notes) {}

@@ -1,154 +1,32 @@
 package org.logdiff.analysis.usage;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.check.account.UploadHistory;
+import org.logdiff.analysis.check.account.UploadHistory.Attempt;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.RecordCursor;
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.layout.PartitionDirectoryName;
-import org.logdiff.format.layout.SegmentFiles;
-import org.logdiff.format.message.InternalTopic;
-import org.logdiff.format.message.MessageReading;
-import org.logdiff.format.message.MessageValue;
-import org.logdiff.format.message.RecordReading;
 
-/**
- * How far tiered storage has each partition, by the partitions of {@code __remote_log_metadata}
- * that were given.
- */
+/** The uploads to tiered storage that keep local segments from being deleted. */
 final class Uploads {
   private static final long LONG_MS = Duration.ofHours(1).toMillis();
 
-  /** An upload that has begun. */
-  private record Attempt(long startOffset, long endOffset, long brokerId, long timeMs) {}
+  private final UploadHistory history;
 
-  /** What is known of one partition. */
-  private static final class Progress {
-    private final Map<KafkaUuid, Attempt> unfinished = new HashMap<>();
-    private long uploadedEndOffset;
-  }
-
-  private final Map<String, Progress> byPartition = new HashMap<>();
-
-  /**
-   * @param logDirs of this broker and of those beside it
-   */
-  Uploads(List<LogDirectory> logDirs, List<NotExamined> notes) throws IOException {
-    for (LogDirectory logDir : logDirs) {
-      for (PartitionDirectoryName name : logDir.partitions()) {
-        if (name.partition().topic().equals(InternalTopic.REMOTE_LOG_METADATA.topic())
-            && name.state() == PartitionDirectoryName.State.CURRENT) {
-          Optional<PartitionDirectory> directory = logDir.partition(name);
-          if (directory.isPresent()) {
-            read(directory.get(), notes);
-          }
-        }
-      }
-    }
-  }
-
-  private void read(PartitionDirectory directory, List<NotExamined> notes) throws IOException {
-    SegmentCursor batches = new SegmentCursor();
-    RecordCursor records = new RecordCursor();
-    boolean isWhole = true;
-    for (SegmentFiles segment : directory.segments()) {
-      try (ReadOnlyFile log = ReadOnlyFile.open(segment.log().path())) {
-        batches.open(log, segment.baseOffset());
-        for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
-          if (kind == SpanKind.BATCH && !batches.isControl()) {
-            records.open(batches.array(), batches.at());
-            while (records.next()) {
-              isWhole &=
-                  !records.hasValue()
-                      || take(
-                          InternalTopic.REMOTE_LOG_METADATA.read(
-                              Optional.empty(), records.record().value()));
-            }
-            isWhole &= records.trouble() == null;
-          }
-          isWhole &= kind == SpanKind.BATCH || kind == SpanKind.PREALLOCATED;
-        }
-      }
-    }
-    if (!isWhole) {
-      notes.add(
-          new NotExamined(
-              null,
-              directory.path().toString(),
-              "some entries cannot be read, so an upload may have ended that is shown as unfinished",
-              true));
-    }
-  }
-
-  /** Whether it could be read. */
-  private boolean take(RecordReading reading) {
-    if (!(reading.value().orElse(null) instanceof MessageReading.Read read)
-        || read.damage().isPresent()) {
-      return false;
-    }
-    MessageValue.Struct fields = read.fields();
-    if (!(fields.field("remoteLogSegmentId").orElse(null) instanceof MessageValue.Struct segment)) {
-      return true; // about a whole partition that is deleted
-    }
-    MessageValue.Struct partition =
-        (MessageValue.Struct) segment.field("topicIdPartition").orElseThrow();
-    Progress progress =
-        byPartition.computeIfAbsent(
-            id(partition) + "-" + number(partition, "partition"), none -> new Progress());
-    if (fields.field("startOffset").isPresent()) {
-      Attempt attempt =
-          new Attempt(
-              number(fields, "startOffset"),
-              number(fields, "endOffset") + 1,
-              number(fields, "brokerId"),
-              number(fields, "eventTimestampMs"));
-      if (attempt.endOffset() > progress.uploadedEndOffset) {
-        progress.unfinished.put(id(segment), attempt);
-      }
-    }
-    if (fields.field("remoteLogSegmentState").orElseThrow() instanceof MessageValue.Named state
-        && state.name().equals("COPY_SEGMENT_FINISHED")
-        && progress.unfinished.containsKey(id(segment))) {
-      progress.uploadedEndOffset = progress.unfinished.get(id(segment)).endOffset();
-      progress
-          .unfinished
-          .values()
-          .removeIf(attempt -> attempt.endOffset() <= progress.uploadedEndOffset);
-    }
-    return true;
-  }
-
-  private static KafkaUuid id(MessageValue.Struct fields) {
-    return ((MessageValue.Id) fields.field("id").orElseThrow()).value();
-  }
-
-  private static long number(MessageValue.Struct fields, String name) {
-    return ((MessageValue.Whole) fields.field(name).orElseThrow()).value();
-  }
-
-  private Optional<Progress> of(Optional<KafkaUuid> topicId, TopicPartition partition) {
-    return topicId.map(id -> byPartition.get(id + "-" + partition.partition()));
+  Uploads(UploadHistory history) {
+    this.history = history;
   }
 
   /** The first offset that tiered storage is not known to have. */
   long uploadedEndOffset(Optional<KafkaUuid> topicId, TopicPartition partition) {
-    return of(topicId, partition).map(progress -> progress.uploadedEndOffset).orElse(0L);
+    return history.uploadedEndOffset(topicId, partition).orElse(0);
   }
 
   /**
@@ -163,8 +41,7 @@ final class Uploads {
       long waitingBytes,
       long atMs) {
     List<Attempt> attempts =
-        of(topicId, partition).stream()
-            .flatMap(progress -> progress.unfinished.values().stream())
+        history.unfinished(topicId, partition).stream()
             .filter(
                 attempt -> attempt.endOffset() > log.logStartOffset() && attempt.timeMs() <= atMs)
             .sorted(Comparator.comparingLong(Attempt::timeMs))
@@ -202,7 +79,7 @@ final class Uploads {
         waitingBytes,
         "Segments are beyond "
             + Words.or(limits.limits().stream().map(Figures::setting).toList())
-            + (of(topicId, partition).isPresent()
+            + (history.uploadedEndOffset(topicId, partition).isPresent()
                 ? ", and no upload of them to tiered storage has begun."
                 : ", and the given log dirs have no entry about them in __remote_log_metadata; give other brokers with --beside."),
         "They go once the leader has uploaded them.",

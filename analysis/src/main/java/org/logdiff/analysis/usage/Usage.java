@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.UploadHistory;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Relief;
@@ -224,6 +225,7 @@ public final class Usage {
             request.config().isMigrating());
     notes.addAll(metadata.notes());
     Broker broker = new Broker(name, nodes.isEmpty() ? null : nodes.get(0));
+    UploadHistory uploads = new UploadHistory(all, notes);
     Survey survey =
         new Survey(
             request,
@@ -233,8 +235,8 @@ public final class Usage {
             startMs,
             Math.min(atMs, lastRunMs.orElse(atMs)),
             metadata,
-            new BrokerAccount(paths, metadata, request.config()),
-            new Uploads(all, notes),
+            new BrokerAccount(paths, metadata, request.config()).knowing(uploads),
+            new Uploads(uploads),
             SegmentCursor.ofHeaders(),
             watcher,
             notes,

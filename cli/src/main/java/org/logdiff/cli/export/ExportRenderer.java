@@ -174,7 +174,7 @@ public final class ExportRenderer {
           "Only a consumer of the running cluster can read them. For the local records alone, add --offsets "
               + (entry.offsets().last() + 1)
               + ".. to the command.";
-      case OTHER_REPLICA -> "To export them, give that replica.";
+      case OTHER_REPLICA -> "To export them, give only that replica.";
       case NOWHERE -> "";
     };
   }

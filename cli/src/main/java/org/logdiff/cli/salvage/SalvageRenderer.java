@@ -93,7 +93,9 @@ public final class SalvageRenderer {
           "To get them, give that directory to salvage or export.";
       case TIERED_STORAGE ->
           "Salvage does not change them, and only the same topic can read them there.";
-      case LIVE_SEGMENTS, OTHER_REPLICA, NOWHERE -> "";
+      case OTHER_REPLICA ->
+          entry.isDeletedOnlyHere() ? "To copy them back, add --with-deleted." : "";
+      case LIVE_SEGMENTS, NOWHERE -> "";
     };
   }
 

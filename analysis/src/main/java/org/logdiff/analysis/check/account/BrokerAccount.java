@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -41,7 +43,9 @@ public final class BrokerAccount {
   private final Map<TopicPartition, ReplicaSource> inUse = new HashMap<>();
   private final Map<TopicPartition, List<Path>> setAside = new HashMap<>();
   private final Optional<Integer> nodeId;
+  private final List<LogDirectory> listings = new ArrayList<>();
   private long lastWriteMs;
+  private UploadHistory uploads;
 
   /**
    * @param logDirs all that were given of one broker; none for a partition directory by itself
@@ -69,6 +73,7 @@ public final class BrokerAccount {
   private void add(LogDirectory listing) {
     LogDir logDir = LogDir.read(listing, new SmallFiles("", new ArrayList<>(), new ArrayList<>()));
     logDirs.add(logDir);
+    listings.add(listing);
     lastWriteMs = Math.max(lastWriteMs, lastWriteMs(listing.brokerFiles()));
     for (PartitionDirectoryName name : listing.partitions()) {
       Path directory = listing.path().resolve(name.name());
@@ -79,6 +84,20 @@ public final class BrokerAccount {
         setAside.computeIfAbsent(name.partition(), none -> new ArrayList<>()).add(directory);
       }
     }
+  }
+
+  /** Takes the uploads that the caller has read, which may include those of other brokers. */
+  public synchronized BrokerAccount knowing(UploadHistory history) {
+    uploads = history;
+    return this;
+  }
+
+  /** Read for the first tiered partition. An entry that cannot be read can only add doubt. */
+  private synchronized UploadHistory uploads() throws IOException {
+    if (uploads == null) {
+      uploads = new UploadHistory(listings, new ArrayList<>());
+    }
+    return uploads;
   }
 
   /** Those that have a directory of any kind. */
@@ -94,10 +113,49 @@ public final class BrokerAccount {
    * @throws IOException if a file cannot be read
    */
   public PartitionAccount of(TopicPartition partition) throws IOException {
+    return of(partition, List.of());
+  }
+
+  /**
+   * The account of a partition in these log dirs, with the replicas of other brokers that begin at
+   * an earlier offset.
+   *
+   * @throws IOException if a file cannot be read
+   */
+  public PartitionAccount of(TopicPartition partition, List<BrokerAccount> beside)
+      throws IOException {
     ReplicaSource source = inUse.get(partition);
+    List<Replica> opened = new ArrayList<>();
     try (Replica replica = source == null ? null : open(source).orElse(null)) {
-      return of(partition, Optional.ofNullable(replica), List.of());
+      long start = replica == null ? 0 : replica.logStartOffset();
+      for (BrokerAccount broker : beside) {
+        ReplicaSource other = broker.inUse.get(partition);
+        if (start > 0 && other != null && topicIdOf(other).equals(topicIdOf(source))) {
+          String name = broker.nodeId.map(id -> "broker " + id).orElse("another broker");
+          open(new ReplicaSource(name, other.logDir(), other.directory(), partition))
+              .ifPresent(opened::add);
+        }
+      }
+      return of(
+          partition,
+          Optional.ofNullable(replica),
+          opened.stream().filter(other -> other.logStartOffset() < start).toList());
+    } finally {
+      for (Replica other : opened) {
+        other.close();
+      }
     }
+  }
+
+  private static Optional<KafkaUuid> topicIdOf(ReplicaSource source) throws IOException {
+    return topicIdOf(PartitionDirectory.list(source.directory()));
+  }
+
+  private static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing)
+      throws IOException {
+    return listing.isEmpty()
+        ? Optional.empty()
+        : listing.get().partitionMetadata().value().map(PartitionMetadata::topicId);
   }
 
   private static Optional<Replica> open(ReplicaSource source) throws IOException {
@@ -175,15 +233,8 @@ public final class BrokerAccount {
 
   private PartitionEvidence evidenceOf(
       TopicPartition partition, Optional<PartitionDirectory> listing) throws IOException {
-    Optional<TopicHistory> topic =
-        listing.isEmpty()
-            ? Optional.empty()
-            : listing
-                .get()
-                .partitionMetadata()
-                .value()
-                .map(PartitionMetadata::topicId)
-                .flatMap(metadata::topic);
+    Optional<KafkaUuid> topicId = topicIdOf(listing);
+    TopicConfiguration config = configOf(partition, topicId.flatMap(metadata::topic));
     return new PartitionEvidence(
         partition,
         nodeId,
@@ -191,7 +242,10 @@ public final class BrokerAccount {
             .flatMap(logDir -> logDir.meta().flatMap(MetaProperties::directoryId).stream())
             .collect(Collectors.toSet()),
         metadata,
-        configOf(partition, topic),
+        config,
+        config.isTiered().orElse(false)
+            ? uploads().uploadedEndOffset(topicId, partition)
+            : OptionalLong.empty(),
         Math.max(lastWriteMs, listing.map(own -> lastWriteMs(own.entries())).orElse(0L)));
   }
 

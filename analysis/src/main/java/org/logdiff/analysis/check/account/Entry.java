@@ -32,6 +32,14 @@ public record Entry(
     return reason.status();
   }
 
+  /** Whether this broker has deleted them as it does for retention, and another still has them. */
+  public boolean isDeletedOnlyHere() {
+    return location == Location.OTHER_REPLICA
+        && (reason == Reason.RETENTION_LOWERED
+            || reason == Reason.RETENTION_RAISED_AGAIN
+            || reason == Reason.DELETION_UNEXPLAINED);
+  }
+
   Entry limitedTo(OffsetRange part) {
     return new Entry(part, location, directory, reason, why, segments);
   }

@@ -160,12 +160,17 @@ final class Expiry implements RetentionRule.Segments {
     return RetentionRule.of(config).expired(this, 0, logEndOffset, atMs);
   }
 
-  /** When retention settings were changed, from shortly before the broker last wrote. */
+  /**
+   * When retention settings were changed, from shortly before the broker last wrote. A copy can
+   * have later modification times than the broker's files, so the end of the metadata log counts if
+   * it is earlier.
+   */
   private TreeSet<Long> recentChanges() {
+    long lastMs = Math.min(evidence.lastWriteMs(), evidence.metadata().lastRecordMs());
     return KEYS.stream()
         .flatMap(key -> evidence.config().history(key, evidence.nodeId()).stream().skip(1))
         .map(TopicConfiguration.InForce::fromMs)
-        .filter(fromMs -> fromMs >= evidence.lastWriteMs() - SHORTLY_MS)
+        .filter(fromMs -> fromMs >= lastMs - SHORTLY_MS)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -2,6 +2,7 @@ package org.logdiff.analysis.check.account;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
@@ -29,6 +31,9 @@ import org.logdiff.format.layout.SegmentFiles;
 
 /** The entries of one partition directory: its live and deleted segments, and what it lacks. */
 final class LogEntries {
+  private static final String NOT_UPLOADED =
+      "the given part of __remote_log_metadata shows no finished upload of them to tiered storage";
+
   private final PartitionEvidence evidence;
   private final Replica replica;
   private final Optional<PartitionDirectory> listing;
@@ -91,6 +96,17 @@ final class LogEntries {
         .orElse(replica.inventory().of(EvidenceKind.REMOTE_SEGMENTS));
   }
 
+  /**
+   * A broker deletes a local segment only after its upload ({@code
+   * UnifiedLog.isSegmentEligibleForDeletion}, Kafka 4.4.0). So tiered storage is taken to have all
+   * offsets before the first segment, unless the recorded uploads end earlier.
+   */
+  private long uploadedEndOffset() {
+    return replica.fetched().isPresent()
+        ? firstOffset()
+        : Math.min(firstOffset(), evidence.uploadedEndOffset().orElse(Long.MAX_VALUE));
+  }
+
   /** Deleted segments that lie before the first live one. */
   private void addExpiredSegments() throws IOException {
     List<StoredSegment> gone = takeDeleted(0, firstOffset());
@@ -98,10 +114,16 @@ final class LogEntries {
         remote() == Availability.PRESENT
             ? replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE)
             : Long.MAX_VALUE;
+    List<StoredSegment> tiered =
+        gone.stream().filter(segment -> segment.baseOffset() >= remoteStart).toList();
     addDeleted(
-        gone.stream().filter(segment -> segment.baseOffset() >= remoteStart).toList(),
+        tiered.stream().filter(segment -> segment.endOffset() <= uploadedEndOffset()).toList(),
         Reason.SUPERSEDED,
         "they have been uploaded to tiered storage");
+    addDeleted(
+        tiered.stream().filter(segment -> segment.endOffset() > uploadedEndOffset()).toList(),
+        Reason.DELETION_UNEXPLAINED,
+        NOT_UPLOADED);
     List<StoredSegment> expired =
         gone.stream().filter(segment -> segment.baseOffset() < remoteStart).toList();
     if (!expired.isEmpty()) {
@@ -152,7 +174,7 @@ final class LogEntries {
    * Offsets before the first segment. Retention trims the leader epochs before it deletes a file,
    * and deletes the indexes with their log ({@code UnifiedLog.deleteSegments}, Kafka 4.4.0).
    */
-  private void addHead() {
+  private void addHead() throws IOException {
     long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE);
     long indexesFrom = orphanedIndexes.isEmpty() ? Long.MAX_VALUE : orphanedIndexes.get(0);
     Availability remote = remote();
@@ -166,7 +188,16 @@ final class LogEntries {
           "they are below the log start offset, so no consumer gets them");
     } else if (remote == Availability.PRESENT) {
       long from = replica.fetched().map(own -> own.logStartOffset()).orElse(epochsFrom);
-      add(from, firstOffset(), Location.TIERED_STORAGE, Reason.IN_LOG, "");
+      long inDeletedFrom =
+          entries.stream()
+              .filter(entry -> entry.status() != Reason.Status.DISCARDED)
+              .filter(entry -> entry.offsets().first() >= from)
+              .mapToLong(entry -> entry.offsets().first())
+              .min()
+              .orElse(firstOffset());
+      add(from, uploadedEndOffset(), Location.TIERED_STORAGE, Reason.IN_LOG, "");
+      addMissing(
+          Math.max(from, uploadedEndOffset()), inDeletedFrom, Reason.PERHAPS_MISSING, NOT_UPLOADED);
     } else if (indexesFrom < firstOffset() && epochsFrom != firstOffset()) {
       addMissing(
           Math.min(indexesFrom, epochsFrom),
@@ -192,21 +223,30 @@ final class LogEntries {
   }
 
   /** Offsets before the first segment that only other replicas or the cleanup policy show. */
-  private void addHeadWithoutTrace(boolean areEpochsTrimmed) {
+  private void addHeadWithoutTrace(boolean areEpochsTrimmed) throws IOException {
     boolean isUnexplained = CompactedLogStart.isUnexplained(replica, evidence.config());
-    if (isUnexplained || !areEpochsTrimmed) {
-      others.stream()
-          .filter(other -> other.logStartOffset() < firstOffset())
-          .min((a, b) -> Long.compare(a.logStartOffset(), b.logStartOffset()))
+    Optional<Replica> longest =
+        others.stream()
+            .filter(other -> other.logStartOffset() < firstOffset())
+            .min(Comparator.comparingLong(Replica::logStartOffset));
+    if (longest.isPresent()) {
+      Replica other = longest.get();
+      Optional<Expiry.Judgement> judgement =
+          isUnexplained || !areEpochsTrimmed
+              ? Optional.of(
+                  new Expiry.Judgement(
+                      Reason.PERHAPS_MISSING, "nothing shows that retention has removed them here"))
+              : expiryOfHead(other);
+      judgement
+          .filter(found -> found.reason() != Reason.EXPIRED)
           .ifPresent(
-              other ->
+              found ->
                   add(
                       other.logStartOffset(),
                       Math.min(firstOffset(), other.logEndOffset()),
                       Location.OTHER_REPLICA,
-                      Reason.PERHAPS_MISSING,
-                      other.name()
-                          + " has them, and nothing shows that retention has removed them here"));
+                      found.reason(),
+                      other.name() + " has them, and " + found.why()));
     }
     if (isUnexplained && !areEpochsTrimmed && others.isEmpty() && listing.isPresent()) {
       addMissing(
@@ -215,6 +255,33 @@ final class LogEntries {
           Reason.PERHAPS_MISSING,
           "compaction never removes the first segment, so files are missing unless the topic has had retention too (give its settings with --config)");
     }
+  }
+
+  /**
+   * Each broker applies retention by itself, so another replica can still have the segments that
+   * this one has deleted. They are judged as if they were still the first segments of this log.
+   */
+  private Optional<Expiry.Judgement> expiryOfHead(Replica other) throws IOException {
+    Optional<PartitionDirectory> files = PartitionDirectory.list(other.directory());
+    if (listing.isEmpty() || files.isEmpty() || other.fetched().isPresent()) {
+      return Optional.empty();
+    }
+    List<SegmentFiles> theirs = SegmentsAtStart.of(files.get()).segments();
+    List<SegmentFiles> head = new ArrayList<>();
+    for (int i = 0; i < theirs.size(); i++) {
+      long end = i + 1 < theirs.size() ? theirs.get(i + 1).baseOffset() : other.logEndOffset();
+      if (end <= firstOffset()
+          && end > Math.max(theirs.get(i).baseOffset(), other.logStartOffset())) {
+        head.add(theirs.get(i));
+      }
+    }
+    List<SegmentFiles> before =
+        Stream.concat(head.stream(), SegmentsAtStart.of(listing.get()).segments().stream())
+            .toList();
+    return head.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Expiry(evidence, before, replica).of(head.size(), evidence.lastWriteMs()));
   }
 
   private static String missingLog(long baseOffset) {
@@ -237,7 +304,7 @@ final class LogEntries {
       Optional<Long> orphan =
           orphanedIndexes.stream().filter(base -> from <= base && base < to).findFirst();
       boolean isTraced = orphan.isPresent() || traced.intersects(from, to - 1);
-      if (!isTraced && isCompactedAt(i, from)) {
+      if (!isTraced && isCompactedAt(i, from, to)) {
         continue;
       }
       boolean isCertain = isTraced || !settings().mayBeCompacted();
@@ -249,7 +316,11 @@ final class LogEntries {
                       ? "a producer snapshot shows that a segment began there"
                       : isCertain
                           ? "the topic is not compacted, so its offsets have no gaps"
-                          : "a segment is missing, unless the topic is compacted (give its settings with --config)");
+                          : isBeyondCleaner(from, to)
+                              ? "the cleaner's checkpoint is at offset "
+                                  + replica.cleanedTo().orElseThrow()
+                                  + ", so no finished compaction has reached them"
+                              : "a segment is missing, unless the topic is compacted (give its settings with --config)");
       List<StoredSegment> renamed = takeDeleted(from, to);
       if (renamed.isEmpty()) {
         addMissing(from, to, isCertain ? Reason.MISSING : Reason.PERHAPS_MISSING, why);
@@ -282,15 +353,36 @@ final class LogEntries {
   }
 
   /** Whether a cleaner, here or on the leader, can have left a gap after a segment. */
-  private boolean isCompactedAt(int segment, long offset) throws IOException {
+  private boolean isCompactedAt(int segment, long offset, long to) throws IOException {
     long base = replica.segments().get(segment).baseOffset();
     return Stream.concat(Stream.of(replica), others.stream())
             .anyMatch(each -> each.cleanedTo().orElse(0) > offset)
-        || evidence.config().history(ConfigKey.CLEANUP_POLICY, evidence.nodeId()).stream()
-            .anyMatch(policy -> policy.value().asPolicies().contains("compact"))
+        || (!isBeyondCleaner(offset, to)
+            && evidence.config().history(ConfigKey.CLEANUP_POLICY, evidence.nodeId()).stream()
+                .anyMatch(policy -> policy.value().asPolicies().contains("compact")))
         || deleted.stream().anyMatch(replaced -> replaced.baseOffset() == base)
         || hasGaps(replica.segments().get(segment))
         || hasGaps(replica.segments().get(segment + 1));
+  }
+
+  /**
+   * Whether a gap lies above the cleaner's checkpoint, and cannot have been fetched from a leader
+   * that had compacted it: the segments are still there as deleted files, or there was no other
+   * replica.
+   */
+  private boolean isBeyondCleaner(long from, long to) {
+    List<PartitionEvent> events =
+        evidence.metadata().partition(evidence.partition()).stream()
+            .flatMap(history -> history.events().stream())
+            .toList();
+    boolean wasAlwaysAlone =
+        !events.isEmpty()
+            && events.stream()
+                .allMatch(event -> event.replicas().equals(evidence.nodeId().stream().toList()));
+    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= from
+        && (wasAlwaysAlone
+            || deleted.stream()
+                .anyMatch(each -> from <= each.baseOffset() && each.baseOffset() < to));
   }
 
   /** Only compaction removes records from the inside of a segment. */

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check.account;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -11,6 +12,7 @@ import org.logdiff.format.TopicPartition;
  * What is known about a partition on one broker, apart from the partition's own files.
  *
  * @param directoryIds of the log dirs that were given
+ * @param uploadedEndOffset after the last finished upload to tiered storage; empty if unknown
  * @param lastWriteMs when the broker last wrote one of the given files
  */
 record PartitionEvidence(
@@ -19,4 +21,5 @@ record PartitionEvidence(
     Set<KafkaUuid> directoryIds,
     ClusterMetadataLog metadata,
     TopicConfiguration config,
+    OptionalLong uploadedEndOffset,
     long lastWriteMs) {}

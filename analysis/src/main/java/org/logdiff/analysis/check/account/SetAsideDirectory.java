@@ -118,7 +118,7 @@ final class SetAsideDirectory {
         state.replicas().size() > 1
             && (topicId.isPresent() || currentEnd() > offsets.last())
             && (!state.isr().contains(node) || currentEnd() > 0);
-    if (isRefetched || name.state() == PartitionDirectoryName.State.DELETE) {
+    if (isRefetched) {
       return entry(Reason.REASSIGNED, "the broker has given up this copy for a new one");
     }
     return current.isEmpty()

@@ -101,7 +101,9 @@ final class AssignedLogs {
             (isOnly
                     ? "the only replica is assigned to this broker"
                     : isFirst ? "this broker is the first to be elected leader" : leads.get())
-                + ", but none of the log dirs has the partition's directory"
+                + (own.inUse(partition).isPresent()
+                    ? ", but the partition's directory is empty"
+                    : ", but none of the log dirs has the partition's directory")
                 + absentLogDir(partition)
                     .map(id -> " (it was in the log dir with directory.id " + id + ")")
                     .orElse("")));

@@ -62,7 +62,11 @@ final class BrokerStart {
    * @param isDeciding whether the metadata is that by which the cluster will go
    */
   record Cluster(
-      List<BrokerLogDirs> nodes, ClusterMetadataLog metadata, boolean isDeciding, Quorum quorum) {}
+      List<BrokerLogDirs> nodes,
+      Map<BrokerLogDirs, BrokerAccount> accounts,
+      ClusterMetadataLog metadata,
+      boolean isDeciding,
+      Quorum quorum) {}
 
   /**
    * @param newDisks how many empty log dirs the broker has besides its own
@@ -81,7 +85,7 @@ final class BrokerStart {
     this.notes = notes;
     name = own.name();
     metadata = cluster.metadata();
-    account = new BrokerAccount(own.paths(), metadata, request.config());
+    account = cluster.accounts().get(own);
     for (LogDirectory listing : own.listings()) {
       logDirs.add(new LogDirStart(listing, metadata));
     }
@@ -104,6 +108,7 @@ final class BrokerStart {
       }
     }
     own.unknownEnds().ifPresent(notes::add);
+    RenamedSegments.note(name, logs).ifPresent(notes::add);
     inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
@@ -138,12 +143,14 @@ final class BrokerStart {
    */
   private Map<TopicPartition, Hazard> accountForLogs() throws IOException {
     Map<TopicPartition, Hazard> missingEnds = new HashMap<>();
+    List<BrokerAccount> beside =
+        cluster.nodes().stream().filter(node -> node != own).map(cluster.accounts()::get).toList();
     for (LogDirStart logDir : logDirs) {
       for (LoadedLog log : logs) {
         if (!log.directory().equals(logDir.path().resolve(log.directory().getFileName()))) {
           continue;
         }
-        AccountedLog accounted = logDir.account(log, account, request.atMs());
+        AccountedLog accounted = logDir.account(log, account, beside, request.atMs());
         dropouts.addAll(accounted.dropouts());
         for (Hazard hazard : accounted.hazards()) {
           if (hazard.cause() == Hazard.Cause.MISSING_END) {
@@ -361,15 +368,13 @@ final class BrokerStart {
   private void asLeader(
       Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Hazard> missingEnds)
       throws IOException {
-    Set<TopicPartition> told =
-        logs.stream()
-            .filter(
-                log ->
-                    log.use() == LoadedLog.Use.RENAMED_TO_STRAY
-                        || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt))
-            .map(LoadedLog::partition)
-            .collect(Collectors.toCollection(HashSet::new));
-    told.addAll(replacedByShorter);
+    Set<TopicPartition> told = new HashSet<>(replacedByShorter);
+    for (LoadedLog log : logs) {
+      if ((log.use() == LoadedLog.Use.RENAMED_TO_STRAY && !isEmptied(log))
+          || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt)) {
+        told.add(log.partition());
+      }
+    }
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
     List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
@@ -417,6 +422,12 @@ final class BrokerStart {
                           Detail.Fact.MAY_START_UNCLEAN,
                           mayStartUnclean && isOfEligibleLeader(hazard))));
         });
+  }
+
+  /** A directory without records and without a topic id is as good as none. */
+  private static boolean isEmptied(LoadedLog log) throws IOException {
+    return log.logEndOffset() == log.logStartOffset()
+        && BrokerTexts.topicIdIfAny(log.directory()).isEmpty();
   }
 
   /**
@@ -549,6 +560,13 @@ final class BrokerStart {
                 "the metadata assigns the partition to this log dir; " + ends),
             future.directory().getFileName().toString());
       }
+    } else if (current.isEmpty() && assigned.isEmpty() && future.logEndOffset() > 0) {
+      notes.add(
+          new NotExamined(
+              name,
+              future.directory().toString(),
+              "it is the unfinished copy of a move between log dirs, and the replica that it was copied from is in none of the given log dirs. Give all log dirs of the broker; without that replica, the broker may begin an empty log",
+              true));
     } else if (isShorter && (assigned.isEmpty() || request.beside().isEmpty())) {
       notes.add(
           new NotExamined(

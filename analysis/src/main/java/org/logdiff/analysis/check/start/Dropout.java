@@ -29,9 +29,9 @@ public record Dropout(
         entry.offsets(),
         entry.location(),
         // The controller has ordered the deletion, but that of a whole topic may be a mistake.
-        entry.location() == Location.DELETE_DIRECTORY
-            ? entry.reason() != Reason.TOPIC_DELETED
-            : entry.status() == Reason.Status.DISCARDED,
+        entry.status() == Reason.Status.DISCARDED
+            && !(entry.location() == Location.DELETE_DIRECTORY
+                && entry.reason() == Reason.TOPIC_DELETED),
         entry.why());
   }
 

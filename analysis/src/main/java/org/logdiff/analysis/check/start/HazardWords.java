@@ -75,7 +75,9 @@ final class HazardWords {
               + NEVER_HAD;
       case DELETED_TOPIC -> "the start destroys the last " + hazard.seen();
       case MARKED_FOR_DELETION ->
-          "the start destroys " + hazard.seen() + " of a deleted topic or a moved replica";
+          "the start destroys "
+              + hazard.seen()
+              + ", and no metadata shows whether their topics were deleted or their replicas reassigned";
       case TOPIC_IS_GONE -> setAside(hazard) + ": their topic ids are no longer in the metadata";
       case TOPIC_NOT_CONFIRMED -> setAside(hazard) + ", unless the controllers know these topics";
       case MAY_LEAD_WITH_SHORT_LOG ->
@@ -109,6 +111,10 @@ final class HazardWords {
               + ", and the other replicas then truncate them";
       case SHORT_FUTURE_LOG ->
           "this -future directory replaces the longer replica, which loses " + offsets;
+      case DELETE_DIRECTORY_HOLDS_RECORDS ->
+          "the start erases this directory with "
+              + offsets
+              + ", although the partition is still assigned to this broker and the directory in use lacks some of them";
       case STRAY_HOLDS_RECORDS ->
           "this stray directory has records that the directory in use lacks";
       case DELETED_SEGMENTS, DOUBTFUL_DELETED_SEGMENTS, TRUNCATED_SEGMENTS ->

@@ -34,7 +34,11 @@ final class LogAccounting {
   }
 
   static AccountedLog of(
-      BrokerAccount broker, ClusterMetadataLog metadata, LoadedLog log, long atMs)
+      BrokerAccount broker,
+      List<BrokerAccount> beside,
+      ClusterMetadataLog metadata,
+      LoadedLog log,
+      long atMs)
       throws IOException {
     // BrokerStart compares a future log with the replica that it replaces.
     boolean isOfMove =
@@ -47,12 +51,11 @@ final class LogAccounting {
       return AccountedLog.NOTHING;
     }
     LogAccounting accounting = new LogAccounting(broker, metadata, log);
-    accounting.addAll(atMs);
+    accounting.addAll(broker.of(log.partition(), beside), atMs);
     return new AccountedLog(accounting.dropouts, accounting.hazards);
   }
 
-  private void addAll(long atMs) throws IOException {
-    PartitionAccount account = broker.of(log.partition());
+  private void addAll(PartitionAccount account, long atMs) throws IOException {
     boolean isServed = log.use() == LoadedLog.Use.SERVED;
     List<OffsetRange> loaded =
         isServed && log.logStartOffset() < log.logEndOffset()
@@ -67,7 +70,8 @@ final class LogAccounting {
       if (isHere(entry)
           && entry.location() != Location.LIVE_SEGMENTS
           && entry.status() != Reason.Status.SERVED
-          && entry.reason() != Reason.SUPERSEDED) {
+          && entry.reason() != Reason.SUPERSEDED
+          && entry.reason() != Reason.NOT_FETCHED) {
         dropouts.add(Dropout.of(log.partition(), entry));
         if (isServed) {
           causeOf(entry).ifPresent(cause -> hazards.add(hazardOf(cause, entry)));
@@ -153,7 +157,9 @@ final class LogAccounting {
     }
     boolean isHead = entry.offsets().last() < log.logStartOffset();
     return Optional.of(
-        isHead && entry.reason() == Reason.MISSING && metadata.replicas(log.partition()).size() > 1
+        isHead
+                && entry.status() == Reason.Status.WANTED
+                && metadata.replicas(log.partition()).size() > 1
             ? Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS
             : Hazard.Cause.MISSING_SEGMENTS);
   }

@@ -105,9 +105,8 @@ public final class LogDirStart {
         for (Entry entry : account.of(name.partition()).entries()) {
           if (entry.directory().equals(path().resolve(name.name()))) {
             leftovers.addLeftover(name.partition(), entry);
-            if (entry.location() == Location.STRAY_DIRECTORY
-                && entry.reason() == Reason.SET_ASIDE) {
-              all.add(strayHoldsRecords(name.partition(), entry));
+            if (entry.reason() == Reason.SET_ASIDE) {
+              all.add(holdsRecords(name.partition(), entry));
             }
           }
         }
@@ -120,13 +119,14 @@ public final class LogDirStart {
   }
 
   /** What drops out of one of its directories. */
-  AccountedLog account(LoadedLog log, BrokerAccount account, long atMs) throws IOException {
+  AccountedLog account(LoadedLog log, BrokerAccount account, List<BrokerAccount> beside, long atMs)
+      throws IOException {
     return quoted.isPresent()
         ? quoted
             .get()
             .accounts()
             .getOrDefault(log.directory().getFileName().toString(), AccountedLog.NOTHING)
-        : LogAccounting.of(account, metadata, log, atMs);
+        : LogAccounting.of(account, beside, metadata, log, atMs);
   }
 
   Path path() {
@@ -280,11 +280,13 @@ public final class LogDirStart {
     }
   }
 
-  private Hazard strayHoldsRecords(TopicPartition partition, Entry entry) throws IOException {
+  private Hazard holdsRecords(TopicPartition partition, Entry entry) throws IOException {
     boolean hasNoId =
         ReadOnlyFile.describe(entry.directory().resolve(PartitionMetadata.FILE_NAME)) == null;
     return new Hazard(
-        Hazard.Cause.STRAY_HOLDS_RECORDS,
+        entry.location() == Location.STRAY_DIRECTORY
+            ? Hazard.Cause.STRAY_HOLDS_RECORDS
+            : Hazard.Cause.DELETE_DIRECTORY_HOLDS_RECORDS,
         entry.directory(),
         entry.offsets(),
         "it holds %s (%s)%s; %s%s"

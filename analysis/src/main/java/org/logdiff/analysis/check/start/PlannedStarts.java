@@ -3,6 +3,7 @@ package org.logdiff.analysis.check.start;
 import static org.logdiff.analysis.assess.Hazard.Cause.DELETED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.LEADS_WITH_SHORT_LOG;
+import static org.logdiff.analysis.assess.Hazard.Cause.MARKED_FOR_DELETION;
 import static org.logdiff.analysis.assess.Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG;
 import static org.logdiff.analysis.assess.Hazard.Cause.META_PROPERTIES;
 import static org.logdiff.analysis.assess.Hazard.Cause.MISSING_END;
@@ -59,9 +60,18 @@ public final class PlannedStarts {
       EnumSet.of(
           DELETED_SEGMENTS, DOUBTFUL_DELETED_SEGMENTS, TRUNCATED_SEGMENTS, RETENTION_LOWERED);
 
-  /** A copy of a running broker has these, since its files are copied one after the other. */
+  /**
+   * A copy of a running broker has these, since its files are copied one after the other, and
+   * retention goes on meanwhile.
+   */
   private static final Set<Hazard.Cause> OF_RUNNING_COPY =
-      EnumSet.of(LEADS_WITH_SHORT_LOG, MAY_LEAD_WITH_SHORT_LOG, MISSING_END, OLDER_THAN_METADATA);
+      EnumSet.of(
+          LEADS_WITH_SHORT_LOG,
+          MAY_LEAD_WITH_SHORT_LOG,
+          MISSING_END,
+          OLDER_THAN_METADATA,
+          DOUBTFUL_DELETED_SEGMENTS,
+          MARKED_FOR_DELETION);
 
   /** The first is usual in a copy, and a start does not change the second. */
   private static final Set<Hazard.Cause> IRRELEVANT =
@@ -253,12 +263,12 @@ public final class PlannedStarts {
     if (!finding.kind().isOfStart() && finding.kind() != FindingKind.UNACCOUNTED_RECORDS) {
       return false;
     }
-    if (examined.contains(key(partition, broker.nodeId()))) {
-      return BEYOND_EXAMINATION.contains(hazard.cause());
+    if (!isDown && OF_RUNNING_COPY.contains(hazard.cause())) {
+      return false;
     }
-    return !IRRELEVANT.contains(hazard.cause())
-        && !TopicIdsLeftOut.explains(hazard)
-        && (isDown || !OF_RUNNING_COPY.contains(hazard.cause()));
+    return examined.contains(key(partition, broker.nodeId()))
+        ? BEYOND_EXAMINATION.contains(hazard.cause())
+        : !IRRELEVANT.contains(hazard.cause()) && !TopicIdsLeftOut.explains(hazard);
   }
 
   private void add(

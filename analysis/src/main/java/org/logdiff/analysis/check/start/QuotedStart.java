@@ -82,7 +82,7 @@ public record QuotedStart(
     Map<String, AccountedLog> accounts = new TreeMap<>();
     for (Map.Entry<String, LoadedLog> log : logs.entrySet()) {
       try {
-        accounts.put(log.getKey(), logDir.account(log.getValue(), account, atMs));
+        accounts.put(log.getKey(), logDir.account(log.getValue(), account, List.of(), atMs));
       } catch (NoSuchFileException e) {
         continue; // a running broker has just deleted it
       }

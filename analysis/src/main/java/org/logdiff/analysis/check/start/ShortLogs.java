@@ -79,7 +79,12 @@ final class ShortLogs {
     long end = log.map(LoadedLog::logEndOffset).orElse(0L);
     Path path =
         log.map(LoadedLog::directory).orElseGet(() -> own.first().resolve(partition.toString()));
-    String ends = log.isPresent() ? "its log ends at " + end : "the directory is not there";
+    String ends =
+        log.isPresent()
+            ? "its log ends at " + end
+            : own.inUse(partition).isPresent()
+                ? "the directory is empty"
+                : "the directory is not there";
     long committed =
         Stream.concat(Stream.of(own), others.stream())
             .mapToLong(broker -> broker.highWatermark(partition))

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
@@ -241,8 +244,12 @@ public final class Starts {
     }
     notes.addAll(metadata.notes());
     notes.addAll(quorum.doubts());
+    Map<BrokerLogDirs, BrokerAccount> accounts = new HashMap<>();
+    for (BrokerLogDirs node : all) {
+      accounts.put(node, new BrokerAccount(node.paths(), metadata, request.config()));
+    }
     return new BrokerStart.Cluster(
-        all, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
+        all, accounts, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */

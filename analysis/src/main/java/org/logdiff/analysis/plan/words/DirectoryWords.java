@@ -114,7 +114,7 @@ record DirectoryWords(Subject subject) {
         .say(
             "If none has: "
                 + subject.checks(BROKER_STOPPED)
-                + " Move the directory in use out of the log dir, and give the stray one its name.",
+                + " Move the directory in use out of the log dir, and give its name to the directory that has the records.",
             commands)
         .say(hasIds ? "" : FileWords.WRITE_TOPIC_ID)
         .risk(

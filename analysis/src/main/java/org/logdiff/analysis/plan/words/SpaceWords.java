@@ -247,8 +247,11 @@ final class SpaceWords {
                 + " holds records that it does not serve, and that may be needed");
     remarks().forEach(advice::say);
     if (makesRoomFirst) {
-      advice.say(
-          "The steps below make room without these files. They end with logdiff start, whose plan saves the records or brings them back.");
+      advice
+          .say(
+              "The steps below make room, and erase none of these records. They end with logdiff start, whose plan saves or brings back the records that are still in the log dirs.")
+          .say(
+              "logdiff start does not see the files that a step has moved. To get their records back, give the new folder to logdiff export with --with-deleted, and follow the steps that it prints.");
     } else {
       advice.say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START);
     }

@@ -224,6 +224,56 @@ class BrokerAccountTest {
     assertEquals(List.of("0-5 STRAY_DIRECTORY SET_ASIDE"), notServed());
   }
 
+  @Test
+  void aDeleteDirectoryOfTheOnlyReplicaIsWanted() throws IOException {
+    Files.move(directory, logDir.resolve(UNIQUE + "-delete"));
+    assertEquals(List.of("0-39 DELETE_DIRECTORY SET_ASIDE"), notServed());
+  }
+
+  @Test
+  void aCopyWithNewModificationTimesStillShowsThatRetentionWasLowered() throws IOException {
+    write(STOPPED_MS - 2 * MINUTE_MS, setting("retention.ms", "1000"));
+    expire(0, 6, 16, 26);
+    Files.setLastModifiedTime(
+        logDir.resolve("meta.properties"), FileTime.fromMillis(STOPPED_MS + 600 * MINUTE_MS));
+    assertEquals(List.of("0-35 DELETED_SEGMENTS RETENTION_LOWERED"), notServed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, true", "26, false"})
+  void compactionExplainsOnlyAGapBelowTheCleanersCheckpoint(long checkpoint, boolean isNamed)
+      throws IOException {
+    write(WRITTEN_MS - MINUTE_MS, setting("cleanup.policy", "compact"));
+    Files.writeString(
+        logDir.resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 " + checkpoint + "\n");
+    for (Path file : files(16)) {
+      if (file.toString().endsWith(".snapshot")) {
+        Files.delete(file);
+      }
+    }
+    rename(16);
+    assertEquals(
+        List.of("16-25 DELETED_SEGMENTS " + (isNamed ? "SET_ASIDE" : "SUPERSEDED")), notServed());
+    remove(16);
+    assertEquals(isNamed ? List.of("16-25 NOWHERE PERHAPS_MISSING") : List.of(), notServed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 0-5 OTHER_REPLICA DELETION_UNEXPLAINED", "1000,"})
+  void segmentsThatOnlyThisReplicaHasDeletedAreJudgedByRetention(String retentionMs, String entry)
+      throws IOException {
+    write(WRITTEN_MS - MINUTE_MS, setting("retention.ms", retentionMs));
+    expire(0);
+    remove(0);
+    BrokerAccount other =
+        new BrokerAccount(
+            List.of(logDir.resolveSibling("kafka2")),
+            ClusterMetadataLog.read(List.of(), Set.of()),
+            GivenConfig.NONE);
+    assertEquals(
+        Stream.ofNullable(entry).toList(), lines(account().of(FOO, List.of(other)).unaccounted()));
+  }
+
   private static ConfigRecord setting(String name, String value) {
     return new ConfigRecord()
         .setResourceType((byte) 2)
