@@ -21,8 +21,8 @@ enum Mishaps {
   /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
   STRAY_DIRECTORY(StrayDirectory::new, Need.KRAFT, Need.FROM_3_9),
   DISK_FULL(DiskFull::new),
-  RETENTION_LOWERED(() -> new RetentionLowered(true)),
-  RETENTION_STILL_LOW(() -> new RetentionLowered(false)),
+  RETENTION_LOWERED(() -> new RetentionLowered(true), Need.LAST_START),
+  RETENTION_STILL_LOW(() -> new RetentionLowered(false), Need.LAST_START),
   TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
   TOPIC_DELETED_WHILE_UP(
       () -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS), Need.RUNNING, Need.ALONE),
@@ -38,7 +38,7 @@ enum Mishaps {
   MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
   MARKER_DESTROYED(MarkerDestroyed::new),
   CORRUPT_BATCH(CorruptBatch::new),
-  DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new),
+  DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new, Need.ALL_DISKS),
   BOTH_REPLICAS_CORRUPT(BothReplicasCorrupt::new, Need.PEER, Need.INVOICES),
   FIRST_SEGMENT_REMOVED(FirstSegmentRemoved::new, Need.PEER, Need.INVOICES),
   MIDDLE_SEGMENT_REMOVED(MiddleSegmentRemoved::new),
@@ -50,7 +50,7 @@ enum Mishaps {
   STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
 
   /** What two mishaps cannot both have. */
-  private static final List<Need> EXCLUSIVE = List.of(Need.JBOD, Need.INVOICES);
+  private static final List<Need> EXCLUSIVE = List.of(Need.JBOD, Need.INVOICES, Need.LAST_START);
 
   /** What a mishap needs of its drill. */
   enum Need {
@@ -63,6 +63,10 @@ enum Mishaps {
     RUNNING(setup -> true),
     /** The replicated topic, for itself. */
     INVOICES(setup -> true),
+    /** It restarts the broker, and leaves files that another start would erase. */
+    LAST_START(setup -> true),
+    /** Its partition must not go with a disk. */
+    ALL_DISKS(setup -> true),
     PEER(setup -> true),
     ONE_BROKER(setup -> true),
     /** No other mishap in the same drill. */
@@ -114,6 +118,7 @@ enum Mishaps {
   private boolean tolerates(Mishaps other) {
     return !needs.contains(Need.ALONE)
         && !(needs.contains(Need.ONE_BROKER) && other.needsPeer())
+        && !(needs.contains(Need.ALL_DISKS) && other.needs.contains(Need.JBOD))
         && EXCLUSIVE.stream().noneMatch(need -> needs.contains(need) && other.needs.contains(need));
   }
 

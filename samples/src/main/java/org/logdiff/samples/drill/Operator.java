@@ -47,6 +47,7 @@ final class Operator {
 
   private final Set<String> knownFiles = new LinkedHashSet<>();
   private String answerOptions = "";
+  private boolean hasMadeRoom;
 
   Operator(Scene scene) {
     this.scene = scene;
@@ -114,6 +115,30 @@ final class Operator {
     }
     if (!cluster.broker.isRunning() && scene.random.nextBoolean()) {
       salvage(scene.ledger.partitionsOf(topic), " --with-deleted");
+    } else if (cluster.broker.isRunning() && hasMadeRoom) {
+      exportMovedSegments(topic);
+    }
+  }
+
+  /** As the plan of {@code usage --make-room} says of the files that it has moved. */
+  private void exportMovedSegments(String topic) throws Exception {
+    for (TopicPartition partition : scene.ledger.partitionsOf(topic)) {
+      List<Path> folders;
+      try (Stream<Path> entries = Files.walk(cluster.directory.resolve("backup"), 2)) {
+        folders =
+            entries
+                .filter(entry -> entry.toString().endsWith(".log.deleted"))
+                .map(Path::getParent)
+                .filter(folder -> folder.getFileName().toString().startsWith(partition + "."))
+                .distinct()
+                .toList();
+      }
+      for (Path folder : folders) {
+        follow(
+            ask(
+                "export %s -p %s --with-deleted --as %s --out %2$s-export/"
+                    .formatted(folder, partition, formFor(topic))));
+      }
     }
   }
 
@@ -132,6 +157,7 @@ final class Operator {
 
   /** "A disk is filling up", if the broker cannot start. */
   Answer diskIsFull() throws Exception {
+    hasMadeRoom = true;
     return follow(ask("usage " + ownFiles(cluster.broker) + " --make-room --plan"));
   }
 
@@ -310,6 +336,12 @@ final class Operator {
   }
 
   private void start(List<Server> brokers) throws Exception {
+    // A broker cannot join the cluster while the only controller is stopped.
+    for (Server peer : cluster.setup.zooKeeper() ? List.<Server>of() : cluster.peers()) {
+      if (!brokers.stream().allMatch(Server::isRunning) && !brokers.contains(peer)) {
+        mayIStart(peer);
+      }
+    }
     List<Server> stopped = brokers.stream().filter(broker -> !broker.isRunning()).toList();
     if (!stopped.isEmpty()) {
       scene.terminal.note("starts " + stopped.stream().map(Server::name).toList());
