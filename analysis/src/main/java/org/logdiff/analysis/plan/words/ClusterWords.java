@@ -215,7 +215,9 @@ record ClusterWords(Subject subject) {
         .say(
             onlyHere.isEmpty()
                 ? ""
-                : "Its start destroys records of " + onlyHere + " that the leader does not have.")
+                : "If it starts as a follower, it truncates records of "
+                    + onlyHere
+                    + " that the other replicas do not have. If all brokers are stopped, start none of them before the backup: the broker that is elected decides which records are kept.")
         .say(
             behind.isEmpty()
                 ? ""
@@ -339,7 +341,9 @@ record ClusterWords(Subject subject) {
                         ? "Check with logdiff start, and only then start " + subject.broker()
                         : "Start "
                             + subject.broker()
-                            + (truncates ? ", which deletes the records that only it has" : ""))
+                            + (truncates
+                                ? ", which as a follower deletes the records that only it has"
+                                : ""))
             .say(
                 "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
                 BrokerFiles.SIMULATE_START);

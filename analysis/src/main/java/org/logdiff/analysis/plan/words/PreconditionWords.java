@@ -41,7 +41,9 @@ final class PreconditionWords {
                   target -> target.sources().isEmpty() ? "another broker" : any(target.sources()));
       case MIN_ISR_HOLDS ->
           "the ISR has at least min.insync.replicas members without " + broker + minIsr(subject);
-      case BROKER_RUNS -> broker + " is running";
+      case BROKER_RUNS ->
+          broker
+              + " is running (if it is stopped, check it with logdiff start before you start it)";
       case DIRECTORY_DROPPED ->
           broker + " no longer has " + subject.one("the directory", "any of the directories");
       case BROKER_STOPPED -> broker + " is stopped";

@@ -67,6 +67,8 @@ record RebuildWords(Subject subject) {
             "Make that broker the preferred leader, and elect it. No data is copied. Do it before any other replica catches up, which would copy the leader's faults."
                 + byHand("it first"),
             reassign(file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
+        .say(
+            "Keep the earlier assignment that kafka-reassign-partitions.sh prints. If the repair takes a second plan, that plan may not know it: then execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
             subject.targets().stream().allMatch(target -> !target.sources().isEmpty())
                 ? null

@@ -78,7 +78,9 @@ final class FindingsOfKind implements Cause {
                   ? "The replicas hold different records at the same offsets."
                   : "Starting " + who + " would destroy committed records.";
           case POSSIBLY_COMMITTED_RECORDS_AT_STAKE ->
-              "Starting " + who + " would destroy records that may have been committed.";
+              "Starting "
+                  + who
+                  + " as a follower would destroy records that may have been committed.";
           case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
           case START_FAILS -> "The next start of " + who + " would fail.";
           case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";

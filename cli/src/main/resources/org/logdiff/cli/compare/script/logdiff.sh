@@ -43,10 +43,11 @@ compare_replicas() {
 }
 
 # Prints the log dirs of a broker if this host has them: BROKER_LOG_DIR_2 for broker 2, or else
-# BROKER_LOG_DIR. Several are joined by commas. Fails unless meta.properties names that broker.
+# BROKER_LOG_DIRS, or else BROKER_LOG_DIR. Several are joined by commas. Fails unless
+# meta.properties names that broker.
 log_dirs_of() {
   local name=BROKER_LOG_DIR_$1 directories
-  directories=${!name:-${BROKER_LOG_DIR:-}}
+  directories=${!name:-${BROKER_LOG_DIRS:-${BROKER_LOG_DIR:-}}}
   grep -qsE "^(node|broker)\.id=$1\$" "${directories%%,*}/meta.properties" && say "$directories"
 }
 

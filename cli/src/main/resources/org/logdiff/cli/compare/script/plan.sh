@@ -13,7 +13,7 @@ for_next_round() {
 # The last step of a plan that waits for an answer. Nothing is undone before the next round.
 ask_question() {
   remark
-  stop 'the rest of the repair depends on the answer. Run the command above with --plan-script FILE for the next round.'
+  stop 'the rest of the repair depends on the answer. Run the command above for the next round, and add --plan-script FILE if it lacks that option.'
 }
 
 by_hand() {
