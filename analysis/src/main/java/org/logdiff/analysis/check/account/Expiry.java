@@ -14,6 +14,7 @@ import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * Whether the cluster meant the first segments of a log to expire.
@@ -24,7 +25,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * <tr><td>b</td><td>the settings in force delete them, nothing shows when they were set, and they would have deleted the first segment much earlier, or they purge the topic</td><td>in doubt</td></tr>
  * <tr><td>c</td><td>the settings in force delete them</td><td>discarded</td></tr>
  * <tr><td>d</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
- * <tr><td>e</td><td>they lie below a log start offset inside a segment, or are of a repartition topic</td><td>discarded</td></tr>
+ * <tr><td>e</td><td>they lie below a log start offset inside a segment, or are of a topic that Kafka purges with DeleteRecords</td><td>discarded</td></tr>
  * <tr><td>f</td><td>else</td><td>in doubt</td></tr>
  * </table>
  */
@@ -107,6 +108,9 @@ final class Expiry implements RetentionRule.Segments {
     }
     if (evidence.partition().topic().endsWith("-repartition")) {
       return new Judgement(Reason.EXPIRED, "Kafka Streams purges its repartition topics");
+    }
+    if (evidence.partition().topic().equals(InternalTopic.SHARE_GROUP_STATE.topic())) {
+      return new Judgement(Reason.EXPIRED, "the share coordinator prunes its topic");
     }
     return new Judgement(
         Reason.DELETION_UNEXPLAINED,

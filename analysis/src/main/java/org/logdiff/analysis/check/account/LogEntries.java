@@ -231,22 +231,24 @@ final class LogEntries {
             .min(Comparator.comparingLong(Replica::logStartOffset));
     if (longest.isPresent()) {
       Replica other = longest.get();
+      Expiry.Judgement withoutTrace =
+          new Expiry.Judgement(
+              Reason.PERHAPS_MISSING, "nothing shows that retention has removed them here");
+      // Epochs that begin inside the log were trimmed, or the log begins in an old message format.
       Optional<Expiry.Judgement> judgement =
-          isUnexplained || !areEpochsTrimmed
-              ? Optional.of(
-                  new Expiry.Judgement(
-                      Reason.PERHAPS_MISSING, "nothing shows that retention has removed them here"))
-              : expiryOfHead(other);
-      judgement
-          .filter(found -> found.reason() != Reason.EXPIRED)
-          .ifPresent(
-              found ->
-                  add(
-                      other.logStartOffset(),
-                      Math.min(firstOffset(), other.logEndOffset()),
-                      Location.OTHER_REPLICA,
-                      found.reason(),
-                      other.name() + " has them, and " + found.why()));
+          isUnexplained || replica.leaderEpochs().entries().isEmpty()
+              ? Optional.of(withoutTrace)
+              : expiryOfHead(other)
+                  .filter(found -> found.reason() != Reason.EXPIRED)
+                  .map(found -> areEpochsTrimmed ? found : withoutTrace);
+      judgement.ifPresent(
+          found ->
+              add(
+                  other.logStartOffset(),
+                  Math.min(firstOffset(), other.logEndOffset()),
+                  Location.OTHER_REPLICA,
+                  found.reason(),
+                  other.name() + " has them, and " + found.why()));
     }
     if (isUnexplained && !areEpochsTrimmed && others.isEmpty() && listing.isPresent()) {
       addMissing(
