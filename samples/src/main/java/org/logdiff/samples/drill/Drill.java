@@ -107,6 +107,7 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
       happening.get(order.indexOf(mishap)).respond(scene, operator);
     }
     operator.startStoppedBrokers();
+    operator.exportMovedSegments();
 
     scene.terminal.note("consumes every topic");
     Verdict verdict = new Judge(cluster, scene.ledger, scene.warnings).judge();

@@ -13,7 +13,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -25,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 final class Operator {
   private static final Set<String> REPEATED = Set.of("keep-stopped", "start-broker", "compare");
   private static final String ACCEPTED = "accepted-losses.known";
+  private static final Pattern MOVED_FOLDER = Pattern.compile("((.+)-(\\d+))\\.\\w+");
 
   private final Scene scene;
   private final Cluster cluster;
@@ -47,7 +51,9 @@ final class Operator {
 
   private final Set<String> knownFiles = new LinkedHashSet<>();
   private String answerOptions = "";
-  private boolean hasMadeRoom;
+
+  /** The folders into which a plan has moved deleted segments whose records may be needed. */
+  private final Map<Path, TopicPartition> movedForRoom = new TreeMap<>();
 
   Operator(Scene scene) {
     this.scene = scene;
@@ -115,30 +121,17 @@ final class Operator {
     }
     if (!cluster.broker.isRunning() && scene.random.nextBoolean()) {
       salvage(scene.ledger.partitionsOf(topic), " --with-deleted");
-    } else if (cluster.broker.isRunning() && hasMadeRoom) {
-      exportMovedSegments(topic);
     }
   }
 
   /** As the plan of {@code usage --make-room} says of the files that it has moved. */
-  private void exportMovedSegments(String topic) throws Exception {
-    for (TopicPartition partition : scene.ledger.partitionsOf(topic)) {
-      List<Path> folders;
-      try (Stream<Path> entries = Files.walk(cluster.directory.resolve("backup"), 2)) {
-        folders =
-            entries
-                .filter(entry -> entry.toString().endsWith(".log.deleted"))
-                .map(Path::getParent)
-                .filter(folder -> folder.getFileName().toString().startsWith(partition + "."))
-                .distinct()
-                .toList();
-      }
-      for (Path folder : folders) {
-        follow(
-            ask(
-                "export %s -p %s --with-deleted --as %s --out %2$s-export/"
-                    .formatted(folder, partition, formFor(topic))));
-      }
+  void exportMovedSegments() throws Exception {
+    for (Map.Entry<Path, TopicPartition> moved : movedForRoom.entrySet()) {
+      TopicPartition partition = moved.getValue();
+      follow(
+          ask(
+              "export %s -p %s --with-deleted --as %s --out %2$s-export/"
+                  .formatted(moved.getKey(), partition, formFor(partition.topic()))));
     }
   }
 
@@ -157,8 +150,24 @@ final class Operator {
 
   /** "A disk is filling up", if the broker cannot start. */
   Answer diskIsFull() throws Exception {
-    hasMadeRoom = true;
-    return follow(ask("usage " + ownFiles(cluster.broker) + " --make-room --plan"));
+    Answer answer = follow(ask("usage " + ownFiles(cluster.broker) + " --make-room --plan"));
+    try (Stream<Path> entries = Files.walk(cluster.directory.resolve("backup"), 2)) {
+      for (Path file : entries.filter(each -> each.toString().endsWith(".log.deleted")).toList()) {
+        Matcher name = MOVED_FOLDER.matcher(file.getParent().getFileName().toString());
+        if (name.matches()
+            && answer
+                .text()
+                .lines()
+                .anyMatch(
+                    line ->
+                        line.contains("- " + name.group(1) + ": ")
+                            && line.contains("their only copy"))) {
+          movedForRoom.put(
+              file.getParent(), new TopicPartition(name.group(2), Integer.parseInt(name.group(3))));
+        }
+      }
+    }
+    return answer;
   }
 
   /** As {@code docs/salvage.md} begins. */

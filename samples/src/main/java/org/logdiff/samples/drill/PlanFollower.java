@@ -115,14 +115,19 @@ final class PlanFollower {
     if (NOT_FOR_NOW.matcher(sentence).find()) {
       return;
     }
-    if (sentence.contains(BrokerSettings.FIRST_CHECK + "=3600000") && cluster.running().isEmpty()) {
+    if (sentence.contains(BrokerSettings.FIRST_CHECK + "=3600000")
+        && cluster.running().isEmpty()
+        && !scene.isExpiryIntended) {
       cluster.broker.settings.put(BrokerSettings.FIRST_CHECK, "3600000");
     }
     if (sentence.startsWith("Start the broker only when logdiff start")) {
       operator.mayIStart(brokersOf(step, sentence).get(0));
       return;
     }
-    if (sentence.startsWith("To accept the loss")) {
+    if (sentence.startsWith("To accept the loss")
+        || (sentence.startsWith("If the deletion is intended") && scene.isExpiryIntended)
+        || (sentence.startsWith("The simulation does not consider that delay")
+            && cluster.running().isEmpty())) {
       operator.acceptLosses(brokersOf(step, sentence).get(0), step.partitions());
       return;
     }

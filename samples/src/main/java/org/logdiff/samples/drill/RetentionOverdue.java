@@ -34,6 +34,7 @@ final class RetentionOverdue implements Mishap {
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
     Cluster cluster = scene.cluster;
+    scene.isExpiryIntended = true;
     if (operator.diskFills(CLICKS.topic()).steps().isEmpty()) {
       throw new IllegalStateException("usage has no step for segments that are three days overdue");
     }

@@ -31,6 +31,9 @@ final class Scene {
   /** Whether the disk fills during the next command that copies a salvaged directory. */
   boolean isNextCopyCut;
 
+  /** Whether the operator wants the records to go that retention is about to delete. */
+  boolean isExpiryIntended;
+
   private final Set<String> topicsTaken = new HashSet<>();
 
   Scene(Cluster cluster, Ledger ledger, Terminal terminal, Random random) {

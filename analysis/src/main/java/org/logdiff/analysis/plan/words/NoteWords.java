@@ -40,7 +40,7 @@ record NoteWords(Subject subject) {
                   "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller. This shows what is set now.",
                   KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))
               .say(
-                  "If no other node runs, put log.initial.task.delay.ms=3600000 (Kafka 3.8 or later) into the broker's properties for this one start. That leaves an hour to change the settings before the first retention check.")
+                  "If no other node runs, put log.initial.task.delay.ms=3600000 (Kafka 3.8 or later) into the broker's properties for this one start. That leaves an hour to change the settings before the first retention check. The simulation does not consider that delay, so give it the fingerprint of this finding with --known for this one start.")
               .say("If the deletion is intended, give the finding's fingerprint to --known.")
               .build();
       case FIND_MISSING_SEGMENTS ->
