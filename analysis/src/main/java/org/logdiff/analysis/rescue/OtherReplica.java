@@ -112,6 +112,11 @@ final class OtherReplica implements Closeable {
         && !holes.intersects(offset, offset);
   }
 
+  /** Whether damage or a missing segment has cost it any offset. */
+  boolean hasHoles() {
+    return !holes.isEmpty();
+  }
+
   /** Read when first asked for. */
   LatestRecords latest() throws IOException {
     if (latest == null) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.rescue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -178,7 +179,9 @@ public final class Salvage {
     } else {
       differences.forEach((other, why) -> unused.put(other.name(), why));
     }
-    for (OtherReplica other : witnesses) {
+    // Replicas are compacted to different degrees, so one that can fill all holes goes first.
+    for (OtherReplica other :
+        witnesses.stream().sorted(Comparator.comparing(OtherReplica::hasHoles)).toList()) {
       if (best.lost.isEmpty()) {
         break;
       }
@@ -398,7 +401,7 @@ public final class Salvage {
         unused,
         start,
         errors,
-        replacement(draft, writer, start),
+        replacement(draft, writer, start, errors),
         notes);
   }
 
@@ -434,7 +437,8 @@ public final class Salvage {
   }
 
   /** What lacks offsets or has markers of its own is a new log, which all replicas must share. */
-  private Replacement replacement(Draft draft, DirectoryWriter writer, ReplacementStart start)
+  private Replacement replacement(
+      Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
     // A follower takes over the log start offset of its leader, and deletes what lies below it.
     boolean restoresDeleted = given.extent().readsDeletedRecords();
@@ -450,7 +454,23 @@ public final class Salvage {
     List<String> objections = new ArrayList<>();
     if (start.hazards().stream().anyMatch(Salvage::isFatal)) {
       objections.add("A broker would not load all of it.");
+    } else if (!errors.isEmpty() && draft.donors.size() > 1) {
+      objections.add("It joins batches of several replicas, and check finds an error in it.");
     }
+    Optional<String> loss =
+        comparison.objectionTo(given).filter(any -> !draft.isFilled && draft.holes.isEmpty());
+    if (loss.isPresent() && !destination.isNewTopic() && !given.isSetAside() && !restoresDeleted) {
+      objections.add("It repairs nothing: " + loss.get() + " on this replica.");
+    }
+    witnesses.stream()
+        .filter(other -> isForAll && !restoresDeleted && isIntact(other, draft))
+        .findFirst()
+        .ifPresent(
+            other ->
+                objections.add(
+                    "It would have to replace every replica, although that of "
+                        + other.name()
+                        + " is intact. A rebuild of the damaged replica needs no downtime."));
     for (OtherReplica other : others) {
       Optional<Long> extra = extraOffset(draft, other);
       if (isForAll) {
@@ -495,6 +515,14 @@ public final class Salvage {
             .map(Entry::offsets)
             .findFirst(),
         exportArguments());
+  }
+
+  /** Whether another replica has no damage, and covers all offsets of the new directory. */
+  private boolean isIntact(OtherReplica other, Draft draft) {
+    return !other.hasHoles()
+        && !differences.containsKey(other)
+        && other.given().replica().logStartOffset() <= given.replica().logStartOffset()
+        && other.sharedEndOffset() >= draft.endOffset;
   }
 
   /** No coordinator ends the open transactions of a deleted topic, so the export goes past them. */
