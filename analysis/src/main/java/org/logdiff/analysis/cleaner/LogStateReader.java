@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
@@ -45,8 +46,10 @@ public final class LogStateReader {
   public static LogState read(Replica replica, CleanerConfig config, long nowMs)
       throws IOException {
     Map<Long, SegmentFiles> files = new HashMap<>();
-    PartitionDirectory.list(replica.directory())
-        .ifPresent(d -> d.segments().forEach(s -> files.put(s.baseOffset(), s)));
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(replica.directory());
+    if (listing.isPresent()) {
+      SegmentsAtStart.of(listing.get()).segments().forEach(s -> files.put(s.baseOffset(), s));
+    }
     List<LogSegment> segments = new ArrayList<>();
     for (Segment segment : replica.segments()) {
       SegmentFiles of = files.get(segment.baseOffset());

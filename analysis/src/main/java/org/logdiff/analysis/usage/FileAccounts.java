@@ -2,6 +2,7 @@ package org.logdiff.analysis.usage;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
@@ -24,9 +27,11 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LeftoverSuffix;
+import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
 
 /** Bytes that neither retention nor the cleaner looks after. */
 final class FileAccounts {
@@ -117,16 +122,51 @@ final class FileAccounts {
     }
   }
 
-  /** Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0. */
-  static void leftovers(Account account, PartitionDirectory directory, UnservedRecords records)
+  /**
+   * Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0.
+   *
+   * @param segments those that the broker loads, which can have {@code .swap} files
+   */
+  static void leftovers(
+      Account account,
+      PartitionDirectory directory,
+      List<SegmentFiles> segments,
+      UnservedRecords records,
+      List<NotExamined> notes)
       throws IOException {
     if (directory.leftoverSegments().isEmpty() && directory.leftoverFiles().isEmpty()) {
       return;
     }
+    Set<Path> swappedIn =
+        segments.stream()
+            .flatMap(
+                each ->
+                    Stream.of(
+                        Optional.of(each.log()),
+                        each.offsetIndex(),
+                        each.timeIndex(),
+                        each.transactionIndex()))
+            .flatMap(Optional::stream)
+            .filter(file -> file.name().leftover().isPresent())
+            .map(LogFile::path)
+            .collect(Collectors.toSet());
+    if (!swappedIn.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the .swap files of " + account.name,
+              "do not delete them: they are part of the log, and " + AtStart.FINISHES_SWAP.words(),
+              false,
+              true));
+    }
     List<DirectoryEntry> files =
         directory.entries().stream()
             .filter(entry -> !entry.isDirectory() && suffix(entry).isPresent())
+            .filter(entry -> !swappedIn.contains(entry.path()))
             .toList();
+    if (files.isEmpty()) {
+      return;
+    }
     long bytes = files.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
     List<String> suffixes =
         files.stream()
@@ -148,7 +188,7 @@ final class FileAccounts {
                 + AtStart.DELETES_LEFTOVERS.words()
                 + "; a running one within file.delete.delay.ms, or when the pass ends."));
     // A .cleaned file tells the broker that the .swap files beside it are not complete.
-    if (isMovable && !suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
+    if (isMovable && swappedIn.isEmpty() && !suffixes.contains(LeftoverSuffix.SWAP.suffix())) {
       account.movable.addAll(files);
     }
   }

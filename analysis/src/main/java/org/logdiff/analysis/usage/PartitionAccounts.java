@@ -28,6 +28,7 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
@@ -40,6 +41,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
 
 /** Accounts for the directories of one topic on one broker. */
@@ -197,10 +199,11 @@ final class PartitionAccounts {
       throws IOException {
     account.bytes = directory.entries().stream().mapToLong(DirectoryEntry::sizeBytes).sum();
     StoredLog log = null;
-    if (!directory.segments().isEmpty()) {
+    List<SegmentFiles> segments = SegmentsAtStart.of(directory).segments();
+    if (!segments.isEmpty()) {
       log =
           new StoredLog(
-              directory.segments(),
+              segments,
               LogDir.entry(place.logDir().logStartOffsets(), place.name().partition()),
               survey.headers());
       account.preallocatedBytes = log.preallocatedBytes();
@@ -215,7 +218,7 @@ final class PartitionAccounts {
     account.bytes +=
         FileAccounts.unknown(account, foreign, survey.notes())
             - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
-    FileAccounts.leftovers(account, directory, unserved);
+    FileAccounts.leftovers(account, directory, segments, unserved, survey.notes());
     if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {
       FileAccounts.metadataLog(survey, account, directory, log);
     } else if (log != null) {

@@ -175,7 +175,9 @@ final class Room {
     Map<String, List<Finding>> findings = new HashMap<>();
     for (PartitionFacts facts : after.partitions()) {
       facts.findings().stream()
-          .filter(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
+          .filter(
+              finding ->
+                  finding.kind() == FindingKind.UNACCOUNTED_RECORDS || isOfFirstSegments(finding))
           .filter(finding -> !earlier.contains(finding.fingerprint()))
           .forEach(
               finding ->
@@ -235,9 +237,18 @@ final class Room {
 
   private static Set<String> errors(StartReport.StartedBroker broker) {
     return broker.findings().stream()
-        .filter(finding -> finding.severity() == Severity.ERROR)
+        .filter(finding -> finding.severity() == Severity.ERROR && !isOfFirstSegments(finding))
         .map(Finding::fingerprint)
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * With several replicas, missing first segments are an error. {@link #keepsAll} decides whether
+   * retention would have deleted them anyway.
+   */
+  private static boolean isOfFirstSegments(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    return hazard != null && hazard.cause() == Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS;
   }
 
   /** Whether the log ends no earlier, and lacks only what retention deletes anyway. */
