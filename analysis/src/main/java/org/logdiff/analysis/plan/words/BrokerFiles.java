@@ -20,6 +20,12 @@ final class BrokerFiles {
   /** The simulation that precedes every start of a broker. */
   static final Command SIMULATE_START = Command.of("logdiff start", LOG_DIRS);
 
+  /** The same while other brokers run, so that it also finds what this broker has missed. */
+  static final Command SIMULATE_START_IN_CLUSTER =
+      SIMULATE_START
+          .and("--bootstrap-server \"$BOOTSTRAP_SERVER\"")
+          .and("--command-config \"${COMMAND_CONFIG:-/dev/null}\"");
+
   /** How to use {@link #SIMULATE_START}. One broker's files do not show what it has missed. */
   static final String BEFORE_START =
       "Give the other nodes' log dirs after --beside. Unless the answer is \"safe to start\", follow its plan before you start that broker.";

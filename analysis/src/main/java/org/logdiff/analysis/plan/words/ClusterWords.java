@@ -316,7 +316,7 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder("Let " + broker + " catch up with " + subject.partitions())
         .say(
             "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
-            BrokerFiles.SIMULATE_START)
+            BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .say(
             (untilMs == Long.MAX_VALUE
                     ? ""

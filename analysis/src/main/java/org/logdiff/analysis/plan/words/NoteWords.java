@@ -66,8 +66,10 @@ record NoteWords(Subject subject) {
                       + broker
                       + " starts")
               .say(
-                  "They were never committed, and the broker truncates them unless it is elected the leader. It is safe to start.",
+                  "They were never committed, and the broker truncates them unless it is elected the leader.",
                   BrokerFiles.copy(subject.directories()))
+              .say(
+                  "These records are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
               .build();
       case KEEP_COMMITTED_TRANSACTION ->
           new AdviceBuilder(
