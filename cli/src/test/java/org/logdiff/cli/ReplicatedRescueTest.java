@@ -78,6 +78,7 @@ class ReplicatedRescueTest {
         List.of("--config=retention.ms=3600000", "--config=cleanup.policy=delete");
     JsonNode plan =
         JsonRun.of("usage", logDir, "--make-room", settings.get(0), settings.get(1)).path("plan");
+    assertTrue(plan.toString().contains("has not been raised since it stopped"));
     for (JsonNode commands : plan.findValues("commands")) {
       for (JsonNode command : commands) {
         if (!command.asText().startsWith("logdiff ")) {

@@ -47,8 +47,8 @@ record NoteWords(Subject subject) {
           note(
               "Find the missing segments of " + partitions + " on " + broker,
               "If this is a copy, see whether the broker has the files, and copy them too. If they were moved away or are in a backup, put them back while the broker is stopped.",
-              "If another replica still has first segments that this broker has deleted, it deletes them too once this broker is the leader. To keep them, run logdiff salvage --with-deleted with that replica after --beside.",
-              "Otherwise compare the replicas with logdiff DIR DIR..., and follow that plan: a follower does not fetch a gap again. If there is no other replica, the records are lost: tell the topic's consumers, and give the finding's fingerprint to --known.");
+              "Otherwise compare the replicas with logdiff DIR DIR..., and follow that plan: a follower does not fetch a gap again. If there is no other replica, the records are lost: tell the topic's consumers, and give the finding's fingerprint to --known.",
+              "If the missing segments are the first ones and another replica still has them, the comparison may report nothing. That replica deletes the segments once this broker is the leader. To keep them, run logdiff salvage --with-deleted with that replica after --beside.");
       case CHECK_STRAY_DIRECTORIES ->
           note(
               "Check whether the stray directories on " + broker + " are still needed",

@@ -197,7 +197,7 @@ record RebuildWords(Subject subject) {
         .say(
             "Simulate its start, since it starts with all its partitions. If that reports anything about others than "
                 + subject.partitions()
-                + ", follow its plan for them first. The command compares the compacted partitions with the running brokers; copies of the other brokers after --beside do as well.",
+                + ", follow its plan for them first. The command compares only the compacted partitions with the running brokers. To compare all partitions, give copies of the other brokers after --beside instead.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .say(
             "On its host, move "

@@ -55,7 +55,10 @@ final class SpaceWords {
                       + (sum(Relief::records) == 0
                           ? ""
                           : " (takes up to " + expiredRecords() + " out of its logs)"),
-                  "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete.")
+                  "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete."
+                      + (sum(Relief::records) == 0
+                          ? ""
+                          : " A stopped broker does not learn of later changes, so first check with kafka-configs.sh --describe that the retention of these topics has not been raised since it stopped. Once this broker is the leader, the other replicas delete the moved offsets too."))
               .say(
                   subject.findings().isEmpty()
                       ? CHECK_START
