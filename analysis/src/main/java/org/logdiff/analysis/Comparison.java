@@ -12,6 +12,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
@@ -61,7 +62,10 @@ public final class Comparison {
         outcomes.partitions().stream().flatMap(outcome -> outcome.result().stream()).toList());
   }
 
-  /** A healthy partition has no say in the plan, not even in the order in which brokers start. */
+  /**
+   * A healthy partition has no say in the plan, unless the order in which brokers start can cost it
+   * records.
+   */
   private static Result<ComparisonReport> resultOf(
       ComparisonReport report, List<PartitionResult> partitions) {
     return Results.of(
@@ -70,7 +74,9 @@ public final class Comparison {
         partitions.stream()
             .filter(
                 each ->
-                    !each.assessment().findings().isEmpty() || each.assessment().isPausedByPlan())
+                    !each.assessment().findings().isEmpty()
+                        || each.assessment().isPausedByPlan()
+                        || !StartOrder.behindWithoutIsr(each.assessment()).isEmpty())
             .toList());
   }
 

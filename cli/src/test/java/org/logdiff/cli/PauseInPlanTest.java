@@ -108,6 +108,8 @@ class PauseInPlanTest {
   private void copy(String sample) throws IOException {
     for (Path broker : Samples.named(sample).copyTo(folder.resolve("copy")).brokers()) {
       Files.move(broker.resolve("__cluster_metadata-0"), folder.resolve(broker.getFileName()));
+      // As in a copy of a running broker.
+      Files.delete(broker.resolve(".kafka_cleanshutdown"));
       arguments.add(broker.toString());
     }
     arguments.add("--no-unclean-election");

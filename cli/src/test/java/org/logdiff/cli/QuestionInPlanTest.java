@@ -57,6 +57,20 @@ class QuestionInPlanTest {
             .toList());
   }
 
+  /** All brokers of the capture were shut down cleanly. */
+  @Test
+  void theAnsweredPlanStartsTheWrongReplicaLast() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare", "--away", "2");
+    assertTrue(
+        screen.matches(
+            "(?s).*1\\. If the cluster is still down and unclean leader election is disabled,\\s+start.*then\\s+broker\\s+2\\.\n  2\\. .*"),
+        screen);
+
+    Files.delete(Path.of(brokers.get(0), ".kafka_cleanshutdown"));
+    assertFalse(run("compare", "--away", "2").contains("still down"));
+  }
+
   @Test
   void theScreenHasTheCommand() throws IOException {
     copy(VANISHED_ABORT);

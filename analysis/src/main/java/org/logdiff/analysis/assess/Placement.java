@@ -27,6 +27,7 @@ import org.logdiff.format.TopicPartition;
  * @param everInIsr those that have held the partition at some time
  * @param leftIsrMs by node id, when it last left the ISR
  * @param isUnderStrimzi whether a KafkaTopic was given for the topic, or the brokers are Strimzi's
+ * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown marker
  */
 public record Placement(
     List<Integer> replicas,
@@ -37,11 +38,12 @@ public record Placement(
     Long asOfMs,
     Set<Integer> everInIsr,
     Map<Integer, Long> leftIsrMs,
-    boolean isUnderStrimzi) {
+    boolean isUnderStrimzi,
+    boolean areAllStopped) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
-  /** Without a sign of Strimzi. */
+  /** Without a sign of Strimzi, or that the brokers are stopped. */
   public Placement(
       List<Integer> replicas,
       List<Integer> isr,
@@ -51,7 +53,7 @@ public record Placement(
       Long asOfMs,
       Set<Integer> everInIsr,
       Map<Integer, Long> leftIsrMs) {
-    this(replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, false);
+    this(replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, false, false);
   }
 
   /**
@@ -65,7 +67,30 @@ public record Placement(
 
   public Placement underStrimzi() {
     return new Placement(
-        replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, true);
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        true,
+        areAllStopped);
+  }
+
+  public Placement withAllStopped(boolean areStopped) {
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areStopped);
   }
 
   private static Placement latest(
@@ -142,7 +167,8 @@ public record Placement(
             metadataEndMs,
             everInIsr,
             leftIsrMs,
-            isUnderStrimzi);
+            isUnderStrimzi,
+            areAllStopped);
   }
 
   /** By node id, when it left if that is known. */

@@ -2,52 +2,71 @@ package org.logdiff.analysis.plan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 
 /**
  * The order in which to start a cluster that is wholly down. Of the replicas in the ISR and the
- * ELR, the first to start becomes the leader, and the others truncate what it lacks.
+ * ELR, the first to start becomes the leader, and the others truncate what it lacks. If the ISR is
+ * not known, any replica may be that one.
  */
 public final class StartOrder {
   private StartOrder() {}
 
   /** Adds the step, unless the order makes no difference or a broker must stay stopped. */
-  static List<Action> addedTo(List<Action> actions, List<Assessment> partitions) {
-    if (partitions.stream()
-            .anyMatch(each -> !each.isMetadataLog() && each.placement().leader() >= 0)
-        || actions.stream().anyMatch(action -> action.type() == ClusterAction.KEEP_STOPPED)) {
+  static List<Action> addedTo(List<Action> actions, List<Assessment> all) {
+    List<Assessment> partitions = all.stream().filter(each -> !each.isMetadataLog()).toList();
+    if (partitions.stream().anyMatch(each -> each.placement().leader() >= 0)
+        || actions.stream().anyMatch(action -> action.type() == ClusterAction.KEEP_STOPPED)
+        || partitions.stream().noneMatch(StartOrder::dependsOnOrder)) {
       return actions;
     }
-    List<Action> all = new ArrayList<>(actions);
+    List<Action> withOrder = new ArrayList<>(actions);
     for (Assessment partition : partitions) {
-      List<AssessedReplica> eligible = eligible(partition);
-      List<Finding> findings =
-          partition.findings().stream()
-              .filter(
-                  finding ->
-                      eligible.stream()
-                          .filter(replica -> hasTail(replica) || replica.lacksSomething())
-                          .anyMatch(replica -> replica.name().equals(finding.replica())))
-              .toList();
-      if (eligible.size() > 1 && !findings.isEmpty()) {
+      if (dependsOnOrder(partition) || !behindWithoutIsr(partition).isEmpty()) {
         PartitionActions step = new PartitionActions(partition);
-        step.add(ClusterAction.START_IN_ORDER, null, findings);
-        all.addAll(step.toList());
+        step.add(ClusterAction.START_IN_ORDER, null, reasons(partition));
+        withOrder.addAll(step.toList());
       }
     }
-    return all;
+    return withOrder;
   }
 
-  /** Those that are elected if they start first. */
+  /** Whether one of several replicas that can be elected is wrong, or has uncommitted records. */
+  public static boolean dependsOnOrder(Assessment partition) {
+    return !reasons(partition).isEmpty();
+  }
+
+  private static List<Finding> reasons(Assessment partition) {
+    List<AssessedReplica> eligible = eligible(partition);
+    List<String> names =
+        eligible.stream()
+            .filter(replica -> hasTail(replica) || replica.lacksSomething())
+            .map(AssessedReplica::name)
+            .toList();
+    return eligible.size() < 2
+        ? List.of()
+        : partition.findings().stream()
+            .filter(finding -> finding.replica() != null && names.contains(finding.replica()))
+            .toList();
+  }
+
+  /** Those that are elected if they start first; without the ISR, all that may be. */
   public static List<AssessedReplica> eligible(Assessment partition) {
+    if (!partition.placement().isKnown()) {
+      return partition.placement().areAllStopped() ? partition.replicas() : List.of();
+    }
     List<Integer> nodes = partition.placement().awaitedLeaders();
     return partition.replicas().stream()
         .filter(replica -> replica.broker().nodeId() != null)
@@ -61,23 +80,49 @@ public final class StartOrder {
   }
 
   /**
-   * The brokers of some partitions. One that would lead with a wrong replica comes last. Before
-   * those, one that would keep records comes first, and one that cannot be elected comes next, so
-   * that combined nodes get their quorum from it.
+   * The stopped replicas that lack the last records of another replica, if nothing tells whether
+   * these records were committed. The election of such a replica may be an unclean one.
+   */
+  public static List<AssessedReplica> behindWithoutIsr(Assessment partition) {
+    if (partition.placement().isKnown() || !partition.placement().areAllStopped()) {
+      return List.of();
+    }
+    long farthest =
+        partition.replicas().stream().mapToLong(each -> end(partition, each)).max().orElse(0);
+    return partition.replicas().stream().filter(each -> end(partition, each) < farthest).toList();
+  }
+
+  /** The log end offset, or the offset at which a diverged tail begins. */
+  private static long end(Assessment partition, AssessedReplica replica) {
+    return partition.allFindings().stream()
+        .filter(finding -> KindMeaning.of(finding) == KindMeaning.DIVERGED_TAIL)
+        .filter(finding -> replica.name().equals(finding.replica()))
+        .map(Finding::offset)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(Objects.requireNonNullElse(replica.logEndOffset(), 0L));
+  }
+
+  /**
+   * The brokers of some partitions. One whose election may be unclean comes last, and one that
+   * would lead with a wrong replica comes before those. Of the others, one that would keep records
+   * comes first, and one that cannot be elected comes next, so that combined nodes get their quorum
+   * from it.
    */
   public static List<Broker> of(List<Assessment> partitions) {
     Map<String, Broker> brokers = new LinkedHashMap<>();
     partitions.forEach(
         partition ->
             partition.replicas().forEach(each -> brokers.putIfAbsent(each.name(), each.broker())));
+    List<Assessment> depending = partitions.stream().filter(StartOrder::dependsOnOrder).toList();
+    List<Assessment> withWrongOne = depending.stream().filter(StartOrder::hasWrongOne).toList();
     return brokers.values().stream()
         .sorted(
-            Comparator.<Broker>comparingLong(
-                    broker -> count(partitions, broker, AssessedReplica::lacksSomething))
-                .thenComparingLong(broker -> -count(partitions, broker, StartOrder::hasTail))
-                .thenComparingLong(
-                    broker -> -count(partitions, broker, replica -> true, StartOrder::hasWrongOne))
-                .thenComparingLong(broker -> count(partitions, broker, replica -> true))
+            fewest(partitions.stream().flatMap(each -> behindWithoutIsr(each).stream()))
+                .thenComparing(fewest(eligible(depending, AssessedReplica::lacksSomething)))
+                .thenComparing(fewest(eligible(depending, StartOrder::hasTail)).reversed())
+                .thenComparing(fewest(eligible(withWrongOne, replica -> true)).reversed())
+                .thenComparing(fewest(eligible(depending, replica -> true)))
                 .thenComparing(Broker::name))
         .toList();
   }
@@ -86,20 +131,22 @@ public final class StartOrder {
     return eligible(partition).stream().anyMatch(AssessedReplica::lacksSomething);
   }
 
-  private static long count(
-      List<Assessment> partitions, Broker broker, Predicate<AssessedReplica> which) {
-    return count(partitions, broker, which, partition -> true);
+  private static Stream<AssessedReplica> eligible(
+      List<Assessment> partitions, Predicate<AssessedReplica> which) {
+    return partitions.stream().flatMap(partition -> eligible(partition).stream()).filter(which);
   }
 
-  private static long count(
-      List<Assessment> partitions,
-      Broker broker,
-      Predicate<AssessedReplica> which,
-      Predicate<Assessment> where) {
-    return partitions.stream()
-        .filter(where)
-        .flatMap(partition -> eligible(partition).stream())
-        .filter(replica -> replica.name().equals(broker.name()) && which.test(replica))
-        .count();
+  /** The broker with the fewest of some replicas first. */
+  private static Comparator<Broker> fewest(Stream<AssessedReplica> replicas) {
+    Map<String, Integer> counts = new HashMap<>();
+    replicas.forEach(replica -> counts.merge(replica.name(), 1, Integer::sum));
+    return Comparator.comparingInt(broker -> counts.getOrDefault(broker.name(), 0));
+  }
+
+  /** The replica whose broker starts first of those that can be elected. */
+  public static AssessedReplica elected(Assessment partition, List<String> order) {
+    return eligible(partition).stream()
+        .min(Comparator.comparingInt(replica -> order.indexOf(replica.name())))
+        .orElseThrow();
   }
 }

@@ -29,6 +29,7 @@ import org.logdiff.analysis.compare.outline.OutlineReader;
 import org.logdiff.analysis.compare.risk.UncleanedDifferences;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -225,7 +226,13 @@ public final class PartitionJob {
       Impacts.addTo(compared, examined, cluster.leadership().events());
       compared.setCluster(
           clusterId(),
-          cluster.placement(partition).until(witnesses.metadata().lastRecordMs()),
+          cluster
+              .placement(partition)
+              .until(witnesses.metadata().lastRecordMs())
+              .withAllStopped(
+                  replicas.stream()
+                      .allMatch(
+                          replica -> replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER))),
           compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
       compared.setEvidence(evidence(topicId, replicas, files));
       compared.setFindings(exhibits.read(compared.findings()));

@@ -1,43 +1,92 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
 
 /** The words for starting a cluster that is wholly down. */
 record StartOrderWords(Subject subject) {
+  private static final int NAMED = 3;
+
   Advice advice() {
-    List<String> order =
-        StartOrder.of(subject.targets().stream().map(Target::assessment).toList()).stream()
-            .map(Broker::name)
-            .toList();
-    String tails =
-        subject.partitions(
-            target ->
-                StartOrder.eligible(target.assessment()).stream().anyMatch(StartOrder::hasTail));
-    String wrong =
-        subject.partitions(
-            target ->
-                StartOrder.eligible(target.assessment()).stream()
-                    .anyMatch(AssessedReplica::lacksSomething));
-    return new AdviceBuilder("If the cluster is still down, start " + String.join(", then ", order))
+    List<Assessment> partitions = subject.targets().stream().map(Target::assessment).toList();
+    List<String> order = StartOrder.of(partitions).stream().map(Broker::name).toList();
+    boolean isIsrKnown = partitions.stream().allMatch(each -> each.placement().isKnown());
+    String tails = where(partition -> has(partition, StartOrder::hasTail));
+    Predicate<Assessment> hasWrongOne = each -> has(each, AssessedReplica::lacksSomething);
+    Predicate<Assessment> electsWrongOne = each -> StartOrder.elected(each, order).lacksSomething();
+    String kept = where(hasWrongOne.and(electsWrongOne.negate()));
+    String notKept = where(hasWrongOne.and(electsWrongOne));
+    return new AdviceBuilder(
+            "If the cluster is still down"
+                + (isIsrKnown ? "" : " and unclean leader election is disabled")
+                + ", start "
+                + String.join(", then ", order))
         .say(
-            "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks.")
+            "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks."
+                + (isIsrKnown ? "" : " The files do not show which brokers these are."))
         .say(
             tails.isEmpty()
                 ? ""
                 : "The last records of "
                     + tails
                     + " are kept only if the broker that has them is elected. They were never committed, so any order is safe for producers with acks=all.")
-        .say(wrong.isEmpty() ? "" : "This order keeps a wrong replica from leading " + wrong + ".")
+        .say(
+            kept.isEmpty()
+                ? ""
+                : "This order keeps a wrong replica from leading "
+                    + kept
+                    + (isIsrKnown ? "." : ", if a correct one is in the ISR or the ELR."))
+        .say(
+            notKept.isEmpty()
+                ? ""
+                : "Even in this order a wrong replica can become the leader of " + notKept + ".")
+        .say(
+            "If unclean.leader.election.enable is true for a topic, the first of its brokers to start is elected even if it is behind, and the others truncate committed records. In that case compare all partitions before you start a broker, and start the brokers that are behind last."
+                + behind(partitions))
         .say(
             "Simulate the start of each broker on its host. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START)
         .say(
-            "Start separate controllers first. If the brokers are also controllers, nobody is elected until a majority of them runs, so start that many together, in this order. Start each further broker only when the partitions have a leader.",
-            KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
+            "Start separate controllers or ZooKeeper first. If the brokers are also controllers, nobody is elected until a majority of them runs, so start that many together, in this order. Start each further broker only when the brokers before it have finished starting. This shows who was elected.",
+            KafkaTools.WITH_VARIABLES.describe(
+                partitions.stream()
+                    .filter(StartOrder::dependsOnOrder)
+                    .map(Assessment::topic)
+                    .distinct()
+                    .toList()))
         .build();
+  }
+
+  private String behind(List<Assessment> partitions) {
+    List<String> brokers =
+        partitions.stream()
+            .flatMap(each -> StartOrder.behindWithoutIsr(each).stream())
+            .map(AssessedReplica::name)
+            .distinct()
+            .sorted()
+            .toList();
+    return brokers.isEmpty()
+        ? ""
+        : " Of the compared brokers, "
+            + Words.some(brokers, NAMED)
+            + (brokers.size() == 1 ? " is" : " are")
+            + " behind in "
+            + where(each -> !StartOrder.behindWithoutIsr(each).isEmpty())
+            + ".";
+  }
+
+  private static boolean has(Assessment partition, Predicate<AssessedReplica> which) {
+    return StartOrder.dependsOnOrder(partition)
+        && StartOrder.eligible(partition).stream().anyMatch(which);
+  }
+
+  private String where(Predicate<Assessment> which) {
+    return subject.partitions(target -> which.test(target.assessment()));
   }
 }

@@ -1,0 +1,82 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.StartOrder;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.PartitionReport;
+
+/** The order in which a plan starts a cluster that is wholly down. */
+class StartOrderTest {
+  private static final String FIRST_IS_WRONG = "k=1 | away 1 | k=- | clean 2 3 | back 1";
+  private static final String SECOND_IS_BEHIND = "k=1 | away 2 | j=1";
+  private static final Placement STOPPED_WITHOUT_ISR = Placement.UNKNOWN.withAllStopped(true);
+
+  @Test
+  void aWrongReplicaThatCanBeElectedStartsLast() {
+    assertEquals(List.of(2, 3, 1), order(facts(FIRST_IS_WRONG, offline(1, 2, 3))));
+  }
+
+  @Test
+  void thereIsNoOrderIfOnlyOneReplicaCanBeElected() {
+    assertEquals(List.of(), order(facts(FIRST_IS_WRONG, offline(1))));
+  }
+
+  @Test
+  void withoutTheIsrAnyStoppedReplicaMayBeElected() {
+    assertEquals(List.of(2, 3, 1), order(facts(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR)));
+  }
+
+  @Test
+  void thereIsNoOrderIfABrokerMayBeRunning() {
+    assertEquals(List.of(), order(facts(FIRST_IS_WRONG, Placement.UNKNOWN)));
+  }
+
+  /** Its election could be an unclean one, and that loses more than a wrong leader does. */
+  @Test
+  void withoutTheIsrABrokerThatIsBehindInAHealthyPartitionStartsLast() {
+    assertEquals(
+        List.of(3, 1, 2),
+        order(
+            facts(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR),
+            facts(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)));
+  }
+
+  @Test
+  void aReplicaThatIsOnlyBehindIsNoReasonForAnOrder() {
+    assertEquals(List.of(), order(facts(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)));
+  }
+
+  private static Placement offline(Integer... eligible) {
+    return new Placement(
+        List.of(1, 2, 3), List.of(), List.of(eligible), -1, null, null, Set.of(), Map.of());
+  }
+
+  private static PartitionFacts facts(String history, Placement placement) {
+    PartitionReport report =
+        new RealLife(History.history(history), 0).compare(Knowledge.METADATA).partitions().get(0);
+    return PartitionFacts.of(report.withBackground(report.background().withPlacement(placement)));
+  }
+
+  /** The node ids; empty if the plan has no such step. */
+  private static List<Integer> order(PartitionFacts... partitions) {
+    return Planner.of(Stream.of(partitions).map(Planner::resultOf).toList()).actions().stream()
+        .filter(action -> action.type() == ClusterAction.START_IN_ORDER)
+        .flatMap(
+            action ->
+                StartOrder.of(action.targets().stream().map(Target::assessment).toList()).stream())
+        .map(Broker::nodeId)
+        .toList();
+  }
+}
