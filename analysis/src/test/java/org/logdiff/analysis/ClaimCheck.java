@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.model.Loss;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;
@@ -14,6 +14,7 @@ import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
@@ -95,7 +96,9 @@ final class ClaimCheck {
     List<Claim> alternatives =
         Claim.of(finding)
             .skip(1)
-            .filter(claim -> claim.kind() != finding.kind() || !isOwn(finding, claim))
+            .filter(
+                claim ->
+                    claim.kind() != finding.kind() || !isOwn(finding, claim) || isOfRecovery(claim))
             .filter(claim -> isTrue(finding, claim))
             .toList();
     if (alternatives.stream().anyMatch(claim -> isInSentence(finding, claim))) {
@@ -111,7 +114,14 @@ final class ClaimCheck {
     return claim.replica().equals(finding.replica());
   }
 
+  private static boolean isOfRecovery(Claim claim) {
+    return claim.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.CRASH_RECOVERY);
+  }
+
   private static boolean isInSentence(Finding finding, Claim claim) {
+    if (isOfRecovery(claim)) {
+      return finding.summary().contains("after a crash");
+    }
     return isOwn(finding, claim)
         && Missed.of(claim.kind())
             .filter(
@@ -140,18 +150,34 @@ final class ClaimCheck {
                     ? tombstones(finding, claim)
                     : markers(finding, claim, what))
         .orElseGet(Stream::empty)
-        .filter(offset -> lacks(nodeId(claim), offset))
+        .filter(
+            offset ->
+                isOfRecovery(claim)
+                    ? isUndone(nodeId(claim), offset)
+                    : !hasFetched(nodeId(claim), offset))
         .forEach(offsets::add);
     return offsets;
   }
 
-  /** A recovery over compacted segments can also undo a marker that was fetched. */
-  private boolean lacks(int nodeId, long offset) {
-    return !life.received().get(nodeId).contains(offset)
-        || life.aftermath().truth().losses().stream()
-            .filter(loss -> loss.replica() == nodeId)
-            .map(Loss::offset)
-            .anyMatch(lost -> lost == offset);
+  private boolean hasFetched(int nodeId, long offset) {
+    return life.received().get(nodeId).contains(offset);
+  }
+
+  /**
+   * Whether the replica fetched a marker, and has a transaction open that this marker had ended
+   * there: the marker's own, or an earlier one of the producer.
+   */
+  private boolean isUndone(int nodeId, long offset) {
+    return hasFetched(nodeId, offset)
+        && life.aftermath().truth().losses().stream()
+            .filter(loss -> loss.replica() == nodeId && loss.offset() <= offset)
+            .flatMap(loss -> loss.transaction().stream())
+            .anyMatch(open -> hasMarkerAt(open.producerId(), offset));
+  }
+
+  private boolean hasMarkerAt(long producerId, long offset) {
+    return life.aftermath().transactions().stream()
+        .anyMatch(each -> each.producerId() == producerId && each.endOffset().orElse(-1) == offset);
   }
 
   /** The committed tombstones above the values that the claim, or else its finding, is about. */
@@ -174,14 +200,21 @@ final class ClaimCheck {
   }
 
   private Stream<Long> markers(Finding finding, Claim claim, Missed what) {
-    Long producerId =
+    // A cause that lists several producers says that the marker was of one of them.
+    Set<Long> producerIds =
         claim.faults().stream()
             .map(Fault::producerId)
             .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(finding.key() == null && isOwn(finding, claim) ? finding.producerId() : null);
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (producerIds.isEmpty()
+        && finding.key() == null
+        && isOwn(finding, claim)
+        && finding.producerId() != null) {
+      producerIds.add(finding.producerId());
+    }
     return life.aftermath().transactions().stream()
-        .filter(transaction -> producerId == null || transaction.producerId() == producerId)
+        .filter(
+            transaction -> producerIds.isEmpty() || producerIds.contains(transaction.producerId()))
         .filter(transaction -> hasEnded(transaction, what))
         .map(transaction -> transaction.endOffset().orElseThrow());
   }

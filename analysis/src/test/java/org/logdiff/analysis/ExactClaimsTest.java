@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 
@@ -68,6 +71,82 @@ class ExactClaimsTest {
             """);
 
     assertTrue(finding.hasAssumedPlace(), finding::summary);
+  }
+
+  /** The log start passes an open transaction; then kafka2 compacts its ABORT away, and crashes. */
+  private static final String REPLAYED =
+      """
+      replicas 3 | policy compact,delete | p1: begin a=1 | roll | p1: abort | b=1 | old 1 1 | clean
+      kill 2 | unflushed 2 1 | back 2
+      """;
+
+  @Test
+  void aMarkerThatARecoveryHasUndoneIsNotCalledMissed() {
+    Finding finding = onlyFinding(REPLAYED);
+
+    assertEquals("kafka2", finding.replica());
+    assertEquals(LifeEvent.CRASH_RECOVERY, finding.fault().event());
+    assertEquals(Confidence.INFERRED, finding.confidence());
+    assertTrue(finding.summary().contains("open again"), finding::summary);
+  }
+
+  /** A full pass begins by deleting the cleaner's checkpoint. */
+  @Test
+  void withoutTheCleanersCheckpointTheOutagesShowThatTheMarkerWasReceived() {
+    Finding finding = onlyFinding(REPLAYED + " | fullpass 2");
+
+    assertEquals(LifeEvent.CRASH_RECOVERY, finding.fault().event());
+    assertTrue(finding.reasoning().toString().contains("had no outage"));
+  }
+
+  @Test
+  void bothCausesAreNamedIfNothingTellsARecoveryFromAMissedMarker() {
+    RealLife life = new RealLife(History.history(REPLAYED + " | fullpass 2"), 3);
+    Finding finding = life.compare(Knowledge.NO_METADATA).partitions().get(0).findings().get(0);
+
+    assertTrue(finding.summary().contains("either it missed the marker, or"), finding::summary);
+    assertEquals(
+        List.of(LifeEvent.AWAY, LifeEvent.CRASH_RECOVERY),
+        finding.readings().stream().map(cause -> cause.faults().get(0).event()).toList());
+  }
+
+  @Test
+  void aTrueStatementThatThereWasNoOutageIsNotRefutedByARecovery() {
+    RealLife life = new RealLife(History.history(REPLAYED + " | fullpass 2"), 3);
+    PartitionReport report = life.compare(Knowledge.STATEMENTS).partitions().get(0);
+
+    assertEquals(Optional.of(List.of()), life.statement(Knowledge.STATEMENTS).outages());
+    assertEquals(List.of(), report.background().premises().contradictions());
+  }
+
+  /** The replica's cleaner has stopped at the open transaction, below the marker. */
+  @Test
+  void aMarkerThatTheReplicasCleanerNeverReachedWasMissed() {
+    Finding finding =
+        onlyFinding(
+            """
+            replicas 3 | policy compact,delete | f=0 | roll | pass 1 | p1: begin k=1 | away 1 | p1: abort | f=1
+            clean 2 | clean 3 | back 1 from 2 | start 2
+            """);
+
+    assertEquals(LifeEvent.AWAY, finding.fault().event());
+    assertEquals(List.of(), finding.readings());
+  }
+
+  /** Compaction has left a gap within the transaction, and the COMMIT is in the missing segment. */
+  @Test
+  void aGapWithinATransactionIsNotTakenForAMarkerThatWasNotCopied() {
+    PartitionReport report =
+        report(
+            """
+            replicas 3 | brokers 4 | p4: begin | p4: [k3=v12 k2=v13] | [k1=- k1=-] | p4: [k1=- k1=v19 k3=v20]
+            p6: [k1=- k6=v22] | roll 2 | p1: begin | p1: k6=v24 | kill 2 | p7: [k3=v32 k4=v33] | p1: abort
+            p4: commit | roll 1 | pass 1 | f=2 | roll 1 | pass 1 | wait 1000 | f=1 | roll 1 | pass 1 | back 2 | k2=v
+            wait 86400000 | expire | roll 1 | pass 1 | roll 2 | pass 2 | roll 3 | pass 3 | f=3 | roll 1 | pass 1
+            fullpass 3 | wait 1000 | fullpass 1 | fullpass 3 | lacks 2 1
+            """);
+
+    assertEquals(List.of("missing-segment on kafka2 at 9"), ComparedHistory.findings(report));
   }
 
   @Test

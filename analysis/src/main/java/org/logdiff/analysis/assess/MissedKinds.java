@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 
 /** Whether the files leave open which kind of record a finding's replica has missed. */
 public final class MissedKinds {
@@ -60,6 +61,18 @@ public final class MissedKinds {
             > 1;
     return finding ->
         choice(finding).map(own -> differ && mayBeTombstone(own) ? TOMBSTONE_OR_ANY : own);
+  }
+
+  /** Whether the replica had received the marker, and has opened the transaction again. */
+  public static boolean isReopened(Finding finding) {
+    return finding.fault() != null && finding.fault().event() == LifeEvent.CRASH_RECOVERY;
+  }
+
+  /** Whether the files fit that as well as a missed marker. */
+  public static boolean isMissedOrReopened(Finding finding) {
+    return finding.readings().stream()
+        .flatMap(cause -> cause.faults().stream())
+        .anyMatch(fault -> fault.event() == LifeEvent.CRASH_RECOVERY);
   }
 
   private static boolean mayBeTombstone(String choice) {

@@ -18,6 +18,8 @@ public enum LifeEvent {
   DAMAGE,
   /** One of the cleaner's old bugs has removed a marker. */
   CLEANER_BUG,
+  /** It replayed compacted segments after a crash, and so opened an ended transaction again. */
+  CRASH_RECOVERY,
   /** Records are gone, and none of the other events explains it. */
   UNKNOWN
 }

@@ -369,12 +369,21 @@ public final class InheritedLosses {
     return true;
   }
 
-  /** Those of the ledger, which begin with the first batch, and what lies below that. */
+  /**
+   * Those of the ledger, which begin with the first batch, and what lies below that. A batch in a
+   * diverged tail says nothing of the offset in the log that counts.
+   */
   private Candidates gapsBetween(long after, long before) throws IOException {
     long first = before;
-    for (Replica replica : replicas) {
-      Optional<BatchLocator.Located> next = new BatchLocator().firstAbove(replica, after);
-      first = Math.min(first, next.map(batch -> batch.header().baseOffset()).orElse(before));
+    for (int s = 0; s < replicas.size(); s++) {
+      long next =
+          new BatchLocator()
+              .firstAbove(replicas.get(s), after)
+              .map(batch -> batch.header().baseOffset())
+              .orElse(before);
+      if (next < ranges.get(s).end()) {
+        first = Math.min(first, next);
+      }
     }
     Candidates gaps = ledger.gapsBetween(after, before, LISTED);
     if (first <= after + 1) {

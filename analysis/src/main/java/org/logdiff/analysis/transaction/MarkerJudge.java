@@ -242,7 +242,9 @@ public final class MarkerJudge {
       before = witness >= 0 && witness != q ? ranges.get(witness).end() : highestEnd();
     }
     MarkerCase row = isBumped ? MarkerCase.K_EPOCH_BUMP : MarkerCase.K_REMOVED;
-    if (mayHideEnd(q, after, before)) {
+    // The part may belong to the same transaction as the later ones, and have ended with them.
+    long latest = Math.max(before, Math.min(transaction.nextOffset(), highestEnd()));
+    if (mayHideEnd(q, after, part.lastOffset() < transaction.lastOffset() ? latest : before)) {
       return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, Candidates.NONE, false);
     }
     Candidates candidates = ledger.gapsBetween(after, before, LISTED);

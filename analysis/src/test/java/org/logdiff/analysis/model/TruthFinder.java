@@ -261,14 +261,21 @@ final class TruthFinder {
             firstBatch.isPresent() ? visibility(replica, transaction) : Visibility.DERIVABLE));
   }
 
-  /** The data is below the log start, but the broker still holds the transaction open. */
+  /**
+   * The data is below the log start, but the broker still holds the transaction open. A broker that
+   * had forgotten the beginning of the transaction has it open from a later batch.
+   */
   private static OptionalLong openBelowLogStart(
       ModelReplica replica, ModelTransaction transaction) {
     return replica
         .producers()
         .entry(transaction.producerId())
         .map(ProducerEntry::currentTxnFirstOffset)
-        .filter(first -> first.isPresent() && first.getAsLong() == transaction.firstOffset())
+        .filter(
+            first ->
+                first.isPresent()
+                    && transaction.batches().stream()
+                        .anyMatch(batch -> batch.baseOffset() == first.getAsLong()))
         .orElse(OptionalLong.empty());
   }
 

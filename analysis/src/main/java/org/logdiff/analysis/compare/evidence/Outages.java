@@ -319,8 +319,9 @@ public final class Outages {
       return Optional.of(isRetentionPlausible ? Presence.RUNNING : Presence.UNKNOWN);
     }
 
+    /** An offset below all log starts has no known leader epoch, and may be of the very first. */
     private boolean isKnown() {
-      return context.knowsElectionsAfter(epoch)
+      return context.knowsElectionsAfter(Math.max(0, epoch))
           && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
     }
 

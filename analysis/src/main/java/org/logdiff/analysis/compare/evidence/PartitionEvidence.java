@@ -44,6 +44,19 @@ public record PartitionEvidence(
       List<VanishedTransaction> vanished,
       Sequences sequences) {}
 
+  /** Made anew by each call if nothing is suspicious, and then without the gaps between records. */
+  public Outages outages() {
+    return details
+        .map(Details::outages)
+        .orElseGet(
+            () ->
+                new Outages(
+                    context,
+                    transactions.ledger(),
+                    new RecordGaps(Long.MAX_VALUE, 0),
+                    survey.events));
+  }
+
   /** One more pass, if there is anything to ask. */
   public interface Sequences {
     ProducerSequences of(Map<Long, OffsetRanges> gapsByProducer) throws IOException;

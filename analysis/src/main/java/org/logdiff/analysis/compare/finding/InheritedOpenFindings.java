@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
@@ -38,10 +40,13 @@ public final class InheritedOpenFindings {
           "the clocks of the coordinator and of the producers agree, and the data did not arrive after its own marker (KAFKA-12671); the replica is stuck either way");
 
   private final PartitionContext context;
+  private final PartitionEvidence evidence;
   private final List<NotExamined> notes;
+  private Outages outages;
 
-  InheritedOpenFindings(PartitionContext context, List<NotExamined> notes) {
-    this.context = context;
+  InheritedOpenFindings(PartitionEvidence evidence, List<NotExamined> notes) {
+    this.evidence = evidence;
+    this.context = evidence.context();
     this.notes = notes;
   }
 
@@ -114,8 +119,16 @@ public final class InheritedOpenFindings {
         isHarmless);
   }
 
+  private Outages outages() {
+    if (outages == null) {
+      outages = evidence.outages();
+    }
+    return outages;
+  }
+
   private Finding finding(InheritedLoss loss) throws IOException {
     Replica replica = context.replicas().get(loss.replica());
+    ReopenedTransaction reopened = ReopenedTransaction.of(loss, replica, this::outages);
     FindingKind kind = kind(loss);
     Long offset =
         loss.candidates().only().isPresent() ? loss.candidates().only().getAsLong() : null;
@@ -124,13 +137,18 @@ public final class InheritedOpenFindings {
             kind,
             context.fingerprint(kind, replica, null, loss.open().firstOffset()),
             replica.name(),
-            summary(loss, kind, replica, mayBeJoined(loss) ? null : offset))
+            summary(loss, kind, replica, mayBeJoined(loss) ? null : offset, reopened))
+        .event(reopened.event())
+        .readings(reopened.readings(kind, replica.name()))
         .assumedPlace(mayBeJoined(loss))
-        .confidence(ASSUMED.containsKey(loss.proof()) ? Confidence.INFERRED : Confidence.DERIVED)
+        .confidence(
+            ASSUMED.containsKey(loss.proof()) || reopened != ReopenedTransaction.RULED_OUT
+                ? Confidence.INFERRED
+                : Confidence.DERIVED)
         .among(offset, loss.candidates().ranges())
         .producerId(loss.open().producerId())
-        .reasoning(steps(loss, replica))
-        .assumptions(assumptions(loss, replica))
+        .reasoning(steps(loss, replica, reopened))
+        .assumptions(assumptions(loss, replica, reopened))
         .effects(List.of(MarkerEffects.pinned(context, loss.replica())))
         .exhibits(exhibits(loss, replica))
         .picture(picture(loss))
@@ -154,10 +172,15 @@ public final class InheritedOpenFindings {
     return !loss.open().hasData() && loss.open().lastOffset() - loss.open().firstOffset() > 1;
   }
 
-  private static List<String> assumptions(InheritedLoss loss, Replica replica) {
+  private static List<String> assumptions(
+      InheritedLoss loss, Replica replica, ReopenedTransaction reopened) {
     List<String> assumptions = new ArrayList<>();
     assumptions.add("the producer snapshot of " + replica.name() + " is that of its broker");
     Optional.ofNullable(ASSUMED.get(loss.proof())).ifPresent(assumptions::add);
+    if (reopened.isShown()) {
+      assumptions.add(
+          "the broker replayed its log because of a crash; a truncation after an unclean leader election has the same effect");
+    }
     if (mayBeJoined(loss)) {
       assumptions.add(
           "the producer's records from offset %d to %d are of one transaction; otherwise a marker between them is missing too"
@@ -178,7 +201,11 @@ public final class InheritedOpenFindings {
   }
 
   private static String summary(
-      InheritedLoss loss, FindingKind kind, Replica replica, Long offset) {
+      InheritedLoss loss,
+      FindingKind kind,
+      Replica replica,
+      Long offset,
+      ReopenedTransaction reopened) {
     String of =
         MarkerKinds.marker(kind)
             + " for producer "
@@ -187,7 +214,18 @@ public final class InheritedOpenFindings {
             + loss.open().firstOffset()
             + (offset == null ? "" : ", at offset " + offset);
     return switch (loss.fate()) {
-      case LOST -> replica.name() + " lacks " + of;
+      case LOST ->
+          switch (reopened) {
+            case RULED_OUT -> replica.name() + " lacks " + of;
+            case POSSIBLE ->
+                replica.name()
+                    + " lacks "
+                    + of
+                    + ": either it missed the marker, or it compacted the marker away and replayed that segment after a crash";
+            case SHOWN_BY_CLEANER, SHOWN_BY_OUTAGES ->
+                "%s has producer %d's transaction from offset %d open again: it compacted the marker away, and replayed that segment after a crash"
+                    .formatted(replica.name(), loss.open().producerId(), loss.open().firstOffset());
+          };
       case AT_RISK -> replica.name() + " still needs " + of + ", and it is gone";
       case GONE_BEFORE_CATCH_UP ->
           of + " was removed everywhere before " + replica.name() + " fetched it";
@@ -235,7 +273,7 @@ public final class InheritedOpenFindings {
     return pictures.next(loss.candidates().ranges().get(0).last()).toPicture();
   }
 
-  private List<Step> steps(InheritedLoss loss, Replica replica) {
+  private List<Step> steps(InheritedLoss loss, Replica replica, ReopenedTransaction reopened) {
     List<Step> steps = new ArrayList<>();
     steps.add(new Step(Confidence.OBSERVED, opening(loss.open(), replica), "section 4"));
     steps.add(seen(loss));
@@ -248,12 +286,10 @@ public final class InheritedOpenFindings {
     }
     steps.add(
         new Step(
-            Confidence.DERIVED,
+            reopened.isShown() ? Confidence.INFERRED : Confidence.DERIVED,
             replica.name()
-                + " has no later transaction marker of the producer, so the transaction stays open there. Either it missed the marker"
-                + (loss.open().hasData()
-                    ? " or an old cleaner removed that"
-                    : ", or after a crash it replayed a segment from which the marker was compacted away"),
+                + " has no later transaction marker of the producer, so the transaction stays open there. "
+                + reopened.reason(loss, replica.name()),
             "section 4"));
     return steps;
   }

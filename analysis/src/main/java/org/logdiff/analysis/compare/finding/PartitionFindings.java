@@ -98,7 +98,7 @@ public final class PartitionFindings {
               context.partition(), context.topicId(), missing.replica(), missing.segment()));
     }
     new GapLaw(replicas, ranges).enforce(findings, notes);
-    new InheritedOpenFindings(context, notes)
+    new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
     noteKeysLeftOut(evidence.suspects());
     noteLostWitnesses(findings);
@@ -182,7 +182,7 @@ public final class PartitionFindings {
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
     new OpenOnAll(context, transactions, open, survey.events).finding().ifPresent(findings::add);
-    findings.addAll(new InheritedOpenFindings(context, notes).of(open));
+    findings.addAll(new InheritedOpenFindings(evidence, notes).of(open));
     findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
     return findings;
   }

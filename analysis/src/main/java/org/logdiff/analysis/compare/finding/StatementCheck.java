@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -160,7 +161,9 @@ public final class StatementCheck {
   }
 
   private static boolean isOfOutage(Finding finding) {
-    return finding.fault() != null && OF_OUTAGE.contains(finding.fault().event());
+    return finding.fault() != null
+        && OF_OUTAGE.contains(finding.fault().event())
+        && !MissedKinds.isMissedOrReopened(finding);
   }
 
   private boolean isStatedInSync(int r, long offset) {

@@ -177,6 +177,12 @@ public final class Causes {
               + "what it missed: a "
               + choice.get());
     }
+    if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrReopened)) {
+      return Optional.of(
+          "the files show which replica is wrong, but not "
+              + (grave.size() > 1 ? "in every case " : "")
+              + "why");
+    }
     Confidence least =
         grave.stream().map(Finding::confidence).max(Comparator.naturalOrder()).orElseThrow();
     return Optional.of(

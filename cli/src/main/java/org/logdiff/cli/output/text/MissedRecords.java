@@ -66,7 +66,14 @@ final class MissedRecords implements Cause {
             && finding.replica() != null
             && placed.partition() != null
             && !finding.mayBeOfIncompleteCopy()
-        ? Optional.of(meaning + " " + placed.isOnlyProbable() + " " + finding.replica())
+        ? Optional.of(
+            List.of(
+                    meaning,
+                    placed.isOnlyProbable(),
+                    MissedKinds.isReopened(finding),
+                    MissedKinds.isMissedOrReopened(finding),
+                    finding.replica())
+                .toString())
         : Optional.empty();
   }
 
@@ -167,8 +174,16 @@ final class MissedRecords implements Cause {
                   + ". Some replicas have already compacted away "
                   + counts()
                   + " that it needs.";
-          default -> " missed " + counts() + where + ".";
+          default ->
+              mayBeReopened()
+                  ? " has " + findings.size() + " transactions open" + where + " that have ended."
+                  : " missed " + counts() + where + ".";
         };
+  }
+
+  private boolean mayBeReopened() {
+    Finding first = findings.get(0).finding();
+    return MissedKinds.isReopened(first) || MissedKinds.isMissedOrReopened(first);
   }
 
   private String counts() {
@@ -223,6 +238,14 @@ final class MissedRecords implements Cause {
 
   /** How it came about, as far as all findings agree on that. */
   private String when() {
+    if (mayBeReopened()) {
+      // The sentence of a single finding has the cause.
+      return findings.size() == 1
+          ? ""
+          : MissedKinds.isReopened(findings.get(0).finding())
+              ? "It compacted their markers away, and replayed those segments after a crash."
+              : "Either it missed their markers, or it compacted the markers away and replayed those segments after a crash.";
+    }
     Set<LifeEvent> events = EnumSet.noneOf(LifeEvent.class);
     for (PlacedFinding placed : findings) {
       Fault fault = placed.finding().fault();
