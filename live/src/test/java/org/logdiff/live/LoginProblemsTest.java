@@ -1,5 +1,6 @@
 package org.logdiff.live;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.junit.jupiter.api.Test;
@@ -52,5 +55,22 @@ public class LoginProblemsTest {
     assertTrue(
         message.startsWith("the login plug-in EndpointIsDown could not get an OAuth token"),
         message);
+  }
+
+  @Test
+  void credentialsInTheUrlOfTheTokenEndpointAreNotPrinted() {
+    Map<String, String> settings =
+        Map.of("sasl.oauthbearer.token.endpoint.url", "https://app:hunter2@127.0.0.1:1/token");
+    AbstractConfig config =
+        new AbstractConfig(new ConfigDef().withClientSaslSupport(), settings, false);
+    for (Exception problem :
+        List.of(
+            new ConnectException("Connection refused"),
+            new IOException("see org.apache.kafka.sasl.oauthbearer.allowed.urls"))) {
+      String message =
+          LoginProblems.ofTokenEndpoint(config, problem, new Secrets(settings)).orElseThrow();
+      assertTrue(message.contains("https://[hidden]@127.0.0.1:1/token"), message);
+      assertFalse(message.contains("hunter2"), message);
+    }
   }
 }

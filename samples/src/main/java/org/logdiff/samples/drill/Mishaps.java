@@ -36,6 +36,7 @@ enum Mishaps {
   UNREPLICATED_TAIL(UnreplicatedTail::new, Need.PEER, Need.INVOICES),
   EXPORT_ABOVE_HIGH_WATERMARK(ExportAboveHighWatermark::new, Need.PEER, Need.ALONE),
   MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
+  STOPPED_WITH_WRONG_REPLICA(StoppedWithWrongReplica::new, Need.PEER, Need.ALONE),
   MARKER_DESTROYED(MarkerDestroyed::new),
   CORRUPT_BATCH(CorruptBatch::new),
   DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new, Need.ALL_DISKS),

@@ -65,6 +65,11 @@ final class Operator {
     follow(ask(allLogDirs() + topicsFile() + " --plan"));
   }
 
+  /** The same entry, if no broker runs that could describe the topics. */
+  void clusterIsDown() throws Exception {
+    follow(ask(allLogDirs() + " --plan"));
+  }
+
   /** "A topic was deleted by mistake". The seed chooses between its two ways. */
   void topicWasDeleted(String topic) throws Exception {
     if (cluster.broker.isRunning() && cluster.admin().listTopics().names().get().contains(topic)) {

@@ -18,10 +18,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
 final class PlanFollower {
   private static final Pattern STOP =
       Pattern.compile(
-          "^(Stop (kafka\\d|broker|every broker|the broker|all )|Check that .* is stopped)");
+          "^(Stop (kafka\\d|broker|every broker|the broker|all )|Check that [^(]* is stopped)");
   private static final Pattern START =
       Pattern.compile(
           "(^Start|[Tt]hen start|, and start) (kafka\\d|broker \\d|it\\b|the broker|the stopped|the voters)");
+  private static final Pattern BROKER = Pattern.compile("(?:start|then) (?:broker |kafka)(\\d)");
   private static final Pattern RESTART =
       Pattern.compile("^Restart (kafka\\d|broker \\d|the broker)");
   private static final Pattern WAIT_FOR_ISR =
@@ -70,6 +71,14 @@ final class PlanFollower {
     }
     if (step.type().equals("keep-stopped")) {
       operator.keptStopped.addAll(brokersOf(step, step.title()));
+      return;
+    }
+    if (step.type().equals("start-in-order")) {
+      Matcher named = BROKER.matcher(step.title());
+      while (named.find()) {
+        operator.startUnlessRefused(
+            List.of(cluster.brokers.get(Integer.parseInt(named.group(1)) - 1)));
+      }
       return;
     }
     if (step.title().matches("Leave .* stopped, .*")) {
@@ -228,6 +237,10 @@ final class PlanFollower {
       scene.expect(
           command.contains("--describe") || instruction.text().startsWith("If a broker is running"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
+    } else if (instruction.text().contains("Wait until this prints nothing")) {
+      cluster.await(
+          "this prints nothing: " + command,
+          () -> scene.terminal.run(command, Map.of()).printed().isBlank());
     } else if (instruction.text().contains("Add the old directories")) {
       exportWholeTopic(command);
     } else if (command.contains("${PARTITIONS")) {
