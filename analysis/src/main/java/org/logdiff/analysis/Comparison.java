@@ -76,7 +76,7 @@ public final class Comparison {
                 each ->
                     !each.assessment().findings().isEmpty()
                         || each.assessment().isPausedByPlan()
-                        || !StartOrder.behindWithoutIsr(each.assessment()).isEmpty())
+                        || !StartOrder.behind(each.assessment()).isEmpty())
             .toList());
   }
 

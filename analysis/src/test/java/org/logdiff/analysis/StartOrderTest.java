@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -11,11 +12,14 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaEvidence;
 
 /** The order in which a plan starts a cluster that is wholly down. */
 class StartOrderTest {
@@ -43,14 +47,38 @@ class StartOrderTest {
     assertEquals(List.of(), order(facts(FIRST_IS_WRONG, Placement.UNKNOWN)));
   }
 
-  /** Its election could be an unclean one, and that loses more than a wrong leader does. */
   @Test
-  void withoutTheIsrABrokerThatIsBehindInAHealthyPartitionStartsLast() {
-    assertEquals(
-        List.of(3, 1, 2),
-        order(
-            facts(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR),
-            facts(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)));
+  void aBrokerThatIsBehindStartsLastOnlyIfElectionsCanBeUnclean() {
+    PartitionFacts wrong = facts(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR);
+    PartitionFacts behind = facts(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR);
+
+    String step = words(wrong, behind);
+    assertTrue(
+        step.contains(
+            "unclean leader election is disabled, start kafka2, then kafka3, then kafka1"),
+        step);
+    assertTrue(step.contains("In that case start kafka3, then kafka1, then kafka2."), step);
+  }
+
+  @Test
+  void aTopicThatAllowsUncleanElectionsDecidesTheOrder() {
+    String step =
+        words(
+            facts(FIRST_IS_WRONG, offline(1, 2, 3)),
+            unclean(facts(SECOND_IS_BEHIND, offline(1, 3))));
+
+    assertTrue(step.contains("were compared, start kafka3, then kafka1, then kafka2"), step);
+  }
+
+  @Test
+  void theTitleAsksForABackupIfNoOrderAvoidsAnUncleanElection() {
+    String step =
+        words(
+            facts(FIRST_IS_WRONG, offline(1, 2, 3)),
+            unclean(facts("k=1 | away 1 | away 2 | j=1", offline(3))),
+            unclean(facts("k=1 | away 2 | away 3 | j=1", offline(1))));
+
+    assertTrue(step.contains("were compared, back up all replicas of foo-0"), step);
   }
 
   @Test
@@ -69,10 +97,41 @@ class StartOrderTest {
     return PartitionFacts.of(report.withBackground(report.background().withPlacement(placement)));
   }
 
+  private static PartitionFacts unclean(PartitionFacts facts) {
+    PartitionFacts.OfComparison of = facts.comparison();
+    ReplicaEvidence.Setting setting =
+        new ReplicaEvidence.Setting(
+            "unclean.leader.election.enable", "true", "set for the topic", true);
+    return new PartitionFacts(
+        facts.partition(),
+        facts.topicId(),
+        facts.replicas(),
+        facts.placement(),
+        facts.findings(),
+        facts.knownFindings(),
+        facts.verdict(),
+        new PartitionFacts.OfComparison(
+            of.clusterId(),
+            false,
+            of.notExamined(),
+            of.coverage(),
+            List.of(setting),
+            of.premises()),
+        facts.command());
+  }
+
+  private static Stream<Action> steps(PartitionFacts... partitions) {
+    return Planner.of(Stream.of(partitions).map(Planner::resultOf).toList()).actions().stream()
+        .filter(action -> action.type() == ClusterAction.START_IN_ORDER);
+  }
+
+  private static String words(PartitionFacts... partitions) {
+    return PlanWords.of(steps(partitions).findFirst().orElseThrow()).toString();
+  }
+
   /** The node ids; empty if the plan has no such step. */
   private static List<Integer> order(PartitionFacts... partitions) {
-    return Planner.of(Stream.of(partitions).map(Planner::resultOf).toList()).actions().stream()
-        .filter(action -> action.type() == ClusterAction.START_IN_ORDER)
+    return steps(partitions)
         .flatMap(
             action ->
                 StartOrder.of(action.targets().stream().map(Target::assessment).toList()).stream())

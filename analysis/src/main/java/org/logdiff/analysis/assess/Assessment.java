@@ -261,6 +261,12 @@ public final class Assessment {
             || replicas.stream().anyMatch(AssessedReplica::isInStrimziVolume));
   }
 
+  /** Whether that is known; a broker's properties file that was not given may enable it too. */
+  public boolean allowsUncleanElection() {
+    return settings(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
+        .anyMatch(setting -> Boolean.parseBoolean(setting.value()));
+  }
+
   private Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {
     return facts.comparison().settings().stream()
         .filter(setting -> setting.name().equals(key.kafkaName()));

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 
@@ -34,7 +36,7 @@ public final class StartOrder {
     }
     List<Action> withOrder = new ArrayList<>(actions);
     for (Assessment partition : partitions) {
-      if (dependsOnOrder(partition) || !behindWithoutIsr(partition).isEmpty()) {
+      if (dependsOnOrder(partition) || !behind(partition).isEmpty()) {
         PartitionActions step = new PartitionActions(partition);
         step.add(ClusterAction.START_IN_ORDER, null, reasons(partition));
         withOrder.addAll(step.toList());
@@ -80,16 +82,20 @@ public final class StartOrder {
   }
 
   /**
-   * The stopped replicas that lack the last records of another replica, if nothing tells whether
-   * these records were committed. The election of such a replica may be an unclean one.
+   * The stopped replicas that lack the last records of another replica, and are not known to be in
+   * the ISR or the ELR. An unclean election of such a replica loses records.
    */
-  public static List<AssessedReplica> behindWithoutIsr(Assessment partition) {
-    if (partition.placement().isKnown() || !partition.placement().areAllStopped()) {
+  public static List<AssessedReplica> behind(Assessment partition) {
+    Placement placement = partition.placement();
+    if (placement.isKnown() ? placement.leader() >= 0 : !placement.areAllStopped()) {
       return List.of();
     }
+    List<AssessedReplica> clean = placement.isKnown() ? eligible(partition) : List.of();
     long farthest =
         partition.replicas().stream().mapToLong(each -> end(partition, each)).max().orElse(0);
-    return partition.replicas().stream().filter(each -> end(partition, each) < farthest).toList();
+    return partition.replicas().stream()
+        .filter(each -> end(partition, each) < farthest && !clean.contains(each))
+        .toList();
   }
 
   /** The log end offset, or the offset at which a diverged tail begins. */
@@ -104,10 +110,9 @@ public final class StartOrder {
   }
 
   /**
-   * The brokers of some partitions. One whose election may be unclean comes last, and one that
-   * would lead with a wrong replica comes before those. Of the others, one that would keep records
-   * comes first, and one that cannot be elected comes next, so that combined nodes get their quorum
-   * from it.
+   * The order if all elections are clean. A broker that would lead with a wrong replica comes last.
+   * Of the others, one that would keep records comes first, and one that cannot be elected comes
+   * next, so that combined nodes get their quorum from it.
    */
   public static List<Broker> of(List<Assessment> partitions) {
     Map<String, Broker> brokers = new LinkedHashMap<>();
@@ -118,13 +123,32 @@ public final class StartOrder {
     List<Assessment> withWrongOne = depending.stream().filter(StartOrder::hasWrongOne).toList();
     return brokers.values().stream()
         .sorted(
-            fewest(partitions.stream().flatMap(each -> behindWithoutIsr(each).stream()))
-                .thenComparing(fewest(eligible(depending, AssessedReplica::lacksSomething)))
+            fewest(eligible(depending, AssessedReplica::lacksSomething))
                 .thenComparing(fewest(eligible(depending, StartOrder::hasTail)).reversed())
                 .thenComparing(fewest(eligible(withWrongOne, replica -> true)).reversed())
                 .thenComparing(fewest(eligible(depending, replica -> true)))
                 .thenComparing(Broker::name))
         .toList();
+  }
+
+  /**
+   * The order if elections can be unclean. Losing committed records is worse than a wrong leader,
+   * so the brokers that are behind come last, above all in topics that are known to allow it.
+   */
+  public static List<Broker> ifUnclean(List<Assessment> partitions) {
+    return of(partitions).stream()
+        .sorted(
+            fewest(
+                    partitions.stream()
+                        .filter(Assessment::allowsUncleanElection)
+                        .flatMap(each -> behind(each).stream()))
+                .thenComparing(fewest(partitions.stream().flatMap(each -> behind(each).stream()))))
+        .toList();
+  }
+
+  /** Whether the first of a partition's replicas to start is behind. */
+  public static boolean losesRecordsIfUnclean(Assessment partition, List<Broker> order) {
+    return behind(partition).contains(first(partition.replicas(), order));
   }
 
   private static boolean hasWrongOne(Assessment partition) {
@@ -144,9 +168,12 @@ public final class StartOrder {
   }
 
   /** The replica whose broker starts first of those that can be elected. */
-  public static AssessedReplica elected(Assessment partition, List<String> order) {
-    return eligible(partition).stream()
-        .min(Comparator.comparingInt(replica -> order.indexOf(replica.name())))
-        .orElseThrow();
+  public static AssessedReplica elected(Assessment partition, List<Broker> order) {
+    return first(eligible(partition), order);
+  }
+
+  private static AssessedReplica first(List<AssessedReplica> replicas, List<Broker> order) {
+    List<String> names = order.stream().map(Broker::name).toList();
+    return Collections.min(replicas, Comparator.comparingInt(each -> names.indexOf(each.name())));
   }
 }

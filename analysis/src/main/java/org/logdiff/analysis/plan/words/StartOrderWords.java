@@ -7,15 +7,19 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Words;
 
 /** The words for starting a cluster that is wholly down. */
 record StartOrderWords(Subject subject) {
-  private static final int NAMED = 3;
-
   Advice advice() {
     List<Assessment> partitions = subject.targets().stream().map(Target::assessment).toList();
-    List<String> order = StartOrder.of(partitions).stream().map(Broker::name).toList();
+    boolean isUnclean = partitions.stream().anyMatch(Assessment::allowsUncleanElection);
+    List<Broker> ifUnclean = StartOrder.ifUnclean(partitions);
+    List<Broker> order = isUnclean ? ifUnclean : StartOrder.of(partitions);
+    String losing = where(each -> StartOrder.losesRecordsIfUnclean(each, ifUnclean));
+    String losingForCertain =
+        where(
+            each ->
+                each.allowsUncleanElection() && StartOrder.losesRecordsIfUnclean(each, ifUnclean));
     boolean isIsrKnown = partitions.stream().allMatch(each -> each.placement().isKnown());
     String tails = where(partition -> has(partition, StartOrder::hasTail));
     Predicate<Assessment> hasWrongOne = each -> has(each, AssessedReplica::lacksSomething);
@@ -24,9 +28,16 @@ record StartOrderWords(Subject subject) {
     String notKept = where(hasWrongOne.and(electsWrongOne));
     return new AdviceBuilder(
             "If the cluster is still down"
-                + (isIsrKnown ? "" : " and unclean leader election is disabled")
-                + ", start "
-                + String.join(", then ", order))
+                + (isUnclean
+                    ? " and all its partitions were compared, "
+                    : " and unclean leader election is disabled, ")
+                + (losingForCertain.isEmpty()
+                    ? ""
+                    : "back up all replicas of "
+                        + losingForCertain
+                        + ", which can lose records in an unclean leader election, and ")
+                + "start "
+                + inWords(order))
         .say(
             "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks."
                 + (isIsrKnown ? "" : " The files do not show which brokers these are."))
@@ -47,8 +58,25 @@ record StartOrderWords(Subject subject) {
                 ? ""
                 : "Even in this order a wrong replica can become the leader of " + notKept + ".")
         .say(
-            "If unclean.leader.election.enable is true for a topic, the first of its brokers to start is elected even if it is behind, and the others truncate committed records. In that case compare all partitions before you start a broker, and start the brokers that are behind last."
-                + behind(partitions))
+            (isUnclean
+                    ? "unclean.leader.election.enable is true for "
+                        + where(Assessment::allowsUncleanElection)
+                        + ". There"
+                    : "If unclean.leader.election.enable is true for a topic,")
+                + " the first broker to start is elected even if it is behind, and the others truncate committed records. "
+                + (isUnclean
+                    ? "This order"
+                    : ifUnclean.equals(order)
+                        ? "In that case keep this order, which"
+                        : "In that case start " + inWords(ifUnclean) + ". That order")
+                + " starts the brokers last that are behind in the compared partitions, so it holds only if all partitions were compared."
+                + (losing.isEmpty()
+                    ? ""
+                    : " Even so, the first broker of "
+                        + losing
+                        + " is behind: back up all replicas of "
+                        + losing
+                        + " before you start a broker."))
         .say(
             "Simulate the start of each broker on its host. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START)
@@ -63,22 +91,8 @@ record StartOrderWords(Subject subject) {
         .build();
   }
 
-  private String behind(List<Assessment> partitions) {
-    List<String> brokers =
-        partitions.stream()
-            .flatMap(each -> StartOrder.behindWithoutIsr(each).stream())
-            .map(AssessedReplica::name)
-            .distinct()
-            .sorted()
-            .toList();
-    return brokers.isEmpty()
-        ? ""
-        : " Of the compared brokers, "
-            + Words.some(brokers, NAMED)
-            + (brokers.size() == 1 ? " is" : " are")
-            + " behind in "
-            + where(each -> !StartOrder.behindWithoutIsr(each).isEmpty())
-            + ".";
+  private static String inWords(List<Broker> order) {
+    return String.join(", then ", order.stream().map(Broker::name).toList());
   }
 
   private static boolean has(Assessment partition, Predicate<AssessedReplica> which) {
