@@ -187,8 +187,17 @@ public final class StartRenderer {
 
   private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
     return errors.stream()
-        .map(error -> new PlacedFinding(error.partition(), error.finding(), null))
+        .map(error -> new PlacedFinding(error.partition(), withoutPartition(error), null))
         .toList();
+  }
+
+  /** The summary begins with the partition for the JSON's sake, and the text names it anyway. */
+  private static Finding withoutPartition(StartReport.ReplicaError error) {
+    String summary = error.finding().summary();
+    String prefix = error.partition() + ": ";
+    return error
+        .finding()
+        .withSummary(summary.startsWith(prefix) ? summary.substring(prefix.length()) : summary);
   }
 
   private static String onOtherBrokers(List<PlacedFinding> errors) {

@@ -67,7 +67,7 @@ final class OutlookWords {
               + outlook.data().markerBefore().offset()
               + " (KAFKA-12671), so no marker will come for it.";
       case MARKER_MISSED ->
-          NO + "the transaction has ended, and this replica missed its marker." + outcome(outlook);
+          NO + "the transaction has ended, and this replica lacks its marker." + outcome(outlook);
       case CLEANER_PASSED ->
           NO
               + "the cleaner has passed it, so it had already ended once, and no second marker will come."

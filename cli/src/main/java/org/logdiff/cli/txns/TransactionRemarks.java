@@ -69,7 +69,7 @@ final class TransactionRemarks {
     long offset = remark.offset();
     return switch (remark.kind()) {
       case EMPTY_CONTROL_BATCH ->
-          "this replica missed the transaction marker at offset "
+          "this replica lacks the transaction marker at offset "
               + offset
               + ". It has only the empty control batch that compaction left of it, which ends no transaction";
       case EPOCH_RAISED ->
