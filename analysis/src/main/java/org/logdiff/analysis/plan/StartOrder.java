@@ -61,6 +61,7 @@ public final class StartOrder {
         ? List.of()
         : partition.findings().stream()
             .filter(finding -> finding.replica() != null && names.contains(finding.replica()))
+            .filter(finding -> KindMeaning.of(finding) != KindMeaning.NONE)
             .toList();
   }
 
