@@ -18,8 +18,10 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.Verdict;
 
 /** The order in which a plan starts a cluster that is wholly down. */
 class StartOrderTest {
@@ -86,15 +88,36 @@ class StartOrderTest {
     assertEquals(List.of(), order(facts(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)));
   }
 
+  /** A comparison otherwise leaves partitions without findings out of its plan. */
+  @Test
+  void aComparisonLetsAHealthyPartitionDecideTheOrderForUncleanElections() {
+    ComparisonReport report =
+        new ComparisonReport(
+            Verdict.INCONSISTENT,
+            List.of(
+                report(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR),
+                report(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)),
+            List.of(),
+            List.of());
+    String step = PlanWords.of(Comparison.resultOf(report).plan().actions().get(0)).toString();
+
+    assertEquals(List.of(), report.partitions().get(1).findings());
+    assertTrue(step.contains("In that case start kafka3, then kafka1, then kafka2."), step);
+  }
+
   private static Placement offline(Integer... eligible) {
     return new Placement(
         List.of(1, 2, 3), List.of(), List.of(eligible), -1, null, null, Set.of(), Map.of());
   }
 
   private static PartitionFacts facts(String history, Placement placement) {
+    return PartitionFacts.of(report(history, placement));
+  }
+
+  private static PartitionReport report(String history, Placement placement) {
     PartitionReport report =
         new RealLife(History.history(history), 0).compare(Knowledge.METADATA).partitions().get(0);
-    return PartitionFacts.of(report.withBackground(report.background().withPlacement(placement)));
+    return report.withBackground(report.background().withPlacement(placement));
   }
 
   private static PartitionFacts unclean(PartitionFacts facts) {
