@@ -16,6 +16,7 @@
 
   <modules>
     <module>samples</module>
+    <module>verification/brokers</module>
     <module>verification/oracles/kafka-3.9</module>
     <module>verification/oracles/kafka-4.0</module>
     <module>verification/oracles/kafka-4.2</module>
@@ -58,6 +59,11 @@
       <dependency>
         <groupId>org.logdiff</groupId>
         <artifactId>logdiff-samples</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.logdiff</groupId>
+        <artifactId>logdiff-brokers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -252,6 +252,11 @@ build=${commit}
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.logdiff</groupId>
+          <artifactId>logdiff-brokers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Its dump tool is what our output is compared with. -->
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka_2.13</artifactId>

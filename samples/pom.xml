@@ -8,9 +8,9 @@
   </parent>
   <artifactId>logdiff-samples</artifactId>
   <name>logdiff samples</name>
-  <description>Captured data directories, the program that captures them, and damage as named acts</description>
+  <description>Captured data directories, generated replicas, and damage as named acts</description>
 
-  <!-- Kafka and what the capture program needs are provided: whoever depends on this module for its tests gets none of it. -->
+  <!-- Kafka and what the generator needs are provided: whoever depends on this module for its tests gets none of it. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -18,33 +18,8 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-streams</artifactId>
-      <version>${kafka.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <!-- 70 MB that every build would fetch; the captured application keeps its store in memory. -->
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <!-- Kafka's jars bring log4j without the bridge; without it the captured brokers would log nothing. -->
-      <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-slf4j-impl</artifactId>
-      <version>2.25.5</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
-import org.logdiff.samples.capture.ProtocolMock;
 
 /** The comparison with {@code --state}, against a mock of the protocol. */
 class ComparisonWithStateTest {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.samples.drill.Drills;
+import org.logdiff.brokers.drill.Drills;
 
 /** Two of the drills of {@code bin/drill}, on copies of one real broker. */
 class DrillIT {

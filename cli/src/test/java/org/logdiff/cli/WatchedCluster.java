@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.Observation;
 import org.logdiff.live.state.StateFile;
-import org.logdiff.samples.capture.ProtocolMock;
 
 /** A mock of three brokers with the topic orders, and a state file for it. */
 public final class WatchedCluster implements AutoCloseable {

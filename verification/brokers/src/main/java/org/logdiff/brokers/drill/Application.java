@@ -1,0 +1,132 @@
+package org.logdiff.brokers.drill;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.drill.Ledger.Fate;
+
+/** Writes records in batches of five, and enters each into the ledger. */
+final class Application implements AutoCloseable {
+  private static final int BATCH_RECORDS = 5;
+
+  private final Ledger ledger;
+  private final KafkaProducer<String, String> producer;
+
+  Application(Cluster cluster, Ledger ledger) {
+    this(cluster, ledger, Map.of());
+  }
+
+  Application(Cluster cluster, Ledger ledger, Map<String, Object> further) {
+    this.ledger = ledger;
+    Map<String, Object> settings = new HashMap<>(further);
+    settings.put("bootstrap.servers", cluster.bootstrapServers());
+    settings.put("linger.ms", 10_000);
+    settings.put("max.block.ms", Cluster.WAIT_MS);
+    settings.put("delivery.timeout.ms", (int) Cluster.WAIT_MS);
+    producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+  }
+
+  void write(TopicPartition partition, int records) throws Exception {
+    write(partition, records, Duration.ZERO, Fate.SERVED);
+  }
+
+  /**
+   * @param age how far back their timestamps lie
+   */
+  void write(TopicPartition partition, int records, Duration age, Fate fate) throws Exception {
+    for (int written = 0; written < records; written += BATCH_RECORDS) {
+      int firstNumber = ledger.of(partition).size();
+      List<String> keys = new ArrayList<>();
+      List<Future<RecordMetadata>> sent = new ArrayList<>();
+      for (int i = 0; i < Math.min(BATCH_RECORDS, records - written); i++) {
+        keys.add(partition + "/" + (firstNumber + i));
+        sent.add(send(partition, age, keys.get(i), valueOf(keys.get(i))));
+      }
+      producer.flush();
+      for (int i = 0; i < keys.size(); i++) {
+        long offset = sent.get(i).get().offset();
+        String key = keys.get(i);
+        ledger.add(
+            new Ledger.Entry(
+                partition.topic(),
+                partition.partition(),
+                offset,
+                key,
+                content(valueOf(key), headers(partition)),
+                fate));
+      }
+    }
+  }
+
+  /** Every third transaction is aborted. The producer must have a transactional id. */
+  void writeTransactions(TopicPartition partition, int transactions) throws Exception {
+    producer.initTransactions();
+    for (int i = 0; i < transactions; i++) {
+      boolean aborts = i % 3 == 1;
+      producer.beginTransaction();
+      write(partition, BATCH_RECORDS, Duration.ZERO, aborts ? Fate.HIDDEN : Fate.SERVED);
+      if (aborts) {
+        producer.abortTransaction();
+      } else {
+        producer.commitTransaction();
+      }
+    }
+  }
+
+  /** Writes a tombstone for the key of a record. */
+  void delete(Ledger.Entry entry) throws Exception {
+    Future<RecordMetadata> sent = send(entry.topicPartition(), Duration.ZERO, entry.key(), null);
+    producer.flush();
+    sent.get();
+    ledger.decide(Fate.HIDDEN, entry::equals);
+  }
+
+  private Future<RecordMetadata> send(
+      TopicPartition partition, Duration age, String key, String value) {
+    long timestamp = System.currentTimeMillis() - age.toMillis();
+    return producer.send(
+        new ProducerRecord<>(
+            partition.topic(), partition.partition(), timestamp, key, value, headers(partition)));
+  }
+
+  /** With what a form of export could take for a separator. */
+  private static String valueOf(String key) {
+    int padding = key.startsWith(PreparedClusters.IMAGES) ? 150_000 : 48;
+    return "value of " + key + " a<|>b\t\u20ac\\ " + "x".repeat(padding);
+  }
+
+  private static List<Header> headers(TopicPartition partition) {
+    return partition.topic().equals(PreparedClusters.ORDERS.topic())
+        ? List.of(new RecordHeader("a:b", "1,2".getBytes(UTF_8)), new RecordHeader("none", null))
+        : List.of();
+  }
+
+  /** What the ledger has as the value of a record; null for a tombstone. */
+  static String content(String value, Iterable<Header> headers) {
+    if (value == null) {
+      return null;
+    }
+    StringBuilder content = new StringBuilder(value);
+    headers.forEach(
+        header -> content.append(' ').append(header.key()).append(Arrays.toString(header.value())));
+    return content.toString();
+  }
+
+  @Override
+  public void close() {
+    producer.close(Duration.ZERO);
+  }
+}

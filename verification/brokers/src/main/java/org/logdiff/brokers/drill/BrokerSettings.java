@@ -1,0 +1,122 @@
+package org.logdiff.brokers.drill;
+
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.brokers.capture.FolderStorage;
+
+/** The settings of a drill's brokers. They differ from Kafka's defaults to be small and quick. */
+final class BrokerSettings {
+  /** How long after its start a broker of Kafka 3.8 or later first checks retention. */
+  static final String FIRST_CHECK = "log.initial.task.delay.ms";
+
+  static final String FIRST_CHECK_MS = "1000";
+
+  private static final String COMMON =
+      """
+      auto.create.topics.enable=false
+      auto.leader.rebalance.enable=false
+      background.threads=2
+      num.io.threads=2
+      num.network.threads=1
+      num.recovery.threads.per.data.dir=1
+      log.cleaner.backoff.ms=500
+      log.cleaner.dedupe.buffer.size=2000000
+      log.index.size.max.bytes=4096
+      log.retention.check.interval.ms=1000
+      log.segment.delete.delay.ms=3600000
+      offsets.topic.num.partitions=1
+      offsets.topic.replication.factor=1
+      replica.fetch.backoff.ms=200
+      replica.high.watermark.checkpoint.interval.ms=1000
+      transaction.state.log.min.isr=1
+      transaction.state.log.num.partitions=1
+      transaction.state.log.replication.factor=1
+      """;
+
+  private static final String KRAFT =
+      """
+      broker.heartbeat.interval.ms=500
+      broker.session.timeout.ms=15000
+      controller.listener.names=CONTROLLER
+      controller.quorum.fetch.timeout.ms=20000
+      controller.quorum.request.timeout.ms=20000
+      initial.broker.registration.timeout.ms=600000
+      listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+      """;
+
+  private static final String TIERED =
+      """
+      remote.log.manager.task.interval.ms=500
+      remote.log.metadata.manager.listener.name=PLAINTEXT
+      remote.log.storage.system.enable=true
+      rlmm.config.remote.log.metadata.initialization.retry.max.timeout.ms=600000
+      rlmm.config.remote.log.metadata.topic.min.isr=1
+      rlmm.config.remote.log.metadata.topic.num.partitions=1
+      rlmm.config.remote.log.metadata.topic.replication.factor=1
+      """;
+
+  private BrokerSettings() {}
+
+  private static Map<String, String> common(String further) {
+    Map<String, String> settings = parse(COMMON + further);
+    settings.put(FIRST_CHECK, FIRST_CHECK_MS);
+    return settings;
+  }
+
+  static Map<String, String> withZooKeeper(Server broker, Server zooKeeper) {
+    Map<String, String> settings = common("");
+    settings.put("broker.id", Integer.toString(broker.id));
+    settings.put("listeners", "PLAINTEXT://" + broker.address);
+    settings.put("zookeeper.connect", zooKeeper.address);
+    settings.put("zookeeper.connection.timeout.ms", Long.toString(Cluster.WAIT_MS));
+    return settings;
+  }
+
+  static Map<String, String> withKraft(Server broker, int voter, String voterAddress) {
+    Map<String, String> settings = common(KRAFT);
+    boolean isVoter = broker.id == voter;
+    settings.put("node.id", Integer.toString(broker.id));
+    settings.put("process.roles", isVoter ? "broker,controller" : "broker");
+    settings.put("controller.quorum.voters", voter + "@" + voterAddress);
+    settings.put(
+        "listeners",
+        "PLAINTEXT://" + broker.address + (isVoter ? ",CONTROLLER://" + voterAddress : ""));
+    settings.put("advertised.listeners", "PLAINTEXT://" + broker.address);
+    return settings;
+  }
+
+  static Map<String, String> tiered(Path storage, Path gate) {
+    Map<String, String> settings = parse(TIERED);
+    settings.put("remote.log.storage.manager.class.name", FolderStorage.class.getName());
+    settings.put("remote.log.storage.manager.class.path", ownClasses().toString());
+    settings.put("rsm.config.folder", storage.toString());
+    settings.put("rsm.config.gate", gate.toString());
+    return settings;
+  }
+
+  static Map<String, String> ofZooKeeper(Server zooKeeper) {
+    Map<String, String> settings =
+        parse("admin.enableServer=false\nclientPortAddress=127.0.0.1\npreAllocSize=64");
+    settings.put("clientPort", zooKeeper.address.substring(zooKeeper.address.indexOf(':') + 1));
+    settings.put("dataDir", zooKeeper.home().toString());
+    return settings;
+  }
+
+  private static Path ownClasses() {
+    try {
+      return Path.of(
+          BrokerSettings.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Lines of the form {@code name=value}. */
+  static Map<String, String> parse(String lines) {
+    Map<String, String> settings = new TreeMap<>();
+    lines.lines().map(line -> line.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
+    return settings;
+  }
+}

@@ -1,0 +1,370 @@
+package org.logdiff.brokers.drill;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.logdiff.brokers.capture.Waiting;
+
+/**
+ * The servers of one drill. Broker 1 suffers the mishaps. Broker 2 exists only if a mishap needs a
+ * second replica, and then it is also the KRaft controller.
+ */
+final class Cluster implements AutoCloseable {
+  /** Long enough for a busy machine; only a drill that fails waits for all of it. */
+  static final long WAIT_MS = 300_000;
+
+  static final String ID = "ZHJpbGxzLW9mLWxvZ2RpZg";
+  static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+  private static final long POLL_MS = 200;
+
+  final Setup setup;
+  final Path directory;
+  final Server broker;
+  final List<Server> brokers = new ArrayList<>();
+  private final Server zooKeeper;
+  private Admin admin;
+
+  Cluster(Setup setup, boolean hasPeer, Path directory, ClassArchives archives) {
+    this.setup = setup;
+    this.directory = directory;
+    zooKeeper = new Server(Server.ZOOKEEPER, directory, setup.kafka(), archives);
+    zooKeeper.settings.putAll(BrokerSettings.ofZooKeeper(zooKeeper));
+    int count = hasPeer ? 2 : 1;
+    String voterAddress = Server.freeAddress();
+    for (int id = 1; id <= count; id++) {
+      Server server = new Server(id, directory, setup.kafka(), archives);
+      server.settings.putAll(
+          setup.zooKeeper()
+              ? BrokerSettings.withZooKeeper(server, zooKeeper)
+              : BrokerSettings.withKraft(server, count, voterAddress));
+      if (setup.tiered()) {
+        server.settings.putAll(BrokerSettings.tiered(remoteStorage(), uploadGate()));
+      }
+      server.setLogDirs(
+          setup.jbod() && id == 1
+              ? Stream.of("d0", "d1", "d2").map(server.home()::resolve).toList()
+              : List.of(server.home()));
+      brokers.add(server);
+    }
+    broker = brokers.get(0);
+  }
+
+  Path remoteStorage() {
+    return directory.resolve("remote");
+  }
+
+  /** Uploads hang while this file exists. */
+  Path uploadGate() {
+    return directory.resolve("uploads-hang");
+  }
+
+  List<Server> peers() {
+    return brokers.subList(1, brokers.size());
+  }
+
+  List<Server> running() {
+    return brokers.stream().filter(Server::isRunning).toList();
+  }
+
+  /** The addresses of the running brokers, or of all if none runs. */
+  String bootstrapServers() {
+    return (running().isEmpty() ? brokers : running())
+        .stream().map(server -> server.address).collect(Collectors.joining(","));
+  }
+
+  Admin admin() {
+    if (admin == null) {
+      admin =
+          Admin.create(
+              Map.of(
+                  "bootstrap.servers", bootstrapServers(),
+                  "reconnect.backoff.max.ms", "300",
+                  "request.timeout.ms", "10000",
+                  "default.api.timeout.ms", "10000"));
+    }
+    return admin;
+  }
+
+  /** A client that knows a broker which has gone would wait for it. */
+  private void forgetBrokers() {
+    if (admin != null) {
+      admin.close(Duration.ZERO);
+      admin = null;
+    }
+  }
+
+  /** Starts those that are stopped, and waits until the cluster has taken them in. */
+  void start(List<Server> wanted) throws Exception {
+    if (running().containsAll(wanted)) {
+      return;
+    }
+    for (Server server : wanted) {
+      if (server.settings.containsKey("zookeeper.connect")) {
+        zooKeeper.start();
+      }
+      server.start();
+    }
+    forgetBrokers();
+    Set<Integer> ids = running().stream().map(server -> server.id).collect(Collectors.toSet());
+    await(
+        "brokers " + ids + " have joined the cluster",
+        () -> ids(List.copyOf(admin().describeCluster().nodes().get())).containsAll(ids));
+  }
+
+  void startAll() throws Exception {
+    start(brokers);
+    awaitInSync();
+  }
+
+  /**
+   * Starts broker 1 anew for a run without retention checks. Kafka 3.3 still makes one, 30 seconds
+   * after its start.
+   */
+  void startWithoutRetention() throws Exception {
+    stop(List.of(broker));
+    Map<String, String> usual = Map.copyOf(broker.settings);
+    broker.settings.put(BrokerSettings.FIRST_CHECK, "3600000");
+    broker.settings.put("log.retention.check.interval.ms", "3600000");
+    startAll();
+    broker.settings.putAll(usual);
+  }
+
+  /** Clean shutdowns, that of the controller last. */
+  void stop(List<Server> wanted) throws IOException, InterruptedException {
+    forgetBrokers();
+    for (Server server : brokers) {
+      if (wanted.contains(server)) {
+        server.stop();
+      }
+    }
+  }
+
+  void stopAll() throws IOException, InterruptedException {
+    stop(brokers);
+    zooKeeper.stop();
+  }
+
+  void crash(Server server) throws IOException {
+    forgetBrokers();
+    server.kill();
+  }
+
+  /**
+   * Waits for a condition. A request that fails counts as "not yet".
+   *
+   * @throws IllegalStateException if a broker exits, or the time is over
+   */
+  void await(String what, Callable<Boolean> reached) throws Exception {
+    Waiting.until(
+        what,
+        WAIT_MS,
+        () -> {
+          for (Server server : brokers) {
+            if (server.hasFailed()) {
+              throw new IllegalStateException(
+                  server.name() + " has exited; see " + server.output());
+            }
+          }
+          try {
+            if (reached.call()) {
+              return true;
+            }
+          } catch (ExecutionException e) {
+            // The brokers are not ready for this request yet.
+          }
+          Thread.sleep(POLL_MS);
+          return false;
+        });
+  }
+
+  /** All partitions of all topics, Kafka's own too. */
+  Map<TopicPartition, TopicPartitionInfo> partitions()
+      throws ExecutionException, InterruptedException {
+    Set<String> names =
+        admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(Ledger.BY_NAME);
+    for (TopicDescription topic : admin().describeTopics(names).allTopicNames().get().values()) {
+      for (TopicPartitionInfo partition : topic.partitions()) {
+        partitions.put(new TopicPartition(topic.name(), partition.partition()), partition);
+      }
+    }
+    return partitions;
+  }
+
+  /** Until every replica on a running broker is in the ISR, and has its directory. */
+  void awaitInSync() throws Exception {
+    await(
+        "the replicas on the running brokers are in sync",
+        () -> {
+          for (Map.Entry<TopicPartition, TopicPartitionInfo> each : partitions().entrySet()) {
+            TopicPartitionInfo partition = each.getValue();
+            for (Server server : running()) {
+              if (ids(partition.replicas()).contains(server.id)
+                  && !(ids(partition.isr()).contains(server.id)
+                      && leader(partition) >= 0
+                      && LogFiles.directory(server, each.getKey()).isPresent())) {
+                return false;
+              }
+            }
+          }
+          return admin().listPartitionReassignments().reassignments().get().isEmpty();
+        });
+  }
+
+  /** Makes a broker, which must be in the ISR, the leader of these partitions. */
+  void lead(Server server, Set<TopicPartition> led) throws Exception {
+    await(
+        server.name() + " leads " + led,
+        () -> {
+          Map<TopicPartition, TopicPartitionInfo> now = partitions();
+          Map<TopicPartition, Optional<NewPartitionReassignment>> orders =
+              new TreeMap<>(Ledger.BY_NAME);
+          for (TopicPartition partition : led) {
+            if (leader(now.get(partition)) != server.id) {
+              List<Integer> order = new ArrayList<>(ids(now.get(partition).replicas()));
+              order.remove((Integer) server.id);
+              order.add(0, server.id);
+              orders.put(partition, Optional.of(new NewPartitionReassignment(order)));
+            }
+          }
+          if (!orders.isEmpty()) {
+            admin().alterPartitionReassignments(orders).all().get();
+            admin().electLeaders(ElectionType.PREFERRED, orders.keySet()).partitions().get();
+          }
+          return orders.isEmpty();
+        });
+  }
+
+  /**
+   * Creates a topic whose segments take about 25 records, unless the settings give their size.
+   *
+   * @param settings lines of the form {@code name=value}
+   */
+  void create(String topic, int partitions, List<Server> replicas, String settings)
+      throws Exception {
+    Map<Integer, List<Integer>> assignment = new TreeMap<>();
+    for (int partition = 0; partition < partitions; partition++) {
+      assignment.put(partition, replicas.stream().map(server -> server.id).toList());
+    }
+    Map<String, String> config = BrokerSettings.parse(settings);
+    if (!config.containsKey("segment.bytes")) {
+      // In Kafka 4.4, segment.bytes is at least 1 MiB.
+      config.put(
+          broker.release().version().startsWith("3.") ? "segment.bytes" : "internal.segment.bytes",
+          "3000");
+    }
+    await(
+        topic + " is created",
+        () -> {
+          try {
+            admin()
+                .createTopics(Set.of(new NewTopic(topic, assignment).configs(config)))
+                .all()
+                .get();
+          } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof TopicExistsException)) {
+              throw e;
+            }
+          }
+          return partitions().containsKey(new TopicPartition(topic, 0));
+        });
+    awaitInSync();
+  }
+
+  /** Deletes a topic, and returns its partitions once their directories are renamed. */
+  List<TopicPartition> delete(String topic) throws Exception {
+    List<TopicPartition> deleted =
+        partitions().keySet().stream().filter(each -> each.topic().equals(topic)).toList();
+    await(
+        topic + " is deleted",
+        () -> {
+          if (admin().listTopics().names().get().contains(topic)) {
+            admin().deleteTopics(Set.of(topic)).all().get();
+            return false;
+          }
+          return running().stream()
+              .allMatch(
+                  server ->
+                      deleted.stream()
+                          .allMatch(each -> LogFiles.directory(server, each).isEmpty()));
+        });
+    return deleted;
+  }
+
+  /** Changes settings of a topic, given as lines of the form {@code name=value}. */
+  void configure(String topic, String settings) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    Map<String, String> wanted = BrokerSettings.parse(settings);
+    List<AlterConfigOp> changes = new ArrayList<>();
+    wanted.forEach(
+        (key, value) ->
+            changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+    await(
+        topic + " has " + wanted,
+        () -> {
+          admin().incrementalAlterConfigs(Map.of(resource, changes)).all().get();
+          return admin()
+                  .describeConfigs(Set.of(resource))
+                  .all()
+                  .get()
+                  .get(resource)
+                  .entries()
+                  .stream()
+                  .filter(entry -> String.valueOf(entry.value()).equals(wanted.get(entry.name())))
+                  .count()
+              == wanted.size();
+        });
+  }
+
+  /** Whether every closed segment that broker 1 has of a partition is in the tiered storage. */
+  boolean isUploaded(TopicPartition partition) throws IOException {
+    List<Path> segments = LogFiles.segments(broker, partition);
+    String last = "-" + (LogFiles.baseOffset(segments.get(segments.size() - 1)) - 1) + ".";
+    return LogFiles.list(remoteStorage().resolve(partition.toString())).stream()
+        .anyMatch(
+            upload ->
+                upload.getFileName().toString().contains(last)
+                    && Files.exists(upload.resolve("LOG")));
+  }
+
+  static List<Integer> ids(List<Node> nodes) {
+    return nodes.stream().map(Node::id).toList();
+  }
+
+  static int leader(TopicPartitionInfo partition) {
+    return partition.leader() == null ? -1 : partition.leader().id();
+  }
+
+  @Override
+  public void close() throws IOException {
+    forgetBrokers();
+    for (Server server : brokers) {
+      server.kill();
+    }
+    zooKeeper.kill();
+  }
+}

@@ -1,0 +1,130 @@
+package org.logdiff.brokers.drill;
+
+import static org.logdiff.brokers.drill.PreparedClusters.ACCOUNTS;
+import static org.logdiff.brokers.drill.PreparedClusters.EVENTS;
+import static org.logdiff.brokers.drill.PreparedClusters.INVOICES;
+import static org.logdiff.brokers.drill.PreparedClusters.ORDERS;
+import static org.logdiff.brokers.drill.PreparedClusters.PAYMENTS;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * All mishaps, in the order in which two of them happen in one drill. Those that restart the broker
+ * come first, since a start erases what others leave behind.
+ */
+enum Mishaps {
+  CLEAN_STOP(CleanStop::new, Need.ALONE),
+  /** Kafka 3.3 deletes a directory that later releases rename to {@code -stray}. */
+  STRAY_DIRECTORY(StrayDirectory::new, Need.KRAFT, Need.FROM_3_9),
+  DISK_FULL(DiskFull::new),
+  RETENTION_LOWERED(() -> new RetentionLowered(true), Need.LAST_START),
+  RETENTION_STILL_LOW(() -> new RetentionLowered(false), Need.LAST_START),
+  TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
+  TOPIC_DELETED_WHILE_UP(
+      () -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS), Need.RUNNING, Need.ALONE),
+  REPLICATED_TOPIC_DELETED(() -> new TopicDeleted(INVOICES), Need.PEER, Need.INVOICES),
+  RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
+  DELETED_DURING_BACKUP(() -> new DeletedDuringBackup(false), Need.RUNNING, Need.ALONE),
+  RECREATED_DURING_BACKUP(() -> new DeletedDuringBackup(true), Need.RUNNING, Need.ALONE),
+  RETENTION_OVERDUE(RetentionOverdue::new, Need.RUNNING, Need.ALONE, Need.FROM_3_9),
+  UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT, Need.RUNNING, Need.ALONE),
+  CORRUPT_TIERED_BATCH(CorruptTieredBatch::new, Need.TIERED),
+  UNREPLICATED_TAIL(UnreplicatedTail::new, Need.PEER, Need.INVOICES),
+  EXPORT_ABOVE_HIGH_WATERMARK(ExportAboveHighWatermark::new, Need.PEER, Need.ALONE),
+  MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
+  STOPPED_WITH_WRONG_REPLICA(StoppedWithWrongReplica::new, Need.PEER, Need.ALONE),
+  MARKER_DESTROYED(MarkerDestroyed::new),
+  CORRUPT_BATCH(CorruptBatch::new),
+  DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new, Need.ALL_DISKS),
+  BOTH_REPLICAS_CORRUPT(BothReplicasCorrupt::new, Need.PEER, Need.INVOICES),
+  FIRST_SEGMENT_REMOVED(FirstSegmentRemoved::new, Need.PEER, Need.INVOICES),
+  MIDDLE_SEGMENT_REMOVED(MiddleSegmentRemoved::new),
+  BACKUP_BY_EXPORT(BackupByExport::new, Need.ALONE),
+  DISK_DROPPED(() -> new DiskGone(false), Need.JBOD),
+  DISK_REPLACED(() -> new DiskGone(true), Need.JBOD),
+  OLD_SNAPSHOT(OldSnapshot::new, Need.PEER, Need.ALONE),
+  MIGRATION_SKIPPED(() -> new MigrationSkipped(false), Need.ZOOKEEPER, Need.ONE_BROKER),
+  STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
+
+  /** What two mishaps cannot both have. */
+  private static final List<Need> EXCLUSIVE = List.of(Need.JBOD, Need.INVOICES, Need.LAST_START);
+
+  /** What a mishap needs of its drill. */
+  enum Need {
+    KRAFT(setup -> !setup.zooKeeper()),
+    ZOOKEEPER(Setup::zooKeeper),
+    JBOD(Setup::jbod),
+    TIERED(Setup::tiered),
+    FROM_3_9(setup -> !setup.release().equals("3.3")),
+    /** Broker 1 is not stopped before the operator comes. */
+    RUNNING(setup -> true),
+    /** The replicated topic, for itself. */
+    INVOICES(setup -> true),
+    /** It restarts the broker, and leaves files that another start would erase. */
+    LAST_START(setup -> true),
+    /** Its partition must not go with a disk. */
+    ALL_DISKS(setup -> true),
+    PEER(setup -> true),
+    ONE_BROKER(setup -> true),
+    /** No other mishap in the same drill. */
+    ALONE(setup -> true);
+
+    private final Predicate<Setup> isMetBy;
+
+    Need(Predicate<Setup> isMetBy) {
+      this.isMetBy = isMetBy;
+    }
+  }
+
+  private final Supplier<Mishap> factory;
+  private final List<Need> needs;
+
+  Mishaps(Supplier<Mishap> factory, Need... needs) {
+    this.factory = factory;
+    this.needs = List.of(needs);
+  }
+
+  static Mishaps named(String name) {
+    return Stream.of(values())
+        .filter(mishap -> mishap.toString().equals(name))
+        .findAny()
+        .orElseThrow(
+            () -> new IllegalArgumentException(name + " is not a mishap; --list names them."));
+  }
+
+  Mishap create() {
+    return factory.get();
+  }
+
+  boolean keepsBrokerRunning() {
+    return needs.contains(Need.RUNNING);
+  }
+
+  boolean needsPeer() {
+    return needs.contains(Need.PEER);
+  }
+
+  boolean fits(Setup setup) {
+    return needs.stream().allMatch(need -> need.isMetBy.test(setup));
+  }
+
+  boolean goesWith(Mishaps other) {
+    return this != other && tolerates(other) && other.tolerates(this);
+  }
+
+  private boolean tolerates(Mishaps other) {
+    return !needs.contains(Need.ALONE)
+        && !(needs.contains(Need.ONE_BROKER) && other.needsPeer())
+        && !(needs.contains(Need.ALL_DISKS) && other.needs.contains(Need.JBOD))
+        && EXCLUSIVE.stream().noneMatch(need -> needs.contains(need) && other.needs.contains(need));
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,185 @@
+package org.logdiff.brokers.drill;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.brokers.capture.KafkaRelease;
+
+/** A Kafka node or a ZooKeeper server, in a JVM of its own on loopback. */
+final class Server {
+  static final int ZOOKEEPER = 0;
+
+  private static final Set<Integer> PORTS_GIVEN = ConcurrentHashMap.newKeySet();
+
+  final int id;
+  final String address = freeAddress();
+  final Map<String, String> settings = new TreeMap<>();
+  private final Path directory;
+  private final ClassArchives archives;
+  private KafkaRelease release;
+  private List<String> archiveOptions = List.of();
+  private Process process;
+
+  Server(int id, Path directory, KafkaRelease release, ClassArchives archives) {
+    this.id = id;
+    this.directory = directory;
+    this.release = release;
+    this.archives = archives;
+  }
+
+  /** Below the ports of outgoing connections, which could take it while the server is stopped. */
+  static String freeAddress() {
+    while (true) {
+      int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
+      if (PORTS_GIVEN.add(port) && isFree(port)) {
+        return "127.0.0.1:" + port;
+      }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  String name() {
+    return id == ZOOKEEPER ? "zookeeper" : "kafka" + id;
+  }
+
+  /** The directory that has all of its data. */
+  Path home() {
+    return directory.resolve(name());
+  }
+
+  List<Path> logDirs() {
+    return Stream.of(settings.get("log.dirs").split(",", -1)).map(Path::of).toList();
+  }
+
+  void setLogDirs(List<Path> logDirs) {
+    settings.put("log.dirs", logDirs.stream().map(Path::toString).collect(Collectors.joining(",")));
+  }
+
+  KafkaRelease release() {
+    return release;
+  }
+
+  /** An upgrade or a downgrade, from its next start on. */
+  void install(KafkaRelease release) {
+    this.release = release;
+  }
+
+  /** Writes the settings as they are now. */
+  Path settingsFile() throws IOException {
+    return Files.write(
+        directory.resolve(name() + ".properties"),
+        settings.entrySet().stream().map(Object::toString).toList());
+  }
+
+  Path output() {
+    return directory.resolve(name() + ".out");
+  }
+
+  /** Formats those of its log dirs that are new, with Kafka's own tool. */
+  void format(String clusterId) throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(archives.using(kind()));
+    words.addAll(List.of("kafka.tools.StorageTool", "format", "--ignore-formatted"));
+    words.addAll(List.of("-t", clusterId, "-c", settingsFile().toString()));
+    if (java(words).waitFor() != 0) {
+      throw new IOException(name() + " could not be formatted; see " + output());
+    }
+  }
+
+  void start() throws IOException {
+    if (!isRunning()) {
+      archiveOptions = archives.usingOrWriting(kind());
+      List<String> words = new ArrayList<>(archiveOptions);
+      words.add(
+          id == ZOOKEEPER ? "org.apache.zookeeper.server.ZooKeeperServerMain" : "kafka.Kafka");
+      words.add(settingsFile().toString());
+      process = java(words);
+    }
+  }
+
+  boolean isRunning() {
+    return process != null && process.isAlive();
+  }
+
+  /** Whether it was started, and has ended without being told to. */
+  boolean hasFailed() {
+    return process != null && !process.isAlive();
+  }
+
+  /** A clean shutdown. */
+  void stop() throws IOException, InterruptedException {
+    if (isRunning()) {
+      process.destroy();
+      if (!process.waitFor(Cluster.WAIT_MS, TimeUnit.MILLISECONDS)) {
+        throw new IOException(name() + " does not stop; see " + output());
+      }
+    }
+    kill();
+  }
+
+  /** A crash. */
+  void kill() throws IOException {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+      process = null;
+      archives.ended(kind(), archiveOptions);
+    }
+  }
+
+  /** Sends a signal that Java cannot send, such as STOP. */
+  void signal(String name) throws IOException, InterruptedException {
+    signal(process, name);
+  }
+
+  static void signal(Process process, String name) throws IOException, InterruptedException {
+    if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()
+        != 0) {
+      throw new IOException("SIG" + name + " could not be sent to process " + process.pid());
+    }
+  }
+
+  private String kind() {
+    String role = id == ZOOKEEPER ? "zookeeper" : settings.containsKey("node.id") ? "kraft" : "zk";
+    return "%s-%s-%x".formatted(release.version(), role, release.jars().hashCode());
+  }
+
+  private Process java(List<String> words) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms256m",
+                "-Xmx256m",
+                "-XX:MetaspaceSize=128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Dlog4j2.level=INFO",
+                "-Dorg.slf4j.simpleLogger.showDateTime=true",
+                "-cp",
+                release.jars()));
+    command.addAll(words);
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()))
+        .start();
+  }
+}

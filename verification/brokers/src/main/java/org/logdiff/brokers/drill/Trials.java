@@ -1,0 +1,83 @@
+package org.logdiff.brokers.drill;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.brokers.capture.FullDisk;
+import org.logdiff.brokers.capture.LargeClusterTrial;
+import org.logdiff.brokers.capture.ManyPartitionsTrial;
+import org.logdiff.brokers.capture.OversizedBatch;
+import org.logdiff.brokers.capture.RepairTrial;
+import org.logdiff.brokers.capture.SecuredRepairTrial;
+import org.logdiff.brokers.capture.StateTrial;
+import org.logdiff.brokers.capture.TransactionTrial;
+import org.logdiff.brokers.capture.WholeQuorums;
+import org.logdiff.brokers.capture.WholeStarts;
+
+/** Longer runs on clusters of their own, which check more than the records. */
+final class Trials {
+  /** Gets the directory, and then the words after the trial's name. Throws if the trial fails. */
+  interface Program {
+    void main(String[] arguments) throws Exception;
+  }
+
+  record Trial(String name, String arguments, String purpose, Program program) {}
+
+  static final List<Trial> ALL =
+      List.of(
+          new Trial(
+              "repair",
+              "[4.4.0] [3.9.1]",
+              "runs the plan and both scripts on three brokers under load",
+              RepairTrial::main),
+          new Trial(
+              "secured-repair",
+              "[4.4.0] [3.9.1]",
+              "repairs in two rounds with SASL_SSL and ACLs, an interruption and a reverting operator",
+              SecuredRepairTrial::main),
+          new Trial(
+              "state",
+              "[4.4.0] [3.9.1]",
+              "watches an outage with a state file: the warning, a budget, a killed run and the first plan",
+              StateTrial::main),
+          new Trial(
+              "many-partitions",
+              "",
+              "measures risk --metadata-only on 100,000 partitions of a mock of the protocol",
+              ManyPartitionsTrial::main),
+          new Trial(
+              "starts",
+              "",
+              "holds the predictions of start against three brokers",
+              WholeStarts::main),
+          new Trial(
+              "quorums",
+              "[RELEASE[/SCENARIO]...]",
+              "damages metadata logs and quorums, and tries the ways back",
+              WholeQuorums::main),
+          new Trial(
+              "usage-remedies",
+              "[SMALL_VOLUME]",
+              "sees each remedy of usage free its space",
+              FullDisk::main),
+          new Trial(
+              "transactions",
+              "[4.4.0] [3.9.1]",
+              "holds txns against Kafka's tools, a timeout and a known schedule",
+              TransactionTrial::main),
+          new Trial(
+              "large-cluster",
+              "SCALE SMALL_VOLUME",
+              "compares 2,000 partitions and 20 GiB, times SCALE, with little scratch space and memory",
+              LargeClusterTrial::main),
+          new Trial(
+              "oversized-batch",
+              "",
+              "tries the remedy for a batch that the cleaner of Kafka 0.10 cannot take",
+              OversizedBatch::main));
+
+  private Trials() {}
+
+  static Optional<Trial> named(String name) {
+    return ALL.stream().filter(trial -> trial.name.equals(name)).findAny();
+  }
+}
