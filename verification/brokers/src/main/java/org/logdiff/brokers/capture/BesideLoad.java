@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Runs logdiff again and again on the directories of a healthy cluster that is under load, cleans,
@@ -59,7 +60,7 @@ public final class BesideLoad {
       Load.start(admin, client, end);
       for (int round = 1; Instant.now().isBefore(end); round++) {
         Thread.sleep(PAUSE_MS);
-        Node broker = cluster.brokers().get(round % 3);
+        Server broker = cluster.brokers().get(round % 3);
         // While a broker is away, something is truly at risk.
         if (Load.isInSync(admin)) {
           run("risk", "kafka1", "kafka2", "kafka3");
@@ -75,7 +76,7 @@ public final class BesideLoad {
           broker.start();
         }
         run("kafka1", "kafka2", "kafka3");
-        for (Node each : cluster.brokers()) {
+        for (Server each : cluster.brokers()) {
           run(
               "collect",
               each.name(),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.Server;
 import org.logdiff.samples.Samples;
 
 /**
@@ -116,7 +117,7 @@ public final class CaptureSamples {
     Set<String> topics = truth.topics().keySet();
     Map<String, String> before = DataFiles.digests(cluster.brokers(), topics);
     for (int id : List.of(3, 2, 1, Cluster.CONTROLLER)) {
-      Node node = cluster.node(id);
+      Server node = cluster.node(id);
       if (node.isRunning()) {
         truth.event("SIGTERM " + node.name());
         node.stop();

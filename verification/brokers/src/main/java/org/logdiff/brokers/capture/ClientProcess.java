@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * A client of the cluster in a process of its own, which takes lines and answers with lines. It

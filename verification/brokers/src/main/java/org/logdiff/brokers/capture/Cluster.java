@@ -2,8 +2,6 @@ package org.logdiff.brokers.capture;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -12,7 +10,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 
 /**
  * One controller, or ZooKeeper, and three brokers on the loopback interface, each a process of its
@@ -29,19 +31,24 @@ final class Cluster implements AutoCloseable {
   private final ClusterSettings settings;
   private final KafkaRelease release;
   private final String formattedId = Uuid.randomUuid().toString();
-  private final Map<Integer, Integer> ports = new TreeMap<>();
-  private final Map<Integer, Node> nodes = new TreeMap<>();
+  private final Map<Integer, Server> nodes = new TreeMap<>();
 
   Cluster(Path workDirectory, ClusterSettings settings) throws IOException {
     this.workDirectory = workDirectory;
     this.settings = settings;
     release = settings.release();
     writeLog4j();
-    choosePorts();
-    for (int id : ports.keySet()) {
+    ClassArchives archives = new ClassArchives(null);
+    for (int id : Stream.concat(BROKERS.stream(), Stream.of(CONTROLLER)).toList()) {
       boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
-      Map<String, String> own = isZooKeeper ? zooKeeper() : settingsOf(id);
-      nodes.put(id, new Node(id, workDirectory, own, release, isZooKeeper));
+      String name = isZooKeeper ? Server.ZOOKEEPER : "kafka" + id;
+      nodes.put(id, new Server(id, name, workDirectory, release, archives));
+    }
+    for (Server node : nodes.values()) {
+      node.settings.putAll(
+          node.name().equals(Server.ZOOKEEPER) ? zooKeeper() : settingsOf(node.id));
+      node.settings.put(node.homeSetting(), node.home().toString());
+      node.jvmOptions.add("-Dlog4j2.configurationFile=" + workDirectory.resolve(LOG4J_FILE));
     }
   }
 
@@ -49,7 +56,7 @@ final class Cluster implements AutoCloseable {
   String clusterId() throws IOException {
     Properties stored = new Properties();
     try (InputStream in =
-        Files.newInputStream(brokers().get(0).dataDirectory().resolve("meta.properties"))) {
+        Files.newInputStream(brokers().get(0).home().resolve("meta.properties"))) {
       stored.load(in);
     }
     return stored.getProperty("cluster.id");
@@ -63,7 +70,7 @@ final class Cluster implements AutoCloseable {
     return settings;
   }
 
-  Node node(int id) {
+  Server node(int id) {
     return nodes.get(id);
   }
 
@@ -77,11 +84,11 @@ final class Cluster implements AutoCloseable {
     return workDirectory.resolve("aside");
   }
 
-  List<Node> brokers() {
+  List<Server> brokers() {
     return BROKERS.stream().map(nodes::get).toList();
   }
 
-  List<Node> allNodes() {
+  List<Server> allNodes() {
     return List.copyOf(nodes.values());
   }
 
@@ -97,15 +104,16 @@ final class Cluster implements AutoCloseable {
     return BROKERS.stream().map(this::address).collect(Collectors.joining(","));
   }
 
-  void formatAndStart() throws IOException {
-    for (Node node : nodes.values()) {
+  void formatAndStart() throws IOException, InterruptedException {
+    for (Server node : nodes.values()) {
       if (!release.needsZooKeeper()) {
-        node.format(formattedId, settings.transactionVersion());
+        node.format(
+            formattedId, "--feature", "transaction.version=" + settings.transactionVersion());
       }
     }
     // A broker gives up if ZooKeeper does not answer.
     nodes.get(CONTROLLER).start();
-    for (Node broker : brokers()) {
+    for (Server broker : brokers()) {
       broker.start();
     }
   }
@@ -113,14 +121,8 @@ final class Cluster implements AutoCloseable {
   /** Kills whatever still runs, so that a failed capture leaves no process behind. */
   @Override
   public void close() throws IOException {
-    for (Node node : nodes.values()) {
-      if (node.isRunning()) {
-        try {
-          node.kill();
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-        }
-      }
+    for (Server node : nodes.values()) {
+      node.kill();
     }
   }
 
@@ -143,7 +145,7 @@ final class Cluster implements AutoCloseable {
   private Map<String, String> zooKeeper() {
     Map<String, String> own = new LinkedHashMap<>();
     own.put("dataDir", "");
-    own.put("clientPort", Integer.toString(ports.get(CONTROLLER)));
+    own.put("clientPort", address(CONTROLLER).substring(LOOPBACK.length() + 1));
     own.put("clientPortAddress", LOOPBACK);
     own.put("tickTime", "500");
     own.put("maxSessionTimeout", "60000");
@@ -180,22 +182,7 @@ final class Cluster implements AutoCloseable {
   }
 
   private String address(int id) {
-    return LOOPBACK + ":" + ports.get(id);
-  }
-
-  private void choosePorts() throws IOException {
-    Map<Integer, ServerSocket> held = new TreeMap<>();
-    try {
-      held.put(CONTROLLER, new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK)));
-      for (int broker : BROKERS) {
-        held.put(broker, new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK)));
-      }
-      held.forEach((id, socket) -> ports.put(id, socket.getLocalPort()));
-    } finally {
-      for (ServerSocket socket : held.values()) {
-        socket.close();
-      }
-    }
+    return nodes.get(id).address;
   }
 
   private void writeLog4j() throws IOException {

@@ -3,6 +3,7 @@ package org.logdiff.brokers.capture;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * How a scenario's cluster is set up.

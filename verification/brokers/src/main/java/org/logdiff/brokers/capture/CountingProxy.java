@@ -34,7 +34,8 @@ final class CountingProxy implements AutoCloseable {
       cluster
           .brokers()
           .get(i)
-          .set(
+          .settings
+          .putAll(
               Map.of(
                   "listeners",
                   listeners + port,

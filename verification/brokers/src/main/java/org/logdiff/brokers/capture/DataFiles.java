@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.Server;
 import org.logdiff.samples.DirectoryFingerprint;
 
 /** The log segments of a scenario's own topics. */
@@ -18,15 +19,15 @@ public final class DataFiles {
   private DataFiles() {}
 
   /** SHA-256 by broker and file name of every {@code .log} file. */
-  static Map<String, String> digests(Collection<Node> brokers, Set<String> topics)
+  static Map<String, String> digests(Collection<Server> brokers, Set<String> topics)
       throws IOException {
     Map<String, String> digests = new TreeMap<>();
-    for (Node broker : brokers) {
-      for (Path partition : partitions(broker.dataDirectory(), topics)) {
+    for (Server broker : brokers) {
+      for (Path partition : partitions(broker.home(), topics)) {
         for (Path file : list(partition)) {
           if (file.toString().endsWith(".log")) {
             digests.put(
-                broker.dataDirectory().getParent().relativize(file).toString(),
+                broker.home().getParent().relativize(file).toString(),
                 DirectoryFingerprint.sha256(file));
           }
         }

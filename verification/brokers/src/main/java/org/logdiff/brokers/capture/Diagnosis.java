@@ -26,7 +26,7 @@ record Diagnosis(JsonNode partition, Path script) {
     Path json = Files.createDirectories(directory).resolve("evidence.json");
     Path script = directory.resolve("remedy.sh");
     List<String> command = new ArrayList<>(List.of(launcher));
-    cluster.brokers().forEach(broker -> command.add(broker.dataDirectory().toString()));
+    cluster.brokers().forEach(broker -> command.add(broker.home().toString()));
     command.addAll(List.of("--partition", "foo-0"));
     command.addAll(List.of("--json", json.toString(), "--remedy-script", script.toString()));
     Path said = directory.resolve("said.txt");

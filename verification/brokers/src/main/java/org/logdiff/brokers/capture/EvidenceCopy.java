@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.Server;
 
 /**
  * A copy of a stopped broker's data directory, modification times kept. Kafka preallocates the
@@ -28,8 +29,8 @@ public final class EvidenceCopy {
     return sizesBeforeCut;
   }
 
-  void add(Node node, boolean cutIndexes) throws IOException {
-    Path source = node.dataDirectory();
+  void add(Server node, boolean cutIndexes) throws IOException {
+    Path source = node.home();
     Path target = root.resolve(node.name());
     copyTree(source, target);
     Path metadata = target.resolve("__cluster_metadata-0");

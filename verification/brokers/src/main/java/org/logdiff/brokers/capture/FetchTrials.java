@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Provokes the four losses on real clusters, and has logdiff find them over TLS, as a user who may
@@ -126,7 +127,7 @@ public final class FetchTrials {
           300_000,
           () ->
               cluster.brokers().stream()
-                  .noneMatch(broker -> Files.exists(broker.dataDirectory().resolve("foo-0"))));
+                  .noneMatch(broker -> Files.exists(broker.home().resolve("foo-0"))));
       Waiting.until("the name foo is free", 300_000, () -> isFree(admin));
     }
     try (Stage stage = new Stage(cluster, new Truth())) {
@@ -143,11 +144,11 @@ public final class FetchTrials {
             && run.json().path("partitions").findValuesAsText("id").stream()
                 .anyMatch(id -> id.matches(finding)));
     logdiff(name + "-collect", reader, "collect", "--whole", "--topic", "foo", "--to", name);
-    for (Node broker : cluster.brokers()) {
-      byte[] disk = logs(broker.dataDirectory());
+    for (Server broker : cluster.brokers()) {
+      byte[] disk = logs(broker.home());
       check(
-          "the " + disk.length + " bytes of broker " + broker.id() + " equal its disk",
-          Arrays.equals(disk, logs(work.resolve(name).resolve("broker-" + broker.id()))));
+          "the " + disk.length + " bytes of broker " + broker.id + " equal its disk",
+          Arrays.equals(disk, logs(work.resolve(name).resolve("broker-" + broker.id))));
     }
   }
 

@@ -22,6 +22,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Fetches and compares again and again, while a healthy cluster is written to, cleans, deletes by
@@ -130,7 +131,7 @@ public final class FetchUnderLoad {
         .get();
   }
 
-  private void restart(Node broker, boolean isKilled) throws Exception {
+  private void restart(Server broker, boolean isKilled) throws Exception {
     if (isKilled) {
       broker.kill();
     } else {

@@ -3,6 +3,7 @@ package org.logdiff.brokers.capture;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +28,17 @@ public final class FolderStorage implements RemoteStorageManager {
 
   private Path folder;
   private Path gate;
+
+  /** Where a broker, which has only Kafka's jars, finds this class. */
+  public static String classPath() {
+    try {
+      return Path.of(
+              FolderStorage.class.getProtectionDomain().getCodeSource().getLocation().toURI())
+          .toString();
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   @Override
   public void configure(Map<String, ?> settings) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * A transactional producer of another library than this program's, in a process of its own.

@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * Gives a real broker the reasons that {@code logdiff usage} knows, and sees that it names them.
@@ -56,7 +57,7 @@ public final class FullDisk {
     this.volume = volume;
     gate = Files.createFile(work.resolve("gate"));
 
-    node = new KraftNode(1, "broker,controller", work, System.getProperty("java.class.path"));
+    node = new KraftNode(1, "broker,controller", work, KafkaRelease.current());
     logDirs = logDir().toString();
     node.set("log.dirs", logDirs);
     node.join(List.of(node), false);
@@ -79,6 +80,7 @@ public final class FullDisk {
             "metadata.max.retention.ms=1000",
             "remote.log.storage.system.enable=true",
             "remote.log.storage.manager.class.name=" + FolderStorage.class.getName(),
+            "remote.log.storage.manager.class.path=" + FolderStorage.classPath(),
             "rsm.config.folder=" + work.resolve("remote"),
             "rsm.config.gate=" + gate,
             "remote.log.manager.task.interval.ms=500",
@@ -117,8 +119,7 @@ public final class FullDisk {
   private void start() throws Exception {
     node.start();
     admin =
-        Admin.create(
-            Map.of("bootstrap.servers", node.address(), "default.api.timeout.ms", "180000"));
+        Admin.create(Map.of("bootstrap.servers", node.address, "default.api.timeout.ms", "180000"));
     admin.listTopics().names().get();
     producer = producer(Map.of());
   }
@@ -132,7 +133,7 @@ public final class FullDisk {
   private KafkaProducer<String, String> producer(Map<String, Object> further) {
     Map<String, Object> settings = new HashMap<>(further);
     settings.putAll(
-        Map.of("bootstrap.servers", node.address(), "linger.ms", "0", "max.block.ms", "180000"));
+        Map.of("bootstrap.servers", node.address, "linger.ms", "0", "max.block.ms", "180000"));
     return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
   }
 
@@ -498,7 +499,7 @@ public final class FullDisk {
                 logDirs,
                 "--deep",
                 "--config",
-                node.settingsFile(),
+                node.settingsFile().toString(),
                 "--json",
                 "-"));
     command.addAll(List.of(options));
@@ -573,7 +574,7 @@ public final class FullDisk {
                 "PATH",
                 bin + ":" + System.getenv("PATH"),
                 "BOOTSTRAP_SERVER",
-                node.address(),
+                node.address,
                 "BROKER_LOG_DIR",
                 logDir.toString(),
                 "BROKER_LOG_DIRS",

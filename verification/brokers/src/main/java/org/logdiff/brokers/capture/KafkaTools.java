@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /** Kafka's own command line tools under the names that they have in its distribution. */
 public final class KafkaTools {

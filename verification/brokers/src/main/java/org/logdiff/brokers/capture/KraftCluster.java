@@ -26,6 +26,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.server.Server;
 
 /** A few {@link KraftNode}s, of which the first is a broker that has the topic {@code orders}. */
 final class KraftCluster implements AutoCloseable {
@@ -54,7 +55,7 @@ final class KraftCluster implements AutoCloseable {
     }
   }
 
-  void kill() throws InterruptedException {
+  void kill() throws IOException {
     for (KraftNode node : nodes) {
       node.kill();
     }
@@ -92,7 +93,7 @@ final class KraftCluster implements AutoCloseable {
     try (Admin admin = Admin.create(client())) {
       Waiting.until(
           "the topic is created",
-          KraftNode.WAIT_MS,
+          Server.WAIT_MS,
           () -> {
             try {
               admin.createTopics(Set.of(topic)).all().get();
@@ -103,7 +104,7 @@ final class KraftCluster implements AutoCloseable {
           });
     }
     Path id = nodes.get(0).partition().resolve("partition.metadata");
-    Waiting.until("its directory is there", KraftNode.WAIT_MS, () -> Files.exists(id));
+    Waiting.until("its directory is there", Server.WAIT_MS, () -> Files.exists(id));
   }
 
   void deleteTopic() throws ExecutionException, InterruptedException {
@@ -118,7 +119,7 @@ final class KraftCluster implements AutoCloseable {
     try (Admin admin = Admin.create(client())) {
       Waiting.until(
           what,
-          KraftNode.WAIT_MS,
+          Server.WAIT_MS,
           () -> {
             try {
               seen.set(
@@ -175,7 +176,7 @@ final class KraftCluster implements AutoCloseable {
       consumer.seek(partition, 0);
       Waiting.until(
           "all records are read",
-          KraftNode.WAIT_MS,
+          Server.WAIT_MS,
           () -> {
             if (!nodes.get(0).isRunning()) {
               throw new IllegalStateException("the node has ended; see " + nodes.get(0).output());
@@ -201,15 +202,11 @@ final class KraftCluster implements AutoCloseable {
   }
 
   private Map<String, Object> client() {
-    return Map.of("bootstrap.servers", nodes.get(0).address(), "max.block.ms", KraftNode.WAIT_MS);
+    return Map.of("bootstrap.servers", nodes.get(0).address, "max.block.ms", Server.WAIT_MS);
   }
 
   @Override
-  public void close() {
-    try {
-      kill();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  public void close() throws IOException {
+    kill();
   }
 }

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Compares a cluster that is ten times as large as the scratch volume, in a heap of 256 MiB, and
@@ -76,7 +77,7 @@ public final class LargeClusterTrial {
     try (Cluster cluster = new Cluster(work, settings());
         CountingProxy proxy = new CountingProxy(cluster)) {
       try {
-        cluster.brokers().forEach(broker -> broker.setHeapMib(768));
+        cluster.brokers().forEach(broker -> broker.jvmOptions.add("-Xmx768m"));
         Path log4j = work.resolve(Cluster.LOG4J_FILE);
         Files.writeString(log4j, Files.readString(log4j).replace("INFO", "WARN"));
         cluster.formatAndStart();
@@ -94,8 +95,8 @@ public final class LargeClusterTrial {
         }
       } finally {
         cluster.closeQuietly();
-        for (Node node : cluster.allNodes()) {
-          SampleStore.delete(node.dataDirectory());
+        for (Server node : cluster.allNodes()) {
+          SampleStore.delete(node.home());
         }
       }
     }
@@ -283,7 +284,7 @@ public final class LargeClusterTrial {
                               number ->
                                   Files.exists(
                                       broker
-                                          .dataDirectory()
+                                          .home()
                                           .resolve(
                                               topic
                                                   + "-"

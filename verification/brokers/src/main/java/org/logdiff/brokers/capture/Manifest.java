@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.samples.DirectoryFingerprint;
 
 /**

@@ -178,7 +178,7 @@ final class MessageFormatsBefore011 implements Scenario {
   }
 
   private static ReplicaLog log(Cluster cluster, String topic, int broker) throws Exception {
-    return ReplicaLog.read(cluster.node(broker).dataDirectory().resolve(topic + "-0"));
+    return ReplicaLog.read(cluster.node(broker).home().resolve(topic + "-0"));
   }
 
   private static void settle(Cluster cluster, Map<String, ?> topics) throws Exception {

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Runs one KRaft node in this JVM, changes its topics and settings, and stores its metadata log
@@ -99,7 +100,7 @@ public final class MetadataImageCapture {
     settings.put("metadata.max.idle.interval.ms", "0");
     settings.put("broker.heartbeat.interval.ms", "500");
     Path file = work.resolve("server.properties");
-    Node.writeSettings(file, settings);
+    Server.writeSettings(file, settings);
     Process format =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

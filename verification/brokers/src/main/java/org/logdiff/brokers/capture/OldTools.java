@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /** The tools and clients of an old release, each run in a process of its own. */
 final class OldTools {

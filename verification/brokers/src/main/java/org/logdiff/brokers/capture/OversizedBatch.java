@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Stops the cleaner of a real Kafka 0.10.2.2 with a batch above {@code max.message.bytes}, and sees
@@ -39,9 +40,9 @@ public final class OversizedBatch {
     try (Cluster cluster = new Cluster(work, settings)) {
       cluster.formatAndStart();
       OldTools tools = new OldTools(cluster);
-      Waiting.until("all brokers up", KraftNode.WAIT_MS, tools::areBrokersUp);
-      Node broker = cluster.node(1);
-      Path replica = broker.dataDirectory().resolve(TOPIC + "-0");
+      Waiting.until("all brokers up", Server.WAIT_MS, tools::areBrokersUp);
+      Server broker = cluster.node(1);
+      Path replica = broker.home().resolve(TOPIC + "-0");
       fill(tools);
       long before = FullDisk.logBytes(replica);
       Thread.sleep(PATIENCE_MS);
@@ -49,14 +50,14 @@ public final class OversizedBatch {
       Thread.sleep(PATIENCE_MS);
       require(FullDisk.logBytes(replica) == before, "the cleaner has got past the batch");
 
-      JsonNode usage = usage(broker.dataDirectory());
+      JsonNode usage = usage(broker.home());
       require(usage.findValuesAsText("id").contains("oversized-batch"), "logdiff says " + usage);
       require(
           usage.get("plan").findValuesAsText("type").contains("raise-max-message-bytes"),
           "the plan is " + usage.get("plan"));
       tools.setTopic(TOPIC, "max.message.bytes", "30000");
       restart(broker, tools);
-      Waiting.until("it shrinks", KraftNode.WAIT_MS, () -> FullDisk.logBytes(replica) < before);
+      Waiting.until("it shrinks", Server.WAIT_MS, () -> FullDisk.logBytes(replica) < before);
       Thread.sleep(PATIENCE_MS / 10);
       System.out.printf(
           "%s: %d bytes also after a restart; %d after a higher max.message.bytes and a restart%n",
@@ -83,10 +84,10 @@ public final class OversizedBatch {
     tools.setTopic(TOPIC, "min.cleanable.dirty.ratio", "0.5");
   }
 
-  private static void restart(Node broker, OldTools tools) throws Exception {
+  private static void restart(Server broker, OldTools tools) throws Exception {
     broker.stop();
     broker.start();
-    Waiting.until("all brokers up", KraftNode.WAIT_MS, tools::areBrokersUp);
+    Waiting.until("all brokers up", Server.WAIT_MS, tools::areBrokersUp);
   }
 
   private static JsonNode usage(Path logDir) throws IOException {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Measures how long a whole broker recovers logs of several shapes, by its own log, and prints the
@@ -35,7 +36,8 @@ final class RecoveryTimes {
   /** The cluster is one stopped node that has the topic. */
   static void measure(KraftCluster cluster) throws Exception {
     KraftNode node = cluster.nodes.get(0);
-    node.compileFully();
+    // With the optimising compiler, as in production.
+    node.jvmOptions.add("-XX:TieredStopAtLevel=4");
     for (Shape shape : SHAPES) {
       long bytes = write(shape, node.partition());
       Files.deleteIfExists(node.logDir.resolve(".kafka_cleanshutdown"));
@@ -45,7 +47,7 @@ final class RecoveryTimes {
       node.start();
       Waiting.until(
           "the logs are loaded",
-          KraftNode.WAIT_MS,
+          Server.WAIT_MS,
           () -> {
             node.recoveryWaitMs();
             return first(LOADED, Files.readString(node.output())) != null;

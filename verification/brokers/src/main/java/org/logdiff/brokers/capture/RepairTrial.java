@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 import org.logdiff.samples.Samples;
 
 /**
@@ -185,7 +187,7 @@ public final class RepairTrial {
   /** With the variables set, and with the waiting that the text asks for. */
   private void paste(String command) throws Exception {
     if (command.contains("BROKER_LOG_DIR")) {
-      for (Node broker : cluster.brokers()) {
+      for (Server broker : cluster.brokers()) {
         tools.run("BROKER_LOG_DIR=%s BACKUP_DIR=$PWD; %s".formatted(broker.name(), command));
       }
     } else if (command.startsWith("kafka-log-dirs.sh")) {
@@ -290,13 +292,13 @@ public final class RepairTrial {
 
   private void saveCopies() throws Exception {
     Path saved = work.resolve("copies-" + ++copies);
-    for (Node broker : cluster.brokers()) {
+    for (Server broker : cluster.brokers()) {
       for (TopicPartition partition : losses.all()) {
         Path to = Files.createDirectories(saved.resolve(broker.name()));
         Waiting.until(
             "a copy of " + partition,
             60_000,
-            () -> copy(stage.directory(partition, broker.id()), to.resolve(partition.toString())));
+            () -> copy(stage.directory(partition, broker.id), to.resolve(partition.toString())));
       }
     }
   }

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.brokers.server.Server;
 
 /** Writes one sample: evidence, dumps, views, truth, manifest. */
 public final class SampleStore {
@@ -24,8 +27,8 @@ public final class SampleStore {
       throws IOException, InterruptedException {
     Path sample = Files.createDirectories(workDirectory.resolve("sample"));
     EvidenceCopy evidence = new EvidenceCopy(sample);
-    for (Node broker : cluster.brokers()) {
-      evidence.add(broker, !(scenario.keepsMetadataIndexes() && broker.id() == 1));
+    for (Server broker : cluster.brokers()) {
+      evidence.add(broker, !(scenario.keepsMetadataIndexes() && broker.id == 1));
     }
     if (Files.exists(cluster.stages())) {
       EvidenceCopy.copyTree(cluster.stages(), sample.resolve(STAGES));
@@ -35,8 +38,11 @@ public final class SampleStore {
       writeView(sample, view);
     }
     Path conf = Files.createDirectories(sample.resolve("broker-conf"));
-    for (Node node : cluster.allNodes()) {
-      Node.writeSettings(conf.resolve(node.name() + ".properties"), node.storedSettings());
+    for (Server node : cluster.allNodes()) {
+      // A sample has no path of the machine that captured it.
+      Map<String, String> stored = new LinkedHashMap<>(node.settings);
+      stored.put(node.homeSetting(), "/var/lib/" + node.name());
+      Server.writeSettings(conf.resolve(node.name() + ".properties"), stored);
     }
     TruthPage.write(sample, scenario, cluster.release(), truth);
     TruthJson.write(sample.resolve("truth.json"), scenario, cluster, truth);
@@ -50,8 +56,8 @@ public final class SampleStore {
       throws IOException, InterruptedException {
     Path copies = Files.createDirectories(workDirectory.resolve("dumped"));
     KafkaDump dump = new KafkaDump(copies, cluster.release());
-    for (Node broker : cluster.brokers()) {
-      EvidenceCopy.copyTree(broker.dataDirectory(), copies.resolve(broker.name()));
+    for (Server broker : cluster.brokers()) {
+      EvidenceCopy.copyTree(broker.home(), copies.resolve(broker.name()));
       dump.dump(
           broker.name(), truth.topics().keySet(), sample.resolve("dump-" + broker.name() + ".txt"));
     }

@@ -44,7 +44,7 @@ final class SecuredListener {
                 ? "kafka.security.authorizer.AclAuthorizer"
                 : "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     if (!isOnZooKeeper) {
-      cluster.node(Cluster.CONTROLLER).set(acls);
+      cluster.node(Cluster.CONTROLLER).settings.putAll(acls);
     }
     String[] open = cluster.bootstrapServers().split(",");
     for (int i = 0; i < open.length; i++) {
@@ -69,7 +69,7 @@ final class SecuredListener {
       own.put(
           prefix + "oauthbearer.sasl.jaas.config",
           OAUTH + " required unsecuredLoginStringClaim_sub=\"broker\";");
-      cluster.brokers().get(i).set(own);
+      cluster.brokers().get(i).settings.putAll(own);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * Repairs a cluster with SASL_SSL and ACLs in two rounds, under a running application. The user

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 
 /**
  * The language in which scenarios are written: topics, producers, transactions, brokers that die
@@ -228,7 +230,7 @@ final class Stage implements AutoCloseable {
 
   /** Starts a broker with changed settings and waits until it is up; it may not be in sync yet. */
   void start(int broker, Map<String, String> settings) throws Exception {
-    cluster.node(broker).set(settings);
+    cluster.node(broker).settings.putAll(settings);
     truth.event("start broker " + broker + (settings.isEmpty() ? "" : " with " + settings));
     cluster.node(broker).start();
   }
@@ -285,7 +287,7 @@ final class Stage implements AutoCloseable {
 
   /** Keeps a copy of a stopped broker's foo-0, with the files beside it, in the sample. */
   void keep(String stage, int broker) throws IOException {
-    Path source = cluster.node(broker).dataDirectory();
+    Path source = cluster.node(broker).home();
     Path target = cluster.stages().resolve(stage).resolve(cluster.node(broker).name());
     EvidenceCopy.copyTree(directory(FOO_0, broker), target.resolve(FOO_0.toString()));
     for (Path file : DataFiles.list(source)) {
@@ -298,7 +300,7 @@ final class Stage implements AutoCloseable {
 
   /** Waits until a broker's cleaner has cleaned all of foo-0 but its active segment. */
   void awaitCleaned(int broker) throws Exception {
-    Path checkpoint = cluster.node(broker).dataDirectory().resolve("cleaner-offset-checkpoint");
+    Path checkpoint = cluster.node(broker).home().resolve("cleaner-offset-checkpoint");
     Waiting.until(
         "cleaner of broker " + broker + " at its active segment",
         WAIT_MS,
@@ -320,7 +322,7 @@ final class Stage implements AutoCloseable {
 
   /** Has the cleaner of this program's Kafka make a pass over a replica of a stopped broker. */
   void cleanOffline(TopicPartition partition, int broker) throws Exception {
-    OfflineCleaner.clean(cluster.node(broker).dataDirectory(), partition);
+    OfflineCleaner.clean(cluster.node(broker).home(), partition);
     truth.event(
         "the cleaner of Kafka "
             + KafkaRelease.current().version()
@@ -337,7 +339,7 @@ final class Stage implements AutoCloseable {
 
   /** Waits until the broker has stored this high watermark of foo-0. */
   void awaitHighWatermarkOnDisk(int broker, long highWatermark) throws Exception {
-    Path checkpoint = cluster.node(broker).dataDirectory().resolve("replication-offset-checkpoint");
+    Path checkpoint = cluster.node(broker).home().resolve("replication-offset-checkpoint");
     String line = FOO_0.topic() + " " + FOO_0.partition() + " " + highWatermark;
     Waiting.until(
         "high watermark " + highWatermark + " on disk of broker " + broker,
@@ -350,8 +352,8 @@ final class Stage implements AutoCloseable {
   void deleteRecordsBefore(TopicPartition partition, long offset) throws Exception {
     control.deleteRecordsBefore(partition, offset);
     String line = partition.topic() + " " + partition.partition() + " " + offset;
-    for (Node node : cluster.brokers()) {
-      Path checkpoint = node.dataDirectory().resolve("log-start-offset-checkpoint");
+    for (Server node : cluster.brokers()) {
+      Path checkpoint = node.home().resolve("log-start-offset-checkpoint");
       Waiting.until(
           "log start " + offset + " on disk of " + node.name(),
           WAIT_MS,
@@ -391,7 +393,7 @@ final class Stage implements AutoCloseable {
   }
 
   Path directory(TopicPartition partition, int broker) {
-    return cluster.node(broker).dataDirectory().resolve(partition.toString());
+    return cluster.node(broker).home().resolve(partition.toString());
   }
 
   ReplicaLog.Batch awaitBatchAt(TopicPartition partition, long offset) throws Exception {
@@ -517,8 +519,8 @@ final class Stage implements AutoCloseable {
 
   private List<String> cleanedTo() throws IOException {
     List<String> lines = new ArrayList<>();
-    for (Node broker : cluster.brokers()) {
-      Path checkpoint = broker.dataDirectory().resolve("cleaner-offset-checkpoint");
+    for (Server broker : cluster.brokers()) {
+      Path checkpoint = broker.home().resolve("cleaner-offset-checkpoint");
       Files.readAllLines(checkpoint).stream()
           .filter(line -> line.startsWith(FOO_0.topic() + " "))
           .forEach(lines::add);
@@ -591,8 +593,7 @@ final class Stage implements AutoCloseable {
   /** All partitions of the scenario's topics. */
   List<TopicPartition> partitions() throws IOException {
     List<TopicPartition> partitions = new ArrayList<>();
-    for (Path directory :
-        DataFiles.partitions(cluster.node(1).dataDirectory(), truth.topics().keySet())) {
+    for (Path directory : DataFiles.partitions(cluster.node(1).home(), truth.topics().keySet())) {
       String name = directory.getFileName().toString();
       int dash = name.lastIndexOf('-');
       partitions.add(
@@ -603,19 +604,19 @@ final class Stage implements AutoCloseable {
 
   /** Makes every running broker leader in turn and reads each partition from the beginning. */
   void view(TopicPartition partition) throws Exception {
-    for (Node node : cluster.brokers()) {
+    for (Server node : cluster.brokers()) {
       if (node.isRunning()) {
-        control.makeLeader(partition, node.id());
-        truth.event("leader of " + partition + " is now " + node.id());
+        control.makeLeader(partition, node.id);
+        truth.event("leader of " + partition + " is now " + node.id);
         for (String isolation : Viewer.ISOLATIONS) {
           ReplicaView view =
-              new Viewer(bootstrapServers(), control).view(partition, node.id(), isolation);
+              new Viewer(bootstrapServers(), control).view(partition, node.id, isolation);
           truth.view(view);
           truth.event(
               String.format(
                   "consumer of %s, leader %d, %s: %d records, HW %d, LSO %d",
                   partition,
-                  node.id(),
+                  node.id,
                   isolation,
                   view.records().size(),
                   view.highWatermark(),

@@ -48,7 +48,7 @@ final class StrayBatch {
                     List.of(new ProduceRequestData.PartitionProduceData().setRecords(records))));
     RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, VERSION, "stray", 1);
     ByteBuffer request = new ProduceRequest(data, VERSION).serializeWithHeader(header);
-    String[] address = broker.address().split(":", -1);
+    String[] address = broker.address.split(":", -1);
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address[0], Integer.parseInt(address[1])));
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());

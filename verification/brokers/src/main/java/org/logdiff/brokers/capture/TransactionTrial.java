@@ -29,6 +29,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Holds {@code logdiff txns} against a real broker: its open transactions against Kafka's tools,
@@ -68,8 +70,8 @@ public final class TransactionTrial implements AutoCloseable {
   private TransactionTrial(Path work, KafkaRelease release) throws IOException {
     this.work = Files.createDirectories(work);
     this.release = release;
-    node = new KraftNode(1, "broker,controller", work, release.jars());
-    tools = new KafkaTools(work.resolve("tools"), KafkaRelease.current(), node.address());
+    node = new KraftNode(1, "broker,controller", work, release);
+    tools = new KafkaTools(work.resolve("tools"), KafkaRelease.current(), node.address);
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -94,7 +96,7 @@ public final class TransactionTrial implements AutoCloseable {
     List<Timed> schedule = followSchedule();
     abortInBothWays();
     leaveOpen();
-    JsonNode live = txns("--bootstrap-server", node.address(), "--open").json();
+    JsonNode live = txns("--bootstrap-server", node.address, "--open").json();
     JsonNode files = txns(node.logDir.toString()).json();
     holdAgainstTools(live, files);
     holdAgainstSchedule(files, schedule);
@@ -120,10 +122,7 @@ public final class TransactionTrial implements AutoCloseable {
     admin =
         Admin.create(
             Map.of(
-                "bootstrap.servers",
-                node.address(),
-                "default.api.timeout.ms",
-                (int) KraftNode.WAIT_MS));
+                "bootstrap.servers", node.address, "default.api.timeout.ms", (int) Server.WAIT_MS));
     admin
         .createTopics(
             List.of(
@@ -139,13 +138,13 @@ public final class TransactionTrial implements AutoCloseable {
         new KafkaProducer<>(
             Map.of(
                 "bootstrap.servers",
-                node.address(),
+                node.address,
                 "transactional.id",
                 transactionalId,
                 "transaction.timeout.ms",
                 timeoutMs,
                 "max.block.ms",
-                KraftNode.WAIT_MS),
+                Server.WAIT_MS),
             new StringSerializer(),
             new StringSerializer());
     producers.add(producer);
@@ -227,7 +226,7 @@ public final class TransactionTrial implements AutoCloseable {
     StrayBatch.write(node, "stray", UNKNOWN_PRODUCER, earlierMs);
     StrayBatch.write(node, "stray", idle, earlierMs);
     long end = 3L * (RECORDS_EACH + 1);
-    Waiting.until("the markers", KraftNode.WAIT_MS, () -> stableOffset("sink", 0) == end);
+    Waiting.until("the markers", Server.WAIT_MS, () -> stableOffset("sink", 0) == end);
     TopicPartition sink = new TopicPartition("sink", 0);
     admin
         .alterConsumerGroupOffsets("waits", Map.of(sink, new OffsetAndMetadata(end - 1)))
@@ -387,7 +386,7 @@ public final class TransactionTrial implements AutoCloseable {
     long abortsAtMs = predicted.get("abortsAtMs").asLong();
     long first = predicted.at("/offsets/0").asLong();
     sleepUntil(abortsAtMs);
-    Waiting.until("the abort", KraftNode.WAIT_MS, () -> stableOffset("sink", 0) > first);
+    Waiting.until("the abort", Server.WAIT_MS, () -> stableOffset("sink", 0) > first);
     LogdiffRun run = txns(node.logDir.toString(), "--partition", "sink-0");
     JsonNode aborts = run.json().get("aborts");
     long afterMs =
@@ -411,7 +410,7 @@ public final class TransactionTrial implements AutoCloseable {
   }
 
   private void abortAsPlanned() throws Exception {
-    JsonNode report = txns("--bootstrap-server", node.address(), "--open").json();
+    JsonNode report = txns("--bootstrap-server", node.address, "--open").json();
     require(open(report, "does-not-help").size() == 2, "producer expiry has ended a transaction");
     for (JsonNode commands : report.get("plan").findValues("commands")) {
       for (JsonNode command : commands) {
@@ -421,7 +420,7 @@ public final class TransactionTrial implements AutoCloseable {
       }
     }
     require(stableOffset("stray", 0) == 4, "the plan has not released stray-0");
-    JsonNode after = txns("--bootstrap-server", node.address(), "--open", "--topic", "s*y").json();
+    JsonNode after = txns("--bootstrap-server", node.address, "--open", "--topic", "s*y").json();
     require(
         after.get("blocked").isEmpty() && after.get("partitions").asInt() == 1,
         "afterwards: " + after);
@@ -433,15 +432,11 @@ public final class TransactionTrial implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     producers.forEach(producer -> producer.close(Duration.ZERO));
     if (admin != null) {
       admin.close(Duration.ZERO);
     }
-    try {
-      node.kill();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    node.kill();
   }
 }

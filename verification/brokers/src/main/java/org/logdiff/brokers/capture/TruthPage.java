@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /** {@code TRUTH.md}: the truth for people. */
 final class TruthPage {

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Takes metadata or records from whole nodes in several ways, asks {@code logdiff start}, and sees
@@ -106,8 +109,8 @@ public final class WholeQuorums {
     return selected.stream().distinct().toList();
   }
 
-  private static String classPath(String release) {
-    return (release.equals("3.9") ? KafkaRelease.old("3.9.1") : KafkaRelease.current()).jars();
+  private static KafkaRelease kafka(String release) {
+    return release.equals("3.9") ? KafkaRelease.old("3.9.1") : KafkaRelease.current();
   }
 
   private void staticQuorum() throws Exception {
@@ -139,7 +142,7 @@ public final class WholeQuorums {
     begin(List.of(broker, controller), List.of(controller), false);
     if (latestSnapshot(broker) == null) {
       cluster.start();
-      Waiting.until("there is a snapshot", KraftNode.WAIT_MS, () -> latestSnapshot(broker) != null);
+      Waiting.until("there is a snapshot", Server.WAIT_MS, () -> latestSnapshot(broker) != null);
       stop();
     }
 
@@ -177,7 +180,7 @@ public final class WholeQuorums {
     copyMetadata(broker, controller);
     SampleStore.delete(broker.metadata()); // a broker fetches it anew
     // No quorum-state is left to name the voters.
-    seeAllRecords("--config", controller.settingsFile());
+    seeAllRecords("--config", controller.settingsFile().toString());
   }
 
   private void dynamicQuorum() throws Exception {
@@ -205,7 +208,7 @@ public final class WholeQuorums {
     begin(List.of(node), List.of(node), false);
 
     SampleStore.delete(node.metadata());
-    expect(null, node, LOSES_RECORDS, "--config", node.settingsFile());
+    expect(null, node, LOSES_RECORDS, "--config", node.settingsFile().toString());
     expect("metadata-removed", node, "undetermined");
     node.start();
     awaitDirectory(node, "-stray");
@@ -228,7 +231,7 @@ public final class WholeQuorums {
     Path copy = work.resolve("deleted");
     EvidenceCopy.copyTree(deleted, copy);
     node.start();
-    Waiting.until("the directory is removed", KraftNode.WAIT_MS, () -> !Files.exists(deleted));
+    Waiting.until("the directory is removed", Server.WAIT_MS, () -> !Files.exists(deleted));
     seen("removes the directory");
     cluster.createTopic();
     node.stop();
@@ -278,7 +281,7 @@ public final class WholeQuorums {
     expect("last-leader-emptied", last, LOSES_RECORDS);
     cluster.keep();
     cluster.start();
-    Waiting.until("the records go", KraftNode.WAIT_MS, () -> !beginsWith(log(whole), records));
+    Waiting.until("the records go", Server.WAIT_MS, () -> !beginsWith(log(whole), records));
     seen("is elected, and the other replica truncates all records");
     cluster.putBack();
     controller.start();
@@ -352,24 +355,24 @@ public final class WholeQuorums {
     cluster.write();
     cluster.stop();
     expect(null, node, DOES_NOT_START, "--release", other);
-    node.install(classPath(other));
+    node.install(kafka(other));
     seeEnd(node);
-    node.install(classPath(release));
+    node.install(kafka(release));
     if (isUpgrade) {
       node.start();
       cluster.read();
       cluster.raiseMetadataVersion(METADATA_VERSION_3_3);
       node.stop();
       expect("raised-without-snapshot", node, DOES_NOT_START, "--release", other);
-      node.install(classPath(other));
+      node.install(kafka(other));
       seeEnd(node);
-      node.install(classPath(release));
+      node.install(kafka(release));
       node.set("metadata.log.max.snapshot.interval.ms", "1000");
       node.start();
-      Waiting.until("there is a snapshot", KraftNode.WAIT_MS, () -> latestSnapshot(node) != null);
+      Waiting.until("there is a snapshot", Server.WAIT_MS, () -> latestSnapshot(node) != null);
       node.stop();
       expect(null, node, "safe", "--release", other);
-      node.install(classPath(other));
+      node.install(kafka(other));
     }
     seeAllRecords();
   }
@@ -381,7 +384,7 @@ public final class WholeQuorums {
   }
 
   private KraftNode node(int id, String roles) throws IOException {
-    return new KraftNode(id, roles, work, classPath(release)).sharingClassesIn(work.getParent());
+    return new KraftNode(id, roles, work, kafka(release), new ClassArchives(work.getParent()));
   }
 
   /** The records are written after a restart, so that their leader epoch is above a new topic's. */
@@ -426,9 +429,7 @@ public final class WholeQuorums {
   private static void awaitRecords(KraftNode node) throws Exception {
     Path log = node.metadata().resolve("0".repeat(20) + ".log");
     Waiting.until(
-        "a leader has written",
-        KraftNode.WAIT_MS,
-        () -> Files.exists(log) && Files.size(log) > 600);
+        "a leader has written", Server.WAIT_MS, () -> Files.exists(log) && Files.size(log) > 600);
   }
 
   /** With a bad batch near its beginning and no snapshot, the node has none of its topics. */
@@ -474,7 +475,7 @@ public final class WholeQuorums {
     for (KraftNode node : nodes) {
       node.start();
     }
-    Waiting.until("the node has ended", KraftNode.WAIT_MS, () -> !nodes[0].isRunning());
+    Waiting.until("the node has ended", Server.WAIT_MS, () -> !nodes[0].isRunning());
     seen("ends");
     cluster.putBack();
   }
@@ -490,7 +491,7 @@ public final class WholeQuorums {
       Path led = cluster.nodes.get(1).metadata().resolve("0".repeat(20) + ".log");
       Waiting.until(
           "the controller has led for a while",
-          KraftNode.WAIT_MS,
+          Server.WAIT_MS,
           () -> Files.exists(led) && Files.size(led) > 6000);
       if (!broker.isRunning() || !beginsWith(log, before)) {
         throw new IllegalStateException("the broker does not hang");
@@ -501,7 +502,7 @@ public final class WholeQuorums {
     }
     Waiting.until(
         "the broker has ended, or lost its metadata log",
-        KraftNode.WAIT_MS,
+        Server.WAIT_MS,
         () -> !broker.isRunning() || !beginsWith(log, before));
     seen(broker.isRunning() ? "truncates its metadata log to follow the new one" : "ends");
     cluster.putBack();
@@ -526,7 +527,7 @@ public final class WholeQuorums {
   }
 
   private static void awaitDirectory(KraftNode node, String ending) throws Exception {
-    Waiting.until("there is a " + ending, KraftNode.WAIT_MS, () -> directory(node, ending) != null);
+    Waiting.until("there is a " + ending, Server.WAIT_MS, () -> directory(node, ending) != null);
   }
 
   /** Null if there is none. */
@@ -595,7 +596,7 @@ public final class WholeQuorums {
     }
   }
 
-  private void close() {
+  private void close() throws IOException {
     if (cluster != null) {
       cluster.close();
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Damages the log dirs of stopped brokers, asks {@code logdiff start}, starts them, and sees that
@@ -54,8 +55,7 @@ public final class WholeStarts {
     stage.stop(2);
     Path checkpoint =
         Files.writeString(
-            cluster.node(2).dataDirectory().resolve("recovery-point-offset-checkpoint"),
-            "0\n2\nfoo 0 1\n");
+            cluster.node(2).home().resolve("recovery-point-offset-checkpoint"), "0\n2\nfoo 0 1\n");
     expect(2, "log-dir-goes-offline");
     keep("log-dir-offline", 2);
     cluster.node(2).start();
@@ -67,17 +67,17 @@ public final class WholeStarts {
 
   /** Neither on the whole of it, nor on one partition that somebody has "restored" from it. */
   private void slimCopy() throws Exception {
-    Node broker = cluster.node(2);
+    Server broker = cluster.node(2);
     Path aside = Files.createDirectories(cluster.aside());
     run(
         System.getProperty("logdiff.launcher"),
         "collect",
-        broker.dataDirectory().toString(),
+        broker.home().toString(),
         "--to",
         aside + "/slim.tar.zst");
     run("tar", "-xf", aside + "/slim.tar.zst", "-C", aside.toString());
     for (String part : List.of("", "foo-0")) {
-      Path place = broker.dataDirectory().resolve(part);
+      Path place = broker.home().resolve(part);
       Path kept = Files.move(place, aside.resolve("kept"));
       EvidenceCopy.copyTree(aside.resolve(broker.name()).resolve(part), place);
       broker.start();
@@ -92,8 +92,8 @@ public final class WholeStarts {
    * As if it had stopped in a move between log dirs, after the controller has assigned the new one.
    */
   private void abandonedFuture() throws Exception {
-    Node broker = cluster.node(2);
-    Path first = broker.dataDirectory();
+    Server broker = cluster.node(2);
+    Path first = broker.home();
     Path second = Files.createDirectory(first.resolveSibling("kafka2-disk2"));
     Files.writeString(
         second.resolve("meta.properties"),
@@ -114,7 +114,7 @@ public final class WholeStarts {
     stage.awaitIsr(1, 2, 3);
     stage.stop(2);
     withoutTheFuture(first.resolve("foo-0"), current);
-    broker.set(Map.of("log.dirs", first.toString()));
+    broker.settings.putAll(Map.of("log.dirs", first.toString()));
   }
 
   /** What the advice leaves: the replica alone, in another log dir than the metadata says. */
@@ -139,7 +139,7 @@ public final class WholeStarts {
         "the directory is stray",
         WAIT_MS,
         () ->
-            DataFiles.list(cluster.node(2).dataDirectory()).stream()
+            DataFiles.list(cluster.node(2).home()).stream()
                 .anyMatch(path -> path.toString().endsWith("-stray")));
     seen(2, "start-loses-records", "renames foo-0 to -stray");
     stage.awaitIsr(1, 2, 3);
@@ -147,8 +147,7 @@ public final class WholeStarts {
 
   private void damagedMetadata() throws Exception {
     stage.stop(3);
-    Path log =
-        cluster.node(3).dataDirectory().resolve("__cluster_metadata-0/00000000000000000000.log");
+    Path log = cluster.node(3).home().resolve("__cluster_metadata-0/00000000000000000000.log");
     byte[] damaged = Files.readAllBytes(log);
     int last = damaged.length - 1;
     damaged[last] ^= 1;
@@ -213,7 +212,7 @@ public final class WholeStarts {
         new ProcessBuilder(
                 System.getProperty("logdiff.launcher"),
                 "start",
-                cluster.node(broker).dataDirectory().toString(),
+                cluster.node(broker).home().toString(),
                 "--json",
                 "-")
             .redirectErrorStream(true)

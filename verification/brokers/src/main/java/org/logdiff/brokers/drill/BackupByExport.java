@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.capture.EvidenceCopy;
 import org.logdiff.brokers.drill.Ledger.Fate;
+import org.logdiff.brokers.server.Server;
 
 /**
  * The operator backs up partitions with {@code export}, and trusts exit status 0. One is a lone

@@ -2,6 +2,8 @@ package org.logdiff.brokers.drill;
 
 import static org.logdiff.brokers.drill.PreparedClusters.INVOICES;
 
+import org.logdiff.brokers.server.Server;
+
 /**
  * Both brokers are down. Their replicas have the same corrupt batch, and that of broker 1 has a
  * second one.

@@ -1,10 +1,10 @@
 package org.logdiff.brokers.drill;
 
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.brokers.capture.FolderStorage;
+import org.logdiff.brokers.server.Server;
 
 /** The settings of a drill's brokers. They differ from Kafka's defaults to be small and quick. */
 final class BrokerSettings {
@@ -90,7 +90,7 @@ final class BrokerSettings {
   static Map<String, String> tiered(Path storage, Path gate) {
     Map<String, String> settings = parse(TIERED);
     settings.put("remote.log.storage.manager.class.name", FolderStorage.class.getName());
-    settings.put("remote.log.storage.manager.class.path", ownClasses().toString());
+    settings.put("remote.log.storage.manager.class.path", FolderStorage.classPath());
     settings.put("rsm.config.folder", storage.toString());
     settings.put("rsm.config.gate", gate.toString());
     return settings;
@@ -102,15 +102,6 @@ final class BrokerSettings {
     settings.put("clientPort", zooKeeper.address.substring(zooKeeper.address.indexOf(':') + 1));
     settings.put("dataDir", zooKeeper.home().toString());
     return settings;
-  }
-
-  private static Path ownClasses() {
-    try {
-      return Path.of(
-          BrokerSettings.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Lines of the form {@code name=value}. */

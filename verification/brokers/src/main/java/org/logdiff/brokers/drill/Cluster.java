@@ -28,14 +28,15 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.logdiff.brokers.capture.Waiting;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.Server;
 
 /**
  * The servers of one drill. Broker 1 suffers the mishaps. Broker 2 exists only if a mishap needs a
  * second replica, and then it is also the KRaft controller.
  */
 final class Cluster implements AutoCloseable {
-  /** Long enough for a busy machine; only a drill that fails waits for all of it. */
-  static final long WAIT_MS = 300_000;
+  static final long WAIT_MS = Server.WAIT_MS;
 
   static final String ID = "ZHJpbGxzLW9mLWxvZ2RpZg";
   static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
@@ -51,12 +52,12 @@ final class Cluster implements AutoCloseable {
   Cluster(Setup setup, boolean hasPeer, Path directory, ClassArchives archives) {
     this.setup = setup;
     this.directory = directory;
-    zooKeeper = new Server(Server.ZOOKEEPER, directory, setup.kafka(), archives);
+    zooKeeper = new Server(0, Server.ZOOKEEPER, directory, setup.kafka(), archives);
     zooKeeper.settings.putAll(BrokerSettings.ofZooKeeper(zooKeeper));
     int count = hasPeer ? 2 : 1;
     String voterAddress = Server.freeAddress();
     for (int id = 1; id <= count; id++) {
-      Server server = new Server(id, directory, setup.kafka(), archives);
+      Server server = new Server(id, "kafka" + id, directory, setup.kafka(), archives);
       server.settings.putAll(
           setup.zooKeeper()
               ? BrokerSettings.withZooKeeper(server, zooKeeper)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.Server;
 
 /**
  * A topic is deleted while {@code collect --whole} fetches it. The backup must fail, and the

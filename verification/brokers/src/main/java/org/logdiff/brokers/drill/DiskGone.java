@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.server.Server;
 
 /** One of three disks is taken out of {@code log.dirs}, or is replaced by an empty one. */
 final class DiskGone implements Mishap {

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.brokers.capture.EvidenceCopy;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.Server;
 
 /**
  * One drill, named as in {@code 3.9-jbod/disk-dropped+corrupt-batch@7}.

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.server.ClassArchives;
 
 /**
  * Runs drills in a directory. The files of a drill that fails are kept. The prepared clusters and

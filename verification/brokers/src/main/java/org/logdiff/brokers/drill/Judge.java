@@ -13,6 +13,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.logdiff.brokers.server.Server;
 
 /** Consumes every topic of the cluster, with each replica as the leader, and checks the ledger. */
 final class Judge {

@@ -2,7 +2,8 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.brokers.capture.KafkaRelease;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
 
 /** A ZooKeeper broker gets Kafka 4.4 and the settings of a KRaft node, without a migration. */
 final class MigrationSkipped implements Mishap {

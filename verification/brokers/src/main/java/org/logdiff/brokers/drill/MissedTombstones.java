@@ -5,6 +5,7 @@ import static org.logdiff.brokers.drill.PreparedClusters.PROFILES;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.brokers.server.Server;
 
 /** While broker 1 is down after a crash, keys are deleted, and broker 2 removes the tombstones. */
 final class MissedTombstones implements Mishap {

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Somebody who knows {@code docs/runbook.md} and nothing else. Each entry of the runbook is a

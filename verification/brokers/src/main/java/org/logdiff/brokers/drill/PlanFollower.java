@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Carries out the steps of one answer to the letter. It runs every command, and starts, stops or

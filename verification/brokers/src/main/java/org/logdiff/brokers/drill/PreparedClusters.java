@@ -10,6 +10,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.capture.EvidenceCopy;
 import org.logdiff.brokers.capture.SampleStore;
 import org.logdiff.brokers.drill.Ledger.Fate;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.Server;
 
 /**
  * Stopped clusters with known records, one for each setup and number of brokers. Each is made once,

@@ -3,7 +3,7 @@ package org.logdiff.brokers.drill;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.logdiff.brokers.capture.KafkaRelease;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * The kind of cluster that a drill runs on. Its name is the release, followed by any of {@code

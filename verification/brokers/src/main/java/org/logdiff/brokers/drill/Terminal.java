@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.logdiff.brokers.capture.KafkaTools;
+import org.logdiff.brokers.server.ClassArchives;
 
 /**
  * The operator's shell, with logdiff and the tools of the cluster's release on the PATH. All that

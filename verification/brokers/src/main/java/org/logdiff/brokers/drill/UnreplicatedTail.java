@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.logdiff.brokers.drill.Ledger.Fate;
+import org.logdiff.brokers.server.Server;
 
 /** The leader takes records with {@code acks=1} that its follower never gets, and then crashes. */
 final class UnreplicatedTail implements Mishap {

@@ -1,4 +1,4 @@
-package org.logdiff.brokers.capture;
+package org.logdiff.brokers.server;
 
 import java.io.File;
 import java.util.stream.Collectors;
@@ -39,12 +39,12 @@ public record KafkaRelease(String version, String classPath, boolean needsZooKee
   }
 
   /** Whether it can be told to write message formats before magic 2. */
-  boolean writesOldMessageFormats() {
+  public boolean writesOldMessageFormats() {
     return Integer.parseInt(version.substring(0, version.indexOf('.'))) < 3;
   }
 
   /** The class path's dump tool. */
-  String dumpLogSegments() {
+  public String dumpLogSegments() {
     return needsZooKeeper
         ? "kafka.tools.DumpLogSegments"
         : "org.apache.kafka.tools.DumpLogSegments";

@@ -1,4 +1,4 @@
-package org.logdiff.brokers.drill;
+package org.logdiff.brokers.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,33 +13,33 @@ import java.util.Set;
  * Class data sharing for brokers and tools, most of whose start is the loading of classes. The
  * first JVM of a kind writes an archive when it ends, and all later ones use it.
  */
-final class ClassArchives {
+public final class ClassArchives {
   private final Path directory;
   private final Set<String> beingWritten = new HashSet<>();
 
   /**
    * @param directory null if there are too few starts for an archive to pay
    */
-  ClassArchives(Path directory) throws IOException {
+  public ClassArchives(Path directory) throws IOException {
     this.directory = directory == null ? null : Files.createDirectories(directory);
   }
 
   /** The options for a JVM that only uses an archive. */
-  synchronized List<String> using(String kind) {
+  public synchronized List<String> using(String kind) {
     return directory != null && Files.exists(archive(kind))
         ? List.of("-Xlog:disable", "-XX:SharedArchiveFile=" + archive(kind))
         : List.of();
   }
 
   /** The options for a JVM that writes the archive if there is none; call {@link #ended} later. */
-  synchronized List<String> usingOrWriting(String kind) {
+  public synchronized List<String> usingOrWriting(String kind) {
     return directory != null && !Files.exists(archive(kind)) && beingWritten.add(kind)
         ? List.of("-Xlog:disable", "-XX:ArchiveClassesAtExit=" + unfinished(kind))
         : using(kind);
   }
 
   /** To be called when a JVM with these options has ended. */
-  synchronized void ended(String kind, List<String> options) throws IOException {
+  public synchronized void ended(String kind, List<String> options) throws IOException {
     if (directory != null && options.contains("-XX:ArchiveClassesAtExit=" + unfinished(kind))) {
       beingWritten.remove(kind);
       if (Files.exists(unfinished(kind))) {
@@ -49,7 +49,7 @@ final class ClassArchives {
   }
 
   /** The environment in which logdiff's launcher does likewise. */
-  Map<String, String> forLogdiff() {
+  public Map<String, String> forLogdiff() {
     return directory == null
         ? Map.of("LOGDIFF_ARCHIVE", "off")
         : Map.of("LOGDIFF_ARCHIVE", "now", "XDG_CACHE_HOME", directory.toString());

@@ -1,4 +1,4 @@
-package org.logdiff.brokers.drill;
+package org.logdiff.brokers.server;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -6,41 +6,52 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.brokers.capture.KafkaRelease;
 
 /** A Kafka node or a ZooKeeper server, in a JVM of its own on loopback. */
-final class Server {
-  static final int ZOOKEEPER = 0;
+public class Server {
+  public static final String ZOOKEEPER = "zookeeper";
+
+  /** Long enough for a busy machine; only a run that fails waits for all of it. */
+  public static final long WAIT_MS = 300_000;
 
   private static final Set<Integer> PORTS_GIVEN = ConcurrentHashMap.newKeySet();
 
-  final int id;
-  final String address = freeAddress();
-  final Map<String, String> settings = new TreeMap<>();
+  public final int id;
+  public final String address = freeAddress();
+  public final Map<String, String> settings = new LinkedHashMap<>();
+
+  /** They follow the usual options of the JVM, and so override them. */
+  public final List<String> jvmOptions = new ArrayList<>();
+
+  private final String name;
   private final Path directory;
   private final ClassArchives archives;
   private KafkaRelease release;
   private List<String> archiveOptions = List.of();
   private Process process;
 
-  Server(int id, Path directory, KafkaRelease release, ClassArchives archives) {
+  /**
+   * @param name of its files in the directory, such as {@code kafka1} or {@link #ZOOKEEPER}
+   */
+  public Server(int id, String name, Path directory, KafkaRelease release, ClassArchives archives) {
     this.id = id;
+    this.name = name;
     this.directory = directory;
     this.release = release;
     this.archives = archives;
   }
 
   /** Below the ports of outgoing connections, which could take it while the server is stopped. */
-  static String freeAddress() {
+  public static String freeAddress() {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
       if (PORTS_GIVEN.add(port) && isFree(port)) {
@@ -57,78 +68,94 @@ final class Server {
     }
   }
 
-  String name() {
-    return id == ZOOKEEPER ? "zookeeper" : "kafka" + id;
+  public String name() {
+    return name;
   }
 
   /** The directory that has all of its data. */
-  Path home() {
+  public Path home() {
     return directory.resolve(name());
   }
 
-  List<Path> logDirs() {
+  public List<Path> logDirs() {
     return Stream.of(settings.get("log.dirs").split(",", -1)).map(Path::of).toList();
   }
 
-  void setLogDirs(List<Path> logDirs) {
+  public void setLogDirs(List<Path> logDirs) {
     settings.put("log.dirs", logDirs.stream().map(Path::toString).collect(Collectors.joining(",")));
   }
 
-  KafkaRelease release() {
+  public KafkaRelease release() {
     return release;
   }
 
   /** An upgrade or a downgrade, from its next start on. */
-  void install(KafkaRelease release) {
+  public void install(KafkaRelease release) {
     this.release = release;
   }
 
   /** Writes the settings as they are now. */
-  Path settingsFile() throws IOException {
-    return Files.write(
-        directory.resolve(name() + ".properties"),
-        settings.entrySet().stream().map(Object::toString).toList());
+  public Path settingsFile() throws IOException {
+    return writeSettings(directory.resolve(name() + ".properties"), settings);
   }
 
-  Path output() {
+  public static Path writeSettings(Path file, Map<String, String> settings) throws IOException {
+    return Files.write(file, settings.entrySet().stream().map(Object::toString).toList());
+  }
+
+  /** The setting that says where its data is. */
+  public String homeSetting() {
+    return name.equals(ZOOKEEPER) ? "dataDir" : "log.dirs";
+  }
+
+  /** Of the running process. */
+  public long pid() {
+    return process.pid();
+  }
+
+  public Path output() {
     return directory.resolve(name() + ".out");
   }
 
   /** Formats those of its log dirs that are new, with Kafka's own tool. */
-  void format(String clusterId) throws IOException, InterruptedException {
+  public void format(String clusterId, String... options) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(archives.using(kind()));
     words.addAll(List.of("kafka.tools.StorageTool", "format", "--ignore-formatted"));
     words.addAll(List.of("-t", clusterId, "-c", settingsFile().toString()));
+    words.addAll(List.of(options));
     if (java(words).waitFor() != 0) {
       throw new IOException(name() + " could not be formatted; see " + output());
     }
   }
 
-  void start() throws IOException {
+  public void start() throws IOException {
     if (!isRunning()) {
       archiveOptions = archives.usingOrWriting(kind());
       List<String> words = new ArrayList<>(archiveOptions);
       words.add(
-          id == ZOOKEEPER ? "org.apache.zookeeper.server.ZooKeeperServerMain" : "kafka.Kafka");
+          name.equals(ZOOKEEPER)
+              ? "org.apache.zookeeper.server.ZooKeeperServerMain"
+              : "kafka.Kafka");
       words.add(settingsFile().toString());
       process = java(words);
     }
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return process != null && process.isAlive();
   }
 
   /** Whether it was started, and has ended without being told to. */
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return process != null && !process.isAlive();
   }
 
   /** A clean shutdown. */
-  void stop() throws IOException, InterruptedException {
+  public void stop() throws IOException, InterruptedException {
     if (isRunning()) {
       process.destroy();
-      if (!process.waitFor(Cluster.WAIT_MS, TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(WAIT_MS, TimeUnit.MILLISECONDS)) {
+        kill();
         throw new IOException(name() + " does not stop; see " + output());
       }
     }
@@ -136,7 +163,7 @@ final class Server {
   }
 
   /** A crash. */
-  void kill() throws IOException {
+  public void kill() throws IOException {
     if (process != null) {
       process.destroyForcibly().onExit().join();
       process = null;
@@ -145,11 +172,11 @@ final class Server {
   }
 
   /** Sends a signal that Java cannot send, such as STOP. */
-  void signal(String name) throws IOException, InterruptedException {
+  public void signal(String name) throws IOException, InterruptedException {
     signal(process, name);
   }
 
-  static void signal(Process process, String name) throws IOException, InterruptedException {
+  public static void signal(Process process, String name) throws IOException, InterruptedException {
     if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()
         != 0) {
       throw new IOException("SIG" + name + " could not be sent to process " + process.pid());
@@ -157,7 +184,7 @@ final class Server {
   }
 
   private String kind() {
-    String role = id == ZOOKEEPER ? "zookeeper" : settings.containsKey("node.id") ? "kraft" : "zk";
+    String role = name.equals(ZOOKEEPER) ? ZOOKEEPER : settings.getOrDefault("process.roles", "zk");
     return "%s-%s-%x".formatted(release.version(), role, release.jars().hashCode());
   }
 
@@ -176,6 +203,7 @@ final class Server {
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-cp",
                 release.jars()));
+    command.addAll(jvmOptions);
     command.addAll(words);
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
