@@ -1,8 +1,13 @@
 package org.logdiff.analysis.check.start;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +22,6 @@ import org.logdiff.format.disk.ReadOnlyFile;
  */
 final class QuorumStateFile {
   static final String NAME = "quorum-state";
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
 
@@ -41,8 +45,8 @@ final class QuorumStateFile {
     List<String> lines = BrokerTexts.lines(file, Hazard.Cause.QUORUM_STATE);
     require(!lines.isEmpty(), "it is empty");
     JsonNode state;
-    try {
-      state = JSON.readTree(lines.get(0));
+    try (JsonParser parser = new JsonFactory().createParser(lines.get(0))) {
+      state = tree(parser, parser.nextToken());
     } catch (JacksonException e) {
       throw new LoadFailure(Hazard.Cause.QUORUM_STATE, file, "its first line is not JSON");
     }
@@ -67,6 +71,29 @@ final class QuorumStateFile {
       voters.add((int) number(voter, "voterId"));
     }
     return new State(epoch, voters);
+  }
+
+  /** As {@code ObjectMapper.readTree}, whose setup is too slow for a comparison of small logs. */
+  private static JsonNode tree(JsonParser parser, JsonToken first) throws IOException {
+    JsonNodeFactory nodes = JsonNodeFactory.instance;
+    if (first == JsonToken.START_OBJECT) {
+      ObjectNode object = nodes.objectNode();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        object.set(name, tree(parser, parser.nextToken()));
+      }
+      return object;
+    }
+    if (first == JsonToken.START_ARRAY) {
+      ArrayNode array = nodes.arrayNode();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        array.add(tree(parser, parser.currentToken()));
+      }
+      return array;
+    }
+    if (first == JsonToken.VALUE_NUMBER_INT) {
+      return nodes.numberNode(parser.getBigIntegerValue());
+    }
+    return first == JsonToken.VALUE_STRING ? nodes.textNode(parser.getText()) : nodes.nullNode();
   }
 
   private long number(JsonNode object, String name) throws LoadFailure {
