@@ -26,9 +26,14 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.cli.output.json.Names;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.live.state.ClusterState;
+import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StoredVerdict;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -59,12 +64,12 @@ class ReleasedTest {
 
   static List<Path> documentsWithSchema() throws IOException {
     return recorded(
-        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,fleet/clusters/*}.json*");
+        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
   }
 
   static List<Path> outputsOfCommands() throws IOException {
     return recorded(
-        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage}.json*");
+        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage,survey,topic-export}.json*");
   }
 
   static List<Path> schemas() throws IOException {
@@ -91,6 +96,10 @@ class ReleasedTest {
     return recorded("metrics.prom");
   }
 
+  static List<Path> stateFiles() throws IOException {
+    return recorded("cluster.state");
+  }
+
   static List<Arguments> samplesOfReleases() throws IOException {
     List<Arguments> samples = new ArrayList<>();
     for (Path release : releases()) {
@@ -109,10 +118,12 @@ class ReleasedTest {
             ? "fleet"
             : file.endsWith("records-export.json")
                 ? "export"
-                : file.getFileName()
-                    .toString()
-                    .replaceAll("[-.].*", "")
-                    .replace("export", "evidence");
+                : file.endsWith("topic-export.json")
+                    ? "topic-export"
+                    : file.getFileName()
+                        .toString()
+                        .replaceAll("[-.].*", "")
+                        .replace("export", "evidence");
     JsonNode schema = MAPPER.readTree(PublishedSchema.named(kind).orElseThrow().text());
     for (JsonNode document : documents(Files.readString(file))) {
       assertEquals(List.of(), EvidenceSchema.problems(document, schema));
@@ -303,6 +314,47 @@ class ReleasedTest {
     assertEquals(Set.of(), gone);
   }
 
+  @ParameterizedTest
+  @MethodSource("stateFiles")
+  void stateFilesOpenWithAllTheirVerdicts(Path released) throws IOException {
+    JsonNode document = MAPPER.readTree(released.toFile());
+    ClusterState state = new StateFile(released).read(document.path("clusterId").asText());
+    assertFalse(document.path("partitions").isEmpty());
+    for (JsonNode each : document.path("partitions")) {
+      TopicPartition name = new TopicPartition(each.get(0).asText(), each.get(1).asInt());
+      StoredVerdict verdict = state.of(name).orElseThrow().verdict();
+      assertEquals(each.at("/5/3").asText(), Names.of(verdict.verdict()));
+      assertEquals(each.at("/5/4").size(), verdict.findings().size());
+    }
+  }
+
+  /** These files were recorded from a mock in the same situation. */
+  @Test
+  void theScheduledRunsStillWriteAllFieldsAndMetrics(@TempDir Path folder) throws IOException {
+    Path released = RELEASED.resolve("2677fddb/cluster.state");
+    try (WatchedCluster cluster = new WatchedCluster(folder, 3)) {
+      Files.copy(released, folder.resolve("orders.state"));
+      cluster.loseTombstone(0);
+      assertKept(released.resolveSibling("state.prom"), cluster.compare().metrics(), folder);
+
+      cluster.brokers.stop(3);
+      cluster.orders.partitions().get(1).openTransaction(0, 2);
+      cluster.orders.partitions().get(2).openTransaction(0, 1, 2);
+      WatchedCluster.Run outages = cluster.watch();
+      assertKept(released.resolveSibling("state-risk.prom"), outages.metrics(), folder);
+      Set<String> gone =
+          fields(documents(Files.readString(released.resolveSibling("outages.json"))));
+      gone.removeAll(fields(List.of(outages.json())));
+      assertEquals(Set.of(), gone);
+    }
+  }
+
+  private static void assertKept(Path released, String metrics, Path folder) throws IOException {
+    Set<String> gone = series(released);
+    gone.removeAll(series(Files.writeString(folder.resolve("today.prom"), metrics)));
+    assertEquals(Set.of(), gone);
+  }
+
   /**
    * Each metric's type, and each series with its labels but without its value and the name of its
    * file.
@@ -311,7 +363,7 @@ class ReleasedTest {
     Set<String> series = new TreeSet<>();
     for (String line : Files.readAllLines(file)) {
       if (!line.startsWith("# HELP")) {
-        series.add(line.replaceFirst(" \\d+$", "").replaceFirst(",run=\"[^\"]*\"", ""));
+        series.add(line.replaceFirst(" \\d+$", "").replaceFirst(",?run=\"[^\"]*\"", ""));
       }
     }
     return series;
