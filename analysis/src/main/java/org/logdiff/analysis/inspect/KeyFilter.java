@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.key.DecodedKey;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.Internal;
+import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.message.MessageText;
 import org.logdiff.format.message.RecordReading;
 
@@ -20,11 +22,15 @@ public final class KeyFilter {
   /** Null unless the keys are looked for by one. */
   private final Pattern pattern;
 
+  /** Null unless keys are also found in another way than by their bytes. */
+  private final RecordFilter alternative;
+
   private KeyFilter(Predicate<Bytes> test) {
-    this(test, null);
+    this(test, null, null);
   }
 
-  private KeyFilter(Predicate<Bytes> test, Pattern pattern) {
+  private KeyFilter(Predicate<Bytes> test, Pattern pattern, RecordFilter alternative) {
+    this.alternative = alternative;
     this.test = test;
     this.pattern = pattern;
   }
@@ -48,7 +54,8 @@ public final class KeyFilter {
       Pattern pattern = Pattern.compile(text.substring(1, text.length() - 1));
       return new KeyFilter(
           key -> pattern.matcher(new String(key.toArray(), StandardCharsets.UTF_8)).find(),
-          pattern);
+          pattern,
+          null);
     }
     return new KeyFilter(Bytes.ofUtf8(text)::equals);
   }
@@ -67,6 +74,19 @@ public final class KeyFilter {
             .anyMatch(test)
         : pattern.matcher(key.get().text()).find()
             || pattern.matcher(MessageText.of(reading.key().orElseThrow(), true)).find();
+  }
+
+  /** The same, but it also finds the keys of the records that pass another test. */
+  @Internal
+  public KeyFilter or(RecordFilter other) {
+    return new KeyFilter(test, pattern, other);
+  }
+
+  /** Tests the key of the record that a cursor stands on. */
+  @Internal
+  public boolean matches(String topic, RecordCursor record) {
+    return matches(record.array(), record.keyAt(), record.keyLength())
+        || (alternative != null && alternative.matches(topic, record));
   }
 
   public boolean matches(byte[] array, int at, int length) {

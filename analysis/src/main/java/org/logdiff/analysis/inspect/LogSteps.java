@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.logdiff.format.Internal;
 
 /**
@@ -103,6 +104,21 @@ public final class LogSteps {
     return first(beyond(offset, isBackward, Set.of(), Optional.of(key)), LogEntry::isRecord);
   }
 
+  /** The next record that meets a condition. */
+  public Optional<LogEntry> record(long offset, boolean isBackward, RecordFilter filter) {
+    Selection beyond = beyond(offset, isBackward, Set.of(), Optional.empty());
+    return first(beyond.searching(Optional.empty(), List.of(filter)), LogEntry::isRecord);
+  }
+
+  /** The next record in whose decoded value a pattern is found. */
+  public Optional<LogEntry> record(
+      long offset, boolean isBackward, Pattern pattern, ValueDecoder decoder) {
+    Selection beyond = beyond(offset, isBackward, Set.of(), Optional.empty());
+    Gathering gathering = new Gathering(LogEntry::isRecord, 1, false);
+    run(beyond.searching(Optional.of(pattern), List.of()), Optional.of(decoder), gathering);
+    return gathering.entries.stream().findFirst();
+  }
+
   /** The next bytes that cannot be read, or the next batch whose records cannot. */
   public Optional<Item> damage(long offset, boolean isBackward) {
     Gathering gathering = new Gathering(entry -> false, 0, true);
@@ -165,12 +181,17 @@ public final class LogSteps {
   }
 
   private void run(Selection selection, InspectionListener listener) {
+    run(selection, Optional.empty(), listener);
+  }
+
+  private void run(
+      Selection selection, Optional<ValueDecoder> decoder, InspectionListener listener) {
     Inspection.run(
         new InspectionRequest(
             List.of(place.toString()),
             selection,
             Detail.BATCHES_AND_RECORDS,
-            Optional.empty(),
+            decoder,
             true,
             false,
             false,

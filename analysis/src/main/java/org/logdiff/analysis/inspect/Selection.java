@@ -1,5 +1,6 @@
 package org.logdiff.analysis.inspect;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * @param fromEnd whether the last entries count for the limit, not the first
  * @param isDescending whether entries are told from the last to the first
  * @param isExhaustive whether every batch is read, whatever indexes and the order of timestamps say
+ * @param filters further conditions, all of which a record must meet
  */
 public record Selection(
     long firstOffset,
@@ -37,7 +39,8 @@ public record Selection(
     long limit,
     boolean fromEnd,
     boolean isDescending,
-    boolean isExhaustive) {
+    boolean isExhaustive,
+    List<RecordFilter> filters) {
   /** Everything, in order. */
   public static final Selection ALL =
       new Selection(
@@ -58,6 +61,61 @@ public record Selection(
 
   public Selection {
     kinds = Set.copyOf(kinds);
+    filters = List.copyOf(filters);
+  }
+
+  /** One without further conditions. */
+  public Selection(
+      long firstOffset,
+      long lastOffset,
+      long fromMs,
+      long toMs,
+      Optional<KeyFilter> key,
+      OptionalLong producerId,
+      OptionalInt producerEpoch,
+      OptionalInt leaderEpoch,
+      Set<RecordKind> kinds,
+      Optional<Pattern> grep,
+      long limit,
+      boolean fromEnd,
+      boolean isDescending,
+      boolean isExhaustive) {
+    this(
+        firstOffset,
+        lastOffset,
+        fromMs,
+        toMs,
+        key,
+        producerId,
+        producerEpoch,
+        leaderEpoch,
+        kinds,
+        grep,
+        limit,
+        fromEnd,
+        isDescending,
+        isExhaustive,
+        List.of());
+  }
+
+  /** The same with another pattern for values, and other further conditions. */
+  Selection searching(Optional<Pattern> pattern, List<RecordFilter> conditions) {
+    return new Selection(
+        firstOffset,
+        lastOffset,
+        fromMs,
+        toMs,
+        key,
+        producerId,
+        producerEpoch,
+        leaderEpoch,
+        kinds,
+        pattern,
+        limit,
+        fromEnd,
+        isDescending,
+        isExhaustive,
+        conditions);
   }
 
   boolean hasTimes() {
@@ -68,6 +126,7 @@ public record Selection(
   boolean asksForRecords() {
     return key.isPresent()
         || grep.isPresent()
+        || !filters.isEmpty()
         || hasTimes()
         || kinds.contains(RecordKind.DATA)
         || kinds.contains(RecordKind.TOMBSTONE);

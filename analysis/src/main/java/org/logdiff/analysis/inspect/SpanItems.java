@@ -22,6 +22,7 @@ final class SpanItems {
   private final InspectionRequest request;
   private final Selection selection;
   private final Path file;
+  private final String topicName;
   private final Optional<InternalTopic> topic;
   private final Explanations explanations;
   private final RecordCursor records = new RecordCursor();
@@ -37,6 +38,7 @@ final class SpanItems {
     this.request = request;
     this.selection = request.selection();
     this.file = file;
+    this.topicName = RecordFilter.topicOf(file);
     this.topic = topic;
     this.explanations = explanations;
     this.wantsAll =
@@ -100,7 +102,8 @@ final class SpanItems {
               && (request.detail().showsBatches() || selection.kinds().contains(RecordKind.EMPTY))
               && header.maxTimestamp() <= selection.toMs()
               && selection.key().isEmpty()
-              && selection.grep().isEmpty();
+              && selection.grep().isEmpty()
+              && selection.filters().isEmpty();
       return !isShown || sink.entry(batchItem(cursor, gapBefore, false));
     }
     if (!request.detail().showsRecords() && !selection.asksForRecords()) {
@@ -225,11 +228,21 @@ final class SpanItems {
         && selection.allowsOffset(records.offset())
         && selection.allowsTime(records.timestamp())
         && (selection.key().isEmpty()
-            || (kind != RecordKind.MARKER && hasKey(selection.key().get())));
+            || (kind != RecordKind.MARKER && hasKey(selection.key().get())))
+        && passesFilters();
+  }
+
+  private boolean passesFilters() {
+    for (RecordFilter filter : selection.filters()) {
+      if (!filter.matches(topicName, records)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean hasKey(KeyFilter filter) {
-    return filter.matches(records.array(), records.keyAt(), records.keyLength())
+    return filter.matches(topicName, records)
         || (topic.isPresent() && filter.matches(topic.get().read(records.key(), Optional.empty())));
   }
 
@@ -250,7 +263,13 @@ final class SpanItems {
         ? Optional.empty()
         : record
             .value()
-            .flatMap(value -> request.decoder().flatMap(decoder -> decoder.decode(value)));
+            .flatMap(value -> request.decoder().flatMap(decoder -> decode(decoder, value, record)));
+  }
+
+  private Optional<String> decode(ValueDecoder decoder, Bytes value, Record record) {
+    return decoder instanceof RecordValueDecoder whole
+        ? whole.decode(topicName, value, record.headers())
+        : decoder.decode(value);
   }
 
   private boolean isFound(

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import org.logdiff.analysis.inspect.RecordValueDecoder;
 import org.logdiff.analysis.inspect.ValueDecoder;
+import org.logdiff.cli.output.decode.JsonOutput;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
 
@@ -15,6 +18,13 @@ public enum Decoder implements ValueDecoder {
     @Override
     public Optional<String> decode(Bytes value) {
       return WellFormedText.of(value).filter(text -> text.chars().noneMatch(Decoder::isControl));
+    }
+  },
+  /** As {@link #AUTO}; in addition, {@code --format} prints decoded keys and values. */
+  SCHEMA {
+    @Override
+    public Optional<String> decode(Bytes value) {
+      return AUTO.decode(value);
     }
   },
   /** None: bytes, escaped. */
@@ -42,7 +52,14 @@ public enum Decoder implements ValueDecoder {
   JSON {
     @Override
     public Optional<String> decode(Bytes value) {
-      return CompactJson.of(value);
+      return WellFormedText.of(value).flatMap(JsonOutput::compact);
+    }
+  },
+  /** A Protobuf message without a schema id, by its field numbers. */
+  PROTOBUF {
+    @Override
+    public Optional<String> decode(Bytes value) {
+      return RecordDecoder.byFieldNumbers(value);
     }
   },
   /** A number of 8 bytes, big-endian. */
@@ -63,6 +80,21 @@ public enum Decoder implements ValueDecoder {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether it decodes internal topics, and keys and values with their schemas. */
+  public boolean isAutomatic() {
+    return this == AUTO || this == SCHEMA;
+  }
+
+  /** The text that a search matches: the JSON of a value with a schema, or the value's own text. */
+  public static ValueDecoder auto(RecordDecoder schemas) {
+    return (RecordValueDecoder)
+        (topic, value, headers) ->
+            schemas
+                .translate(RecordDecoder.Part.VALUE, topic, value, headers)
+                .json()
+                .or(() -> AUTO.decode(value));
   }
 
   private static boolean isControl(int c) {

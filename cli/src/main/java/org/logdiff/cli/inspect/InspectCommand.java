@@ -17,6 +17,7 @@ import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.PathPattern;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
@@ -38,6 +39,8 @@ import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.record.RecordFormat;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
@@ -55,10 +58,11 @@ import picocli.CommandLine.Parameters;
     customSynopsis = {
       "logdiff inspect PATH... [--offsets A..B] [--time A..B] [--key KEY]",
       "               [--producer ID [--epoch N]] [--leader-epoch N]",
-      "               [--kind KIND[,KIND]] [--grep REGEX] [--limit N] [--tail N]",
-      "               [--reverse] [--scan] [--summary | --long | --format FORMAT]",
+      "               [--kind KIND[,KIND]] [--grep REGEX] [--header NAME=VALUE]",
+      "               [--limit N] [--tail N] [--reverse] [--scan]",
+      "               [--summary | --long | --format FORMAT]",
       "               [--batches | --records] [--show-keys] [--show-values]",
-      "               [--decode HOW] [--hex] [--explain] [--json FILE] ..."
+      "               [--decode HOW] [--schemas PATH] [--hex] [--explain] ..."
     },
     description = {
       "Shows what is in a broker's files.",
@@ -109,10 +113,13 @@ public final class InspectCommand extends ConsoleCommand {
       paramLabel = "HOW",
       defaultValue = "auto",
       description =
-          "How to decode values: auto, none, string, hex, json, int64, or a command that reads"
+          "How to decode values. auto, the default, reads JSON, and Avro and Protobuf with a schema id;"
+              + " schema does so for --format too. Or none, string, hex, json, int64, protobuf, or a command that reads"
               + " one line of base64 per value and prints one line for it. All but auto and none"
               + " imply --show-values.")
   private String decode;
+
+  @Mixin private SchemaOptions schemas;
 
   @Option(
       names = "--cut",
@@ -171,7 +178,11 @@ public final class InspectCommand extends ConsoleCommand {
       description = "Print only the records, aborted ones too. " + RecordFormat.HELP)
   private RecordFormat format;
 
+  /** The paths before --partition and --topic narrow them. */
+  private List<String> givenPaths = List.of();
+
   private boolean hasFailed;
+  private RecordDecoder records = RecordDecoder.NONE;
 
   public InspectCommand(Console console) {
     super(console);
@@ -183,6 +194,9 @@ public final class InspectCommand extends ConsoleCommand {
       throw new ParameterException(spec.commandLine(), "--cut must be at least 0, not " + cut);
     }
     requireOneForm();
+    if (Decoder.of(decode).filter(Decoder::isAutomatic).isPresent()) {
+      records = schemas.decoder(console, this::evidence);
+    }
     OptionalInt nodeId = broker.given(spec.commandLine(), cluster);
     if (!cluster.isGiven(spec.commandLine())) {
       return show();
@@ -202,7 +216,7 @@ public final class InspectCommand extends ConsoleCommand {
       // A summary has the sizes of the files, and an explanation needs all of the log.
       InspectedOffsets offsets =
           new InspectedOffsets(
-              explain || summary ? Selection.ALL : selection.selection(spec.commandLine()),
+              explain || summary ? Selection.ALL : selection.selection(spec.commandLine(), records),
               selection.detail());
       fetched.showing(() -> offsets.fetch(fetched.fetch()));
       paths = fetched.oneReplicaOfEach().stream().map(Path::toString).toList();
@@ -218,6 +232,7 @@ public final class InspectCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
+    givenPaths = paths;
     PartitionSelection wanted = partitions.given(spec.commandLine());
     if (!wanted.takesAll()) {
       paths = selected(wanted);
@@ -227,12 +242,28 @@ public final class InspectCommand extends ConsoleCommand {
     }
     Optional<Decoder> builtIn = Decoder.of(decode);
     try (ProgramDecoder program = new ProgramDecoder(decode, console::complain)) {
-      ValueDecoder decoder = builtIn.isPresent() ? builtIn.get() : program;
+      ValueDecoder decoder =
+          builtIn.isEmpty()
+              ? program
+              : builtIn.get().isAutomatic() ? Decoder.auto(records) : builtIn.get();
       boolean written =
           output.stream(console, (json, text) -> inspect(decoder, builtIn, json, text));
       hasFailed |= !written || program.hasFailed();
     }
     return (hasFailed ? ExitStatus.NOT_DONE : ExitStatus.CLEAN).code();
+  }
+
+  /** The paths, with their wildcards expanded. */
+  private List<List<Path>> evidence() {
+    List<List<Path>> found = new ArrayList<>();
+    for (String given : givenPaths) {
+      try {
+        found.add(PathPattern.expand(given));
+      } catch (IOException e) {
+        // The inspection reports it.
+      }
+    }
+    return found;
   }
 
   private void requireOneForm() {
@@ -282,7 +313,7 @@ public final class InspectCommand extends ConsoleCommand {
     if (json != null) {
       InspectionJson lines =
           new InspectionJson(
-              json, new ShownParts(output.showsKeys(), showsValues), form(builtIn), atMs);
+              json, new ShownParts(output.showsKeys(), showsValues), form(builtIn), atMs, records);
       if (summary) {
         lines.endWith(new LogSummaries(new TransactionOutcomes(() -> true)));
       }
@@ -292,15 +323,15 @@ public final class InspectCommand extends ConsoleCommand {
     if (text != null) {
       renderers.add(forPeople(text, builtIn, showsValues, atMs));
     }
-    boolean showsDecoded = showsValues && (text != null || form(builtIn) != DecodedForm.PLAIN_TEXT);
+    boolean showsDecoded = showsValues && form(builtIn) != DecodedForm.PLAIN_TEXT;
     boolean isDecoded = showsDecoded || selection.searchesValues();
     InspectionRequest request =
         new InspectionRequest(
             paths,
-            selection.selection(spec.commandLine()),
+            selection.selection(spec.commandLine(), records),
             selection.detail(),
             isDecoded ? Optional.of(decoder) : Optional.empty(),
-            builtIn.equals(Optional.of(Decoder.AUTO)),
+            builtIn.filter(Decoder::isAutomatic).isPresent(),
             allFiles,
             hex,
             explain,
@@ -315,7 +346,9 @@ public final class InspectCommand extends ConsoleCommand {
   private ItemRenderer forPeople(
       Writer text, Optional<Decoder> builtIn, boolean showsValues, long atMs) {
     if (format != null) {
-      return new FormattedRecords(console, format);
+      return new FormattedRecords(
+          console,
+          builtIn.equals(Optional.of(Decoder.SCHEMA)) ? format.decodedBy(records) : format);
     }
     TransactionOutcomes outcomes = new TransactionOutcomes(console::wantsResults);
     if (summary) {
@@ -332,7 +365,8 @@ public final class InspectCommand extends ConsoleCommand {
                 form(builtIn) == DecodedForm.PLAIN_TEXT,
                 cut,
                 atMs,
-                selection.selection(spec.commandLine()).isNarrowed()));
+                selection.selection(spec.commandLine(), records).isNarrowed(),
+                records));
     return isLong || hex || explain
         ? lines
         : lines.asTable(outcomes, selection.detail() == Detail.BATCHES);
@@ -347,8 +381,8 @@ public final class InspectCommand extends ConsoleCommand {
         .map(
             decoder ->
                 switch (decoder) {
-                  case AUTO, NONE, STRING -> DecodedForm.PLAIN_TEXT;
-                  case JSON, INT64 -> DecodedForm.JSON;
+                  case AUTO, SCHEMA, NONE, STRING -> DecodedForm.PLAIN_TEXT;
+                  case JSON, PROTOBUF, INT64 -> DecodedForm.JSON;
                   case HEX -> DecodedForm.OTHER_TEXT;
                 })
         .orElse(DecodedForm.OTHER_TEXT);

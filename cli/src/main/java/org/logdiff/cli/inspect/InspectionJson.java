@@ -10,6 +10,7 @@ import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.LogSummaries;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.ToolJson;
 
 /**
@@ -32,6 +33,7 @@ public final class InspectionJson implements ItemRenderer {
   private final ShownParts shown;
   private final DecodedForm form;
   private final long atMs;
+  private final RecordDecoder decoder;
   private final Deque<ForkJoinTask<ItemLines>> ahead = new ArrayDeque<>();
   private final Deque<ItemLines> free = new ArrayDeque<>();
   private ItemLines current;
@@ -43,12 +45,14 @@ public final class InspectionJson implements ItemRenderer {
    * @param form of what decoders give
    * @param atMs when delete horizons are looked at
    */
-  public InspectionJson(Utf8Writer out, ShownParts shown, DecodedForm form, long atMs) {
+  public InspectionJson(
+      Utf8Writer out, ShownParts shown, DecodedForm form, long atMs, RecordDecoder decoder) {
+    this.decoder = decoder;
     this.out = out;
     this.shown = shown;
     this.form = form;
     this.atMs = atMs;
-    this.current = new ItemLines(shown, form, atMs);
+    this.current = new ItemLines(shown, form, atMs, decoder);
   }
 
   /** Ends the output with a line of totals for each topic, partition and segment. */
@@ -100,7 +104,7 @@ public final class InspectionJson implements ItemRenderer {
     while (ahead.size() > 2 * MOST_AHEAD || !ahead.isEmpty() && ahead.peek().isDone()) {
       writeNext();
     }
-    current = free.isEmpty() ? new ItemLines(shown, form, atMs) : free.pop();
+    current = free.isEmpty() ? new ItemLines(shown, form, atMs, decoder) : free.pop();
   }
 
   private void writeNext() throws IOException {

@@ -1,5 +1,7 @@
 package org.logdiff.cli.inspect;
 
+import org.logdiff.cli.output.decode.RecordDecoder;
+
 /**
  * What of a log is shown, and when.
  *
@@ -7,6 +9,7 @@ package org.logdiff.cli.inspect;
  * @param cut bytes of a key or value that are shown, 0 for all
  * @param atMs when delete horizons are looked at
  * @param isSearch whether only some of it is wanted, so that a directory without any is passed over
+ * @param decoder decodes the keys and values that are shown
  */
 public record InspectionStyle(
     boolean showsKeys,
@@ -14,4 +17,16 @@ public record InspectionStyle(
     boolean decodesPlainText,
     int cut,
     long atMs,
-    boolean isSearch) {}
+    boolean isSearch,
+    RecordDecoder decoder) {
+  /** One that shows keys and values as their bytes. */
+  public InspectionStyle(
+      boolean showsKeys,
+      boolean showsValues,
+      boolean decodesPlainText,
+      int cut,
+      long atMs,
+      boolean isSearch) {
+    this(showsKeys, showsValues, decodesPlainText, cut, atMs, isSearch, RecordDecoder.NONE);
+  }
+}

@@ -6,9 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.JsonOutput;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -27,6 +31,7 @@ final class ItemLines {
   private final ShownParts shown;
   private final DecodedForm form;
   private final long atMs;
+  private final RecordDecoder decoder;
   private final List<Part> parts = new ArrayList<>();
   private int sizeBytes;
   private int next;
@@ -50,7 +55,8 @@ final class ItemLines {
    * @param form of what decoders give
    * @param atMs when delete horizons are looked at
    */
-  ItemLines(ShownParts shown, DecodedForm form, long atMs) {
+  ItemLines(ShownParts shown, DecodedForm form, long atMs, RecordDecoder decoder) {
+    this.decoder = decoder;
     this.shown = shown;
     this.form = form;
     this.atMs = atMs;
@@ -121,13 +127,13 @@ final class ItemLines {
   }
 
   private boolean item(Item item) {
-    boolean isWritten =
-        item instanceof Item.Batch found
-            ? batches.write(found)
-            : item instanceof Item.LogRecord record
-                && decoded(record) == null
-                && records.write(record);
-    return isWritten || line(json(item));
+    if (item instanceof Item.LogRecord record) {
+      Decoded key = key(record);
+      Decoded value = value(record);
+      return (isPlain(key) && isPlain(value) && decoded(record) == null && records.write(record))
+          || line(json(record, key, value));
+    }
+    return (item instanceof Item.Batch found && batches.write(found)) || line(json(item));
   }
 
   private boolean batch(WholeBatch batch, Utf8Writer out) throws IOException {
@@ -136,10 +142,19 @@ final class ItemLines {
     if (batch.isShown()) {
       item(item);
     }
+    String topic = shown.keys() || shown.values() ? RecordFilter.topicOf(item.file()) : "";
     boolean isOpen = cursor.open(batch.bytes(), 0);
     while (isOpen && cursor.next()) {
-      if (!records.write(item.file(), item.position(), header, cursor)) {
-        line(json(record(item)));
+      Decoded key =
+          shown.keys() ? decoder.translate(RecordDecoder.Part.KEY, topic, cursor) : Decoded.NOTHING;
+      Decoded value =
+          shown.values()
+              ? decoder.translate(RecordDecoder.Part.VALUE, topic, cursor)
+              : Decoded.NOTHING;
+      if (!(isPlain(key)
+          && isPlain(value)
+          && records.write(item.file(), item.position(), header, cursor))) {
+        line(json(record(item), key, value));
       }
       if (text.length() > LONGEST_BYTES) {
         if (out == null) {
@@ -154,7 +169,7 @@ final class ItemLines {
             json(new Item.BatchTrouble(item.file(), item.position(), header, cursor.trouble())));
   }
 
-  private Item record(Item.Batch batch) {
+  private Item.LogRecord record(Item.Batch batch) {
     return new Item.LogRecord(
         batch.file(),
         batch.position(),
@@ -171,7 +186,7 @@ final class ItemLines {
   /** The general form of an item. */
   Object json(Item item) {
     if (item instanceof Item.LogRecord found) {
-      return LogItemJson.RecordJson.of(found, shown, decoded(found), atMs);
+      return json(found, key(found), value(found));
     } else if (item instanceof Item.Batch found) {
       return LogItemJson.BatchJson.of(found, atMs);
     } else if (item instanceof Item.BatchTrouble found) {
@@ -200,6 +215,24 @@ final class ItemLines {
       return FileItemJson.NoteJson.of(found);
     }
     return place(item);
+  }
+
+  private Object json(Item.LogRecord item, Decoded key, Decoded value) {
+    String decoded = value.translation().map(JsonOutput::ascii).orElseGet(() -> decoded(item));
+    return LogItemJson.RecordJson.of(item, shown, key, decoded, value.note().orElse(null), atMs);
+  }
+
+  private Decoded key(Item.LogRecord item) {
+    return shown.keys() ? decoder.key(item) : Decoded.NOTHING;
+  }
+
+  private Decoded value(Item.LogRecord item) {
+    return shown.values() ? decoder.value(item) : Decoded.NOTHING;
+  }
+
+  /** Whether the stored bytes say everything. */
+  private static boolean isPlain(Decoded decoded) {
+    return decoded.translation().isEmpty() && decoded.note().isEmpty();
   }
 
   private Object place(Item item) {
@@ -233,16 +266,9 @@ final class ItemLines {
     }
     String text = item.decoded().get();
     return form == DecodedForm.JSON
-        ? ascii(text)
-        : '"' + ascii(new String(JsonStringEncoder.getInstance().quoteAsString(text))) + '"';
-  }
-
-  /** In JSON other characters than ASCII stand in strings only. */
-  private static String ascii(String json) {
-    StringBuilder escaped = new StringBuilder(json.length());
-    for (char c : json.toCharArray()) {
-      escaped.append(c < 0x7f ? String.valueOf(c) : "\\u%04x".formatted((int) c));
-    }
-    return escaped.toString();
+        ? JsonOutput.ascii(text)
+        : '"'
+            + JsonOutput.ascii(new String(JsonStringEncoder.getInstance().quoteAsString(text)))
+            + '"';
   }
 }

@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.json.BytesJson;
 import org.logdiff.cli.output.json.MessageJson;
 import org.logdiff.format.batch.Compression;
@@ -119,7 +121,13 @@ final class LogItemJson {
       @JsonInclude(JsonInclude.Include.NON_NULL) TransactionJson transaction,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long supersededBy,
       @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
-    static RecordJson of(Item.LogRecord item, ShownParts shown, String decoded, long atMs) {
+    static RecordJson of(
+        Item.LogRecord item,
+        ShownParts shown,
+        Decoded key,
+        String decoded,
+        String valueNote,
+        long atMs) {
       RecordBatchHeader batch = item.batch();
       boolean isControl = batch.isControl();
       return new RecordJson(
@@ -136,7 +144,8 @@ final class LogItemJson {
           BytesJson.of(
               item.record().key(),
               shown.keys() || isControl,
-              null,
+              key.translation().map(JsonOutput::ascii).orElse(null),
+              key.note().orElse(null),
               item.reading()
                   .flatMap(RecordReading::key)
                   .map(message -> MessageJson.of(message, shown.keys()))
@@ -145,6 +154,7 @@ final class LogItemJson {
               item.record().value(),
               shown.values() || isControl,
               decoded,
+              valueNote,
               item.reading()
                   .flatMap(RecordReading::value)
                   .map(message -> MessageJson.of(message, shown.values() || isControl))

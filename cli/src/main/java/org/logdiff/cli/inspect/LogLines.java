@@ -212,7 +212,8 @@ final class LogLines {
     if (key.isPresent()) {
       detail("key    ", bytes.message(MessageText.of(key.get(), style.showsKeys())));
     } else if (style.showsKeys() && !isControl && item.record().key().isPresent()) {
-      detail("key    ", bytes.shown(item.record().key().get()));
+      detail(
+          "key    ", bytes.shownWithSource(item.record().key().get(), style.decoder().key(item)));
     }
     if (value.isPresent()) {
       detail(
@@ -224,7 +225,7 @@ final class LogLines {
           item.decoded()
               .filter(text -> !style.decodesPlainText())
               .map(bytes::decoded)
-              .orElseGet(() -> bytes.shown(stored)));
+              .orElseGet(() -> bytes.shownWithSource(stored, style.decoder().value(item))));
     }
     if (style.showsValues()) {
       for (RecordHeader header : item.record().headers()) {

@@ -159,7 +159,9 @@ final class LogTable {
         .key()
         .map(
             key ->
-                style.showsKeys() ? bytes.shown(key) : KeyDigest.of(key).substring(0, KEY_COLUMNS))
+                style.showsKeys()
+                    ? bytes.shown(key, style.decoder().key(item))
+                    : KeyDigest.of(key).substring(0, KEY_COLUMNS))
         .orElse(item.reading().isPresent() ? "" : "null");
   }
 
@@ -183,7 +185,7 @@ final class LogTable {
           item.decoded()
               .filter(any -> !style.decodesPlainText())
               .map(bytes::decoded)
-              .orElseGet(() -> bytes.shown(record.value().get())));
+              .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item))));
     } else {
       text.append(Phrases.count(record.value().get().length(), "byte", "bytes"));
     }

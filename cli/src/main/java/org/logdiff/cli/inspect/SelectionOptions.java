@@ -15,10 +15,12 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.TimeSpan;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyArgument;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -54,7 +56,7 @@ public final class SelectionOptions {
       names = "--key",
       paramLabel = "KEY",
       description =
-          "Only this key: its text, 0x and its bytes in hex, a report's sha256:... of it, or /REGEX/.")
+          "Only this key: its text or decoded JSON, 0x and its bytes in hex, a report's sha256:... of it, or /REGEX/.")
   private String key;
 
   @Option(
@@ -88,6 +90,13 @@ public final class SelectionOptions {
       paramLabel = "REGEX",
       description = "Only records whose decoded value matches.")
   private String grep;
+
+  @Option(
+      names = "--header",
+      paramLabel = "NAME[=VALUE]",
+      description =
+          "Only records with this header. VALUE is text, 0x and hex digits, or /REGEX/. If repeated, all must match.")
+  private List<String> headers = new ArrayList<>();
 
   @Option(
       names = "--limit",
@@ -132,7 +141,7 @@ public final class SelectionOptions {
    *
    * @throws ParameterException if an option makes no sense
    */
-  public Selection selection(CommandLine command) {
+  public Selection selection(CommandLine command, RecordDecoder decoder) {
     if (limit != null && tail != null) {
       throw new ParameterException(command, "--limit cannot be combined with --tail");
     }
@@ -147,7 +156,7 @@ public final class SelectionOptions {
         offsets.last(),
         time.fromMs(),
         time.toMs(),
-        keyFilter(command),
+        keyFilter(command, decoder),
         producerParts == null
             ? OptionalLong.empty()
             : OptionalLong.of(Long.parseLong(producerParts.group(1))),
@@ -158,7 +167,16 @@ public final class SelectionOptions {
         most == null ? Long.MAX_VALUE : most,
         tail != null,
         reverse,
-        scan);
+        scan,
+        headerFilters(command));
+  }
+
+  private List<RecordFilter> headerFilters(CommandLine command) {
+    try {
+      return headers.stream().<RecordFilter>map(HeaderFilter::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(command, "--header: " + e.getMessage());
+    }
   }
 
   /** Of the producer that is asked for, told in either of two ways. */
@@ -202,9 +220,10 @@ public final class SelectionOptions {
     return parts;
   }
 
-  private Optional<KeyFilter> keyFilter(CommandLine command) {
+  private Optional<KeyFilter> keyFilter(CommandLine command, RecordDecoder decoder) {
     try {
-      return Optional.ofNullable(key).map(typed -> KeyArgument.parse(typed, Optional.empty()));
+      return Optional.ofNullable(key)
+          .map(typed -> KeyArgument.parse(typed, Optional.empty(), decoder));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command, "--key: " + e.getMessage());
     }

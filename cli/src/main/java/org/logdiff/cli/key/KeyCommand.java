@@ -18,6 +18,8 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -58,7 +60,7 @@ public final class KeyCommand extends ConsoleCommand {
       index = "0",
       paramLabel = "KEY",
       description =
-          "Its text, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
+          "Its text or decoded JSON, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
   private String key;
 
   @Parameters(
@@ -89,9 +91,13 @@ public final class KeyCommand extends ConsoleCommand {
           "To find a key by the hash in a redacted report: the file that --redact was given.")
   private Path secret;
 
+  @Mixin private SchemaOptions schemas;
+
   @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
+
+  private RecordDecoder decoder;
 
   public KeyCommand(Console console) {
     super(console);
@@ -105,8 +111,9 @@ public final class KeyCommand extends ConsoleCommand {
     if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
       throw problem("name the brokers' log dirs after the key, or --bootstrap-server HOST:PORT");
     }
-    KeyFilter filter = filter();
     List<List<Path>> brokers = brokers(directories);
+    decoder = schemas.decoder(console, brokers);
+    KeyFilter filter = filter();
     String objection = output.objection(brokers);
     if (objection != null) {
       return refuse(objection);
@@ -138,7 +145,7 @@ public final class KeyCommand extends ConsoleCommand {
 
   private int tell(KeySearch search) {
     search.failures().forEach(console::complain);
-    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
+    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys()).decodedBy(decoder);
     boolean written =
         output.write(
             console,
@@ -156,7 +163,8 @@ public final class KeyCommand extends ConsoleCommand {
     try {
       return KeyArgument.parse(
           key,
-          secret == null ? Optional.empty() : Optional.of(Salt.read(secret, console::complain)));
+          secret == null ? Optional.empty() : Optional.of(Salt.read(secret, console::complain)),
+          decoder);
     } catch (IOException e) {
       throw problem("--secret " + secret + ": " + OutputFile.reason(e));
     } catch (IllegalArgumentException e) {

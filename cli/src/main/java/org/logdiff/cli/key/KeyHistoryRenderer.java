@@ -2,8 +2,10 @@ package org.logdiff.cli.key;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.Explained;
@@ -13,6 +15,7 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeyHistory.Version;
 import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
@@ -20,6 +23,8 @@ import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordHeader;
 
 /** The history of a key, with a column for each replica. */
 public final class KeyHistoryRenderer {
@@ -61,12 +66,19 @@ public final class KeyHistoryRenderer {
   }
 
   private void history(KeyHistory history, int limit, Page page) throws IOException {
+    List<RecordHeader> headers =
+        history.replicas().stream()
+            .flatMap(replica -> replica.versions().stream())
+            .findFirst()
+            .map(Version::headers)
+            .orElse(List.of());
     page.heading(
         0,
         Paint.Style.STRONG,
         history.partition()
             + ", key "
-            + new KeyLine(printable, keys).of(history.partition(), new KeyEvidence(history.key())));
+            + new KeyLine(printable, keys)
+                .of(history.partition(), new KeyEvidence(history.key()), headers));
     List<KeyHistory.OnReplica> replicas = history.replicas();
     List<Long> offsets = history.offsets(limit);
     List<List<String>> rows = new ArrayList<>();
@@ -81,9 +93,11 @@ public final class KeyHistoryRenderer {
       String time = i == 0 ? "timestamp" : isRecord ? Times.of(versions.get(0).timestampMs()) : "";
       page.row(List.of(Page.Piece.plain(aligned(rows, i, page) + time)));
       if (showsValues) {
-        for (Bytes value :
-            versions.stream().flatMap(version -> version.value().stream()).distinct().toList()) {
-          page.spaced(10, "", new ShownBytes(printable, VALUE_BYTES_SHOWN).shown(value));
+        Set<Bytes> shown = new HashSet<>();
+        for (Version version : versions) {
+          if (version.value().filter(shown::add).isPresent()) {
+            page.spaced(10, "", value(history, version));
+          }
         }
       }
     }
@@ -106,6 +120,15 @@ public final class KeyHistoryRenderer {
               : "The replicas differ on the key's latest committed state. To learn whether that is lag or a fault: logdiff DIR... -p "
                   + history.partition());
     }
+  }
+
+  private String value(KeyHistory history, Version version) {
+    String topic = TopicPartition.parse(history.partition()).map(TopicPartition::topic).orElse("");
+    Bytes value = version.value().orElseThrow();
+    return new ShownBytes(printable, VALUE_BYTES_SHOWN)
+        .shown(
+            value,
+            keys.decoder().decode(RecordDecoder.Part.VALUE, topic, value, version.headers()));
   }
 
   private static List<String> row(

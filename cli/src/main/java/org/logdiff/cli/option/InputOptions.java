@@ -17,6 +17,7 @@ public final class InputOptions {
           "--controller-config",
           "--redact",
           "--secret",
+          "--schemas",
           KNOWN);
 
   /** The next run can read these reports as its known findings. */

@@ -28,6 +28,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.samples.Samples;
 
 /** Batches that are taken whole and put into words by several threads, against item by item. */
@@ -66,7 +67,7 @@ class InspectionJsonTest {
   private static int compare(Path log) {
     int taken = 0;
     for (ShownParts shown : List.of(new ShownParts(false, false), new ShownParts(true, true))) {
-      ItemLines general = new ItemLines(shown, DecodedForm.PLAIN_TEXT, AT_MS);
+      ItemLines general = new ItemLines(shown, DecodedForm.PLAIN_TEXT, AT_MS, RecordDecoder.NONE);
       StringBuilder expected = new StringBuilder();
       inspect(
           log,
@@ -80,7 +81,12 @@ class InspectionJsonTest {
       ByteArrayOutputStream written = new ByteArrayOutputStream();
       Lines lines =
           new Lines(
-              new InspectionJson(new Utf8Writer(written), shown, DecodedForm.PLAIN_TEXT, AT_MS));
+              new InspectionJson(
+                  new Utf8Writer(written),
+                  shown,
+                  DecodedForm.PLAIN_TEXT,
+                  AT_MS,
+                  RecordDecoder.NONE));
       inspect(log, lines);
       lines.finish();
       assertEquals(expected.toString(), written.toString(StandardCharsets.US_ASCII), log::toString);

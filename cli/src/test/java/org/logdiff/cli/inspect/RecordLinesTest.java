@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.cli.output.decode.Decoded;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
@@ -65,7 +66,9 @@ class RecordLinesTest {
           for (Optional<Bytes> value : CONTENTS) {
             Item.LogRecord item = record(Path.of("/a b/foo-0/0.log"), batch, key, value);
             if (lines.write(item)) {
-              byte[] general = JsonLines.line(LogItemJson.RecordJson.of(item, shown, null, AT_MS));
+              byte[] general =
+                  JsonLines.line(
+                      LogItemJson.RecordJson.of(item, shown, Decoded.NOTHING, null, null, AT_MS));
               assertEquals(new String(general, StandardCharsets.US_ASCII), written(text));
               written++;
             } else {
@@ -93,7 +96,9 @@ class RecordLinesTest {
         Item.LogRecord item =
             record(Path.of("/0.log"), position, batch, CONTENTS.get(1), CONTENTS.get(2));
         assertTrue(lines.write(item));
-        byte[] general = JsonLines.line(LogItemJson.RecordJson.of(item, shown, null, AT_MS));
+        byte[] general =
+            JsonLines.line(
+                LogItemJson.RecordJson.of(item, shown, Decoded.NOTHING, null, null, AT_MS));
         assertEquals(new String(general, StandardCharsets.US_ASCII), written(text));
       }
     }

@@ -100,7 +100,7 @@ final class FindingArticle {
   private void facts(Finding finding) throws IOException {
     html.begin("dl", "class", "facts");
     if (finding.key() != null) {
-      fact("key", keys.of(finding.key()));
+      fact("key", keys.of(finding));
     }
     if (finding.producerId() != null) {
       fact("producer id", Long.toString(finding.producerId()));

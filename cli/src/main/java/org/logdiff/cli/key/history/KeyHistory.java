@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
 
 /**
  * The records of one key on all replicas of a partition, also on those that have none.
@@ -17,9 +18,19 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
    *
    * @param value empty for a tombstone
    * @param outcome of its transaction, as this replica serves it
+   * @param headers which may name the schemas of the key and the value
    */
   public record Version(
-      long offset, long timestampMs, Optional<Bytes> value, Explained.Outcome outcome) {}
+      long offset,
+      long timestampMs,
+      Optional<Bytes> value,
+      Explained.Outcome outcome,
+      List<RecordHeader> headers) {
+    /** One that is only compared, and never decoded. */
+    Version(long offset, long timestampMs, Optional<Bytes> value, Explained.Outcome outcome) {
+      this(offset, timestampMs, value, outcome, List.of());
+    }
+  }
 
   /**
    * What one replica has.

@@ -215,7 +215,11 @@ public record KeySearch(
           found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
       KeyHistory.Version version =
           new KeyHistory.Version(
-              found.record().offset(), found.record().timestamp(), found.record().value(), outcome);
+              found.record().offset(),
+              found.record().timestamp(),
+              found.record().value(),
+              outcome,
+              found.record().headers());
       count++;
       isTransactional |= found.batch().isTransactional();
       last.addLast(version);

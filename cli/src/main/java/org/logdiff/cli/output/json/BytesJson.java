@@ -17,6 +17,7 @@ import org.logdiff.format.Bytes;
  * @param base64 if shown and not well-formed UTF-8; else left out
  * @param decoded what the decoder made of it; left out if it made nothing, or nothing else than
  *     text
+ * @param decodingNote why it was not decoded with its schema, or what the decoding assumed
  * @param message what it says in an internal topic; else left out
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,12 +27,22 @@ public record BytesJson(
     String text,
     String base64,
     @JsonRawValue String decoded,
+    String decodingNote,
     MessageJson message) {
   /**
    * @param decoded a JSON text, or null
    */
   public static BytesJson of(
       Optional<Bytes> bytes, boolean shown, String decoded, MessageJson message) {
+    return of(bytes, shown, decoded, null, message);
+  }
+
+  public static BytesJson of(
+      Optional<Bytes> bytes,
+      boolean shown,
+      String decoded,
+      String decodingNote,
+      MessageJson message) {
     if (bytes.isEmpty()) {
       return null;
     }
@@ -43,6 +54,7 @@ public record BytesJson(
         text.orElse(null),
         shown && text.isEmpty() ? Base64.getEncoder().encodeToString(content.toArray()) : null,
         decoded,
+        decodingNote,
         message);
   }
 }

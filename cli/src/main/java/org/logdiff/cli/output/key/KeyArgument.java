@@ -1,5 +1,6 @@
 package org.logdiff.cli.output.key;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -7,6 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.cli.output.decode.JsonOutput;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 
 /**
@@ -35,6 +38,35 @@ public final class KeyArgument {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("'" + typed + "' is not an even number of hex digits", e);
     }
+  }
+
+  /**
+   * The same, but text and a regular expression also find a key by the JSON that it decodes to. A
+   * key that decodes to one string is also found by that string, without quotes.
+   */
+  public static KeyFilter parse(String typed, Optional<Salt> salt, RecordDecoder decoder) {
+    KeyFilter stored = parse(typed, salt);
+    if (decoder == RecordDecoder.NONE || typed.startsWith("0x") || HASH.matcher(typed).matches()) {
+      return stored;
+    }
+    KeyFilter decoded = JsonOutput.compact(typed).map(KeyFilter::parse).orElse(stored);
+    return stored.or(
+        (topic, record) ->
+            decoder
+                .translate(RecordDecoder.Part.KEY, topic, record)
+                .json()
+                .filter(
+                    json ->
+                        matches(decoded, json)
+                            || JsonOutput.string(json)
+                                .filter(text -> matches(stored, text))
+                                .isPresent())
+                .isPresent());
+  }
+
+  private static boolean matches(KeyFilter filter, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return filter.matches(bytes, 0, bytes.length);
   }
 
   private static KeyFilter ofHash(String typed, boolean isSalted, int digits, Optional<Salt> salt) {

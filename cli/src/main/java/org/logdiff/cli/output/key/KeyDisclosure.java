@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 
@@ -14,12 +15,24 @@ import org.logdiff.format.TopicPartition;
  * @param showsAll whether all keys are shown
  * @param revealed the hash, or its beginning, of a key that is shown even so; empty for none
  * @param salt with which hashes are made; empty for hashes that anyone can make
+ * @param decoder makes the keys that are shown readable, in text for people
  */
-public record KeyDisclosure(boolean showsAll, Optional<String> revealed, Optional<Salt> salt) {
+public record KeyDisclosure(
+    boolean showsAll, Optional<String> revealed, Optional<Salt> salt, RecordDecoder decoder) {
   private static final String CUT = "...";
 
   /** Of a hash that was cut short; the text shows more. */
   static final int LEAST_DIGITS = 8;
+
+  /** One that shows keys as their bytes. */
+  public KeyDisclosure(boolean showsAll, Optional<String> revealed, Optional<Salt> salt) {
+    this(showsAll, revealed, salt, RecordDecoder.NONE);
+  }
+
+  /** A redacted report decodes nothing: the names of fields are private too. */
+  public KeyDisclosure decodedBy(RecordDecoder given) {
+    return salt.isPresent() ? this : new KeyDisclosure(showsAll, revealed, salt, given);
+  }
 
   /** All keys, or none, by hashes that anyone can make. */
   public static KeyDisclosure of(boolean showsAll) {

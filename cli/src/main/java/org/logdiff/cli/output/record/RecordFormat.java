@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordCursor;
@@ -39,7 +40,10 @@ public final class RecordFormat {
   /** Null if bytes are written as they are. */
   private final Printable printable;
 
-  private RecordFormat(Part[] parts, Printable printable) {
+  private final RecordDecoder decoder;
+
+  private RecordFormat(Part[] parts, Printable printable, RecordDecoder decoder) {
+    this.decoder = decoder;
     this.parts = parts;
     this.printable = printable;
   }
@@ -79,7 +83,7 @@ public final class RecordFormat {
     }
     parts.add(new Part(LITERAL, literal.toByteArray()));
     parts.removeIf(part -> part.field() == LITERAL && part.literal().length == 0);
-    return new RecordFormat(parts.toArray(Part[]::new), null);
+    return new RecordFormat(parts.toArray(Part[]::new), null, RecordDecoder.NONE);
   }
 
   /** Reads what follows a backslash, and returns where the format goes on. */
@@ -106,7 +110,12 @@ public final class RecordFormat {
 
   /** The same for a terminal: control characters in keys, values and headers are escaped. */
   public RecordFormat escapedBy(Printable escapes) {
-    return new RecordFormat(parts, escapes);
+    return new RecordFormat(parts, escapes, decoder);
+  }
+
+  /** The same, but %k and %s print the JSON of a key or value that can be decoded. */
+  public RecordFormat decodedBy(RecordDecoder given) {
+    return new RecordFormat(parts, printable, given);
   }
 
   /**
@@ -116,6 +125,10 @@ public final class RecordFormat {
    * @param partition -1 if it is not known
    */
   public void append(String topic, int partition, RecordCursor record, ByteBuilder out) {
+    if (decoder != RecordDecoder.NONE) {
+      append(topic, partition, record.record(), out);
+      return;
+    }
     for (Part part : parts) {
       switch (part.field()) {
         case 'k' -> content(record.array(), record.keyAt(), record.keyLength(), out);
@@ -133,8 +146,16 @@ public final class RecordFormat {
   public void append(String topic, int partition, Record record, ByteBuilder out) {
     for (Part part : parts) {
       switch (part.field()) {
-        case 'k' -> record.key().ifPresent(key -> content(key, out));
-        case 's' -> record.value().ifPresent(value -> content(value, out));
+        case 'k' ->
+            record
+                .key()
+                .ifPresent(
+                    key -> content(decoded(RecordDecoder.Part.KEY, topic, key, record), out));
+        case 's' ->
+            record
+                .value()
+                .ifPresent(
+                    value -> content(decoded(RecordDecoder.Part.VALUE, topic, value, record), out));
         case 'K' -> out.number(length(record.key()));
         case 'S' -> out.number(length(record.value()));
         case 'R' -> binary(length(record.value()), out);
@@ -142,6 +163,14 @@ public final class RecordFormat {
         default -> place(part, topic, partition, record.offset(), record.timestamp(), out);
       }
     }
+  }
+
+  private Bytes decoded(RecordDecoder.Part part, String topic, Bytes data, Record record) {
+    return decoder
+        .translate(part, topic, data, record.headers())
+        .json()
+        .map(Bytes::ofUtf8)
+        .orElse(data);
   }
 
   private void place(

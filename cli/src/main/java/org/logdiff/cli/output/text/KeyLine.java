@@ -1,12 +1,22 @@
 package org.logdiff.cli.output.text;
 
+import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.inspect.RecordFilter;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.ExhibitRecords;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.Record;
+import org.logdiff.format.batch.RecordHeader;
 
 /** A key in one phrase: as much of it as was asked for. */
 public final class KeyLine {
@@ -23,17 +33,49 @@ public final class KeyLine {
     this.disclosure = disclosure;
   }
 
+  /** The key of a finding that has one. Its schema id may be in a header of the evidence. */
+  public String of(Finding finding) {
+    Bytes key = finding.key().bytes();
+    if (disclosure.shows(key) && disclosure.decoder() != RecordDecoder.NONE) {
+      for (Exhibit exhibit : finding.exhibits()) {
+        Optional<Record> record =
+            ExhibitRecords.first(exhibit, each -> each.key().equals(Optional.of(key)));
+        if (record.isPresent()) {
+          return of(finding.key(), RecordFilter.topicOf(exhibit.file()), record.get().headers());
+        }
+      }
+    }
+    return of(finding.key());
+  }
+
   public String of(KeyEvidence key) {
+    return of(key, "", List.of());
+  }
+
+  private String of(KeyEvidence key, String topic, List<RecordHeader> headers) {
+    boolean isShown = disclosure.shows(key.bytes());
     if (key.decoded() == null) {
-      return of(key.bytes());
+      return of(
+          key.bytes(),
+          isShown
+              ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
+              : Decoded.NOTHING);
     }
     String decoded = disclosure.decoded(key, printable::quoted);
-    return disclosure.shows(key.bytes()) ? decoded : decoded + " (" + of(key.bytes()) + ")";
+    return isShown ? decoded : decoded + " (" + of(key.bytes(), Decoded.NOTHING) + ")";
   }
 
   /** Of a key in a partition such as {@code foo-0}; that of an internal topic is decoded. */
   public String of(String partition, KeyEvidence key) {
-    return of(disclosure.inPartition(partition, key));
+    return of(partition, key, List.of());
+  }
+
+  /** The same with the headers of a record that has the key. */
+  public String of(String partition, KeyEvidence key, List<RecordHeader> headers) {
+    return of(
+        disclosure.inPartition(partition, key),
+        TopicPartition.parse(partition).map(TopicPartition::topic).orElse(""),
+        headers);
   }
 
   /** Words with names that were read from keys. */
@@ -56,10 +98,11 @@ public final class KeyLine {
 
   /** The key in quotes, or the beginning of its hash. */
   public String brief(Bytes key) {
-    return disclosure.shows(key) ? of(key) : shortened(disclosure.digest(key));
+    return disclosure.shows(key) ? of(new KeyEvidence(key)) : shortened(disclosure.digest(key));
   }
 
-  private String of(Bytes bytes) {
+  /** Names the schema, because two keys that differ only in their schema id are different keys. */
+  private String of(Bytes bytes, Decoded decoded) {
     String size = Phrases.count(bytes.length(), "byte", "bytes");
     if (!disclosure.shows(bytes)) {
       return size + ", " + shortened(disclosure.digest(bytes)) + "...";
@@ -67,10 +110,18 @@ public final class KeyLine {
     boolean whole = bytes.length() <= LONGEST_SHOWN;
     Bytes shown = whole ? bytes : Bytes.copyOf(bytes.toArray(), 0, LONGEST_SHOWN);
     Optional<String> text = whole ? WellFormedText.of(shown) : Optional.empty();
-    return text.map(printable::quoted).orElseGet(() -> quoted(shown))
-        + (whole ? "" : "...")
+    return decoded
+            .json()
+            .map(new ShownBytes(printable, LONGEST_SHOWN)::decoded)
+            .orElseGet(
+                () ->
+                    text.map(printable::quoted).orElseGet(() -> quoted(shown))
+                        + (whole ? "" : "..."))
         + " ("
         + size
+        + printable.text(
+            decoded.source().map(", "::concat).orElse("")
+                + decoded.note().map("; "::concat).orElse(""))
         + ")";
   }
 

@@ -2,6 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.Optional;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.decode.Decoded;
 import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
@@ -40,12 +41,28 @@ public final class ShownBytes {
         + (whole ? "" : "... (" + cut + " of " + bytes.length() + " bytes)");
   }
 
+  /** As JSON if it was decoded, and otherwise in quotes; the decoder's note follows. */
+  public String shown(Bytes bytes, Decoded decoded) {
+    return decoded
+            .translation()
+            .map(this::message)
+            .or(() -> decoded.json().map(this::decoded))
+            .orElseGet(() -> shown(bytes))
+        + decoded.note().map(note -> " (" + printable.text(note) + ")").orElse("");
+  }
+
+  /** The same, followed by the format and the schema. */
+  public String shownWithSource(Bytes bytes, Decoded decoded) {
+    return shown(bytes, decoded)
+        + decoded.source().map(source -> " (" + printable.text(source) + ")").orElse("");
+  }
+
   /** A decoded text, without quotes. */
   public String decoded(String text) {
     return cut(text, cut);
   }
 
-  /** A message of an internal topic: the names of its fields take room too. */
+  /** A message of an internal topic or of a schema: the names of its fields take room too. */
   public String message(String text) {
     return cut(text, (int) Math.min(Integer.MAX_VALUE, (long) cut * MESSAGE_FACTOR));
   }

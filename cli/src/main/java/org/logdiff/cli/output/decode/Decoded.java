@@ -1,0 +1,38 @@
+package org.logdiff.cli.output.decode;
+
+import java.util.Optional;
+
+/**
+ * The result of decoding one key or value.
+ *
+ * @param json on one line; empty if the bytes are to be shown as they are
+ * @param source the format and the schema, as in {@code Avro, schema id 3}; empty for plain JSON
+ *     and for bytes that were not decoded
+ * @param note why the bytes were not decoded, or what the decoding had to assume
+ */
+public record Decoded(Optional<String> json, Optional<String> source, Optional<String> note) {
+  /** The bytes are in no format that needs decoding. */
+  public static final Decoded NOTHING =
+      new Decoded(Optional.empty(), Optional.empty(), Optional.empty());
+
+  static Decoded plain(String json) {
+    return new Decoded(Optional.of(json), Optional.empty(), Optional.empty());
+  }
+
+  static Decoded of(String json, String source) {
+    return new Decoded(Optional.of(json), Optional.of(source), Optional.empty());
+  }
+
+  static Decoded refused(String reason) {
+    return NOTHING.noting("not decoded: " + reason);
+  }
+
+  Decoded noting(String text) {
+    return new Decoded(json, source, Optional.of(text));
+  }
+
+  /** The JSON, unless the stored bytes are that JSON already. */
+  public Optional<String> translation() {
+    return source.flatMap(any -> json);
+  }
+}

@@ -1,0 +1,190 @@
+package org.logdiff.cli.output.decode;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.RecordFilter;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Decodes the keys and values of applications. It does not decide what may be shown: its callers
+ * do. Several threads may use it.
+ */
+public final class RecordDecoder {
+  /** Leaves all bytes as they are. */
+  public static final RecordDecoder NONE = new RecordDecoder(null, MessageTypes.NONE);
+
+  /** Which of a record's two parts is decoded. */
+  public enum Part {
+    KEY("key"),
+    VALUE("value");
+
+    private final String subjectSuffix;
+    private final Bytes header;
+
+    Part(String word) {
+      subjectSuffix = "-" + word;
+      header = Bytes.ofUtf8("__" + word + "_schema_id");
+    }
+  }
+
+  /** The Protobuf message types of keys and values that do not name a known schema. */
+  public record MessageTypes(Optional<String> key, Optional<String> value) {
+    public static final MessageTypes NONE = new MessageTypes(Optional.empty(), Optional.empty());
+
+    Optional<String> of(Part part) {
+      return part == Part.KEY ? key : value;
+    }
+  }
+
+  /** Null if nothing is decoded. */
+  private final SchemaDecoder schemas;
+
+  private final MessageTypes types;
+
+  private RecordDecoder(SchemaDecoder schemas, MessageTypes types) {
+    this.schemas = schemas;
+    this.types = types;
+  }
+
+  /**
+   * Reads the given schemas now, and the evidence when a record needs it.
+   *
+   * @param evidence the directories in which to look for the topic {@code _schemas}
+   * @param given partitions of that topic, schema files and descriptor sets, which take precedence
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public static RecordDecoder of(
+      Supplier<List<List<Path>>> evidence,
+      List<Path> given,
+      MessageTypes types,
+      Consumer<String> warnings) {
+    GivenSchemas read = new GivenSchemas(warnings);
+    for (Path path : given) {
+      try {
+        read.add(path);
+      } catch (IOException e) {
+        throw new IllegalArgumentException("--schemas " + path + ": " + OutputFile.reason(e), e);
+      }
+    }
+    SchemaDecoder schemas = new SchemaDecoder(read, evidence, warnings);
+    for (Part part : Part.values()) {
+      types.of(part).ifPresent(name -> schemas.protobuf().require(name));
+    }
+    return new RecordDecoder(schemas, types);
+  }
+
+  /** The replicas of {@code _schemas} in the evidence. */
+  public List<Path> schemaReplicas() {
+    return schemas == null ? List.of() : schemas.replicas();
+  }
+
+  public Decoded key(Item.LogRecord item) {
+    return decode(Part.KEY, item, item.record().key());
+  }
+
+  public Decoded value(Item.LogRecord item) {
+    return decode(Part.VALUE, item, item.record().value());
+  }
+
+  private Decoded decode(Part part, Item.LogRecord item, Optional<Bytes> data) {
+    return schemas == null
+            || data.isEmpty()
+            || item.batch().isControl()
+            || item.reading().isPresent()
+        ? Decoded.NOTHING
+        : decode(part, RecordFilter.topicOf(item.file()), data.get(), item.record().headers());
+  }
+
+  /**
+   * Decodes a part of the record that a cursor stands on, if that part is not its own text. Plain
+   * JSON is therefore left alone, and most other data is dismissed without being copied.
+   */
+  public Decoded translate(Part part, String topic, RecordCursor record) {
+    int at = part == Part.KEY ? record.keyAt() : record.valueAt();
+    int length = part == Part.KEY ? record.keyLength() : record.valueLength();
+    if (schemas == null
+        || length < 0
+        || !(record.hasHeaders()
+            || types.of(part).isPresent()
+            || (length > 0 && SchemaId.isMagic(record.array()[at])))) {
+      return Decoded.NOTHING;
+    }
+    return translate(
+        part,
+        topic,
+        Bytes.copyOf(record.array(), at, length),
+        record.hasHeaders() ? record.headers() : List.of());
+  }
+
+  /**
+   * @param topic empty if it is not known
+   */
+  public Decoded decode(Part part, String topic, Bytes data, List<RecordHeader> headers) {
+    Decoded translated = translate(part, topic, data, headers);
+    return translated == Decoded.NOTHING && schemas != null ? plainJson(data) : translated;
+  }
+
+  /** The same as {@link #decode}, but leaves plain JSON alone. */
+  public Decoded translate(Part part, String topic, Bytes data, List<RecordHeader> headers) {
+    if (schemas == null || InternalTopic.of(topic).isPresent()) {
+      return Decoded.NOTHING;
+    }
+    Optional<Envelope> envelope = Envelope.of(data, headers, part.header);
+    Optional<String> typeName = types.of(part);
+    if (envelope.isEmpty() && typeName.isEmpty()) {
+      return Decoded.NOTHING;
+    }
+    if (data.length() > DecodingLimits.RECORD_BYTES) {
+      return Decoded.refused("it is larger than " + DecodingLimits.RECORD_BYTES + " bytes");
+    }
+    if (envelope.isPresent()) {
+      return schemas.decode(envelope.get(), topic + part.subjectSuffix, typeName);
+    }
+    try {
+      return schemas.protobuf().plain(typeName, ByteBuffer.wrap(data.toArray()));
+    } catch (UndecodableException e) {
+      return Decoded.refused("as " + typeName.get() + ", " + e.getMessage());
+    }
+  }
+
+  /** A Protobuf message without a schema id, by its field numbers; empty for other bytes. */
+  public static Optional<String> byFieldNumbers(Bytes data) {
+    try {
+      return data.length() > DecodingLimits.RECORD_BYTES
+          ? Optional.empty()
+          : Optional.of(ProtobufJson.of(Optional.empty(), ByteBuffer.wrap(data.toArray())).json());
+    } catch (UndecodableException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** An object or an array. One that is on one line keeps its spaces, which matter in a key. */
+  private static Decoded plainJson(Bytes data) {
+    int first = 0;
+    while (first < data.length() && Character.isWhitespace(data.at(first))) {
+      first++;
+    }
+    if (first == data.length()
+        || (data.at(first) != '{' && data.at(first) != '[')
+        || data.length() > DecodingLimits.RECORD_BYTES) {
+      return Decoded.NOTHING;
+    }
+    return JsonOutput.utf8(ByteBuffer.wrap(data.toArray()))
+        .flatMap(
+            text ->
+                JsonOutput.compact(text)
+                    .map(compact -> text.chars().anyMatch(c -> c < ' ') ? compact : text))
+        .map(Decoded::plain)
+        .orElse(Decoded.NOTHING);
+  }
+}

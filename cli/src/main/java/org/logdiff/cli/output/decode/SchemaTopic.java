@@ -1,0 +1,136 @@
+package org.logdiff.cli.output.decode;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.inspect.Detail;
+import org.logdiff.analysis.inspect.Inspection;
+import org.logdiff.analysis.inspect.InspectionListener;
+import org.logdiff.analysis.inspect.InspectionRequest;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.PartitionDirectoryName;
+
+/** Reads the topic in which a Schema Registry stores its schemas. */
+final class SchemaTopic implements InspectionListener {
+  /** The default of the registry's {@code kafkastore.topic}. The topic has one partition. */
+  static final String NAME = "_schemas";
+
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  private final SchemaCatalog catalog;
+  private final Set<String> problems = new LinkedHashSet<>();
+
+  private SchemaTopic(SchemaCatalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /**
+   * The topic's replicas in the given log dirs, folders and archives, and next to the given
+   * partition directories and segments.
+   */
+  static List<Path> replicasIn(List<List<Path>> evidence) {
+    Set<Path> found = new LinkedHashSet<>();
+    // One at a time, because the directories of a command need not belong to one cluster.
+    for (Path path : evidence.stream().flatMap(List::stream).toList()) {
+      Path absolute = path.toAbsolutePath().normalize();
+      Optional<Path> partition =
+          Stream.of(absolute, absolute.getParent()).filter(SchemaTopic::isPartition).findFirst();
+      if (partition.isPresent()) {
+        Path beside = partition.get().resolveSibling(NAME + "-0");
+        if (isDirectory(beside)) {
+          found.add(beside);
+          continue;
+        }
+      }
+      HeldReplicas.of(List.of(List.of(path))).replicas().stream()
+          .filter(replica -> replica.partition().topic().equals(NAME))
+          .forEach(replica -> found.add(replica.directory()));
+    }
+    return List.copyOf(found);
+  }
+
+  private static boolean isPartition(Path path) {
+    return path != null
+        && PartitionDirectoryName.parse(String.valueOf(path.getFileName())).isPresent();
+  }
+
+  private static boolean isDirectory(Path path) {
+    try {
+      DirectoryEntry entry = ReadOnlyFile.describe(path);
+      return entry != null && entry.isDirectory();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Adds the schemas of a partition directory or a segment, and reports what it cannot read. */
+  static void read(Path place, SchemaCatalog catalog, Consumer<String> warnings) {
+    SchemaTopic topic = new SchemaTopic(catalog);
+    Inspection.run(
+        new InspectionRequest(
+            List.of(place.toString()),
+            Selection.ALL,
+            Detail.RECORDS,
+            Optional.empty(),
+            false,
+            false,
+            false,
+            false,
+            Optional.empty()),
+        topic);
+    topic.problems.stream()
+        .findFirst()
+        .ifPresent(problem -> warnings.accept("some schemas may be missing: " + problem));
+  }
+
+  @Override
+  public void found(Item item) {
+    if (item instanceof Item.LogRecord found) {
+      if (!found.batch().isControl()) {
+        found.record().value().ifPresent(value -> add(item.file(), value));
+      }
+    } else if (item instanceof Item.Damaged
+        || item instanceof Item.BatchTrouble
+        || item instanceof Item.UnrecognisedBatch) {
+      problems.add(item.file() + " has batches that cannot be read");
+    }
+  }
+
+  /** The topic also has settings, modes and deletions, none of which has the field "schema". */
+  private void add(Path file, Bytes value) {
+    if (value.length() > DecodingLimits.SCHEMA_BYTES) {
+      problems.add(file + " has a record of more than " + DecodingLimits.SCHEMA_BYTES + " bytes");
+      return;
+    }
+    try {
+      JsonNode entry = MAPPER.readTree(value.toArray());
+      if (entry.path("schema").isTextual()) {
+        catalog.add(entry, Optional.empty());
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      problems.add(file + " has records that are not in the format of a Schema Registry");
+    }
+  }
+
+  @Override
+  public boolean wantsMore() {
+    return !catalog.isFull();
+  }
+
+  @Override
+  public void failed(String complaint) {
+    problems.add(complaint);
+  }
+}
