@@ -351,6 +351,38 @@ class RecordsAccountedForTest {
     assertEquals(names(out), names(logDir.resolve(FOO)));
   }
 
+  /** Each tool fails where the condition holds, and else does its work. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "mv | test $1 = foo-0 | NOT",
+        "mv | test $1 = foo-0 && cp -R $1 $2 && rm $1/*0.log | PARTLY",
+        "mv | test $2 = foo-0 | PARTLY",
+        "sync | test ! -d incomplete-* | PARTLY"
+      })
+  void aSwapThatFailsSaysWhereTheOldDirectoryIs(String tool, String condition, String said)
+      throws Exception {
+    Path logDir = logDir();
+    String swap = swap(logDir);
+    List<String> before = names(logDir.resolve(FOO));
+    Path tools = Files.createDirectory(temporary.resolve("tools"));
+    Files.writeString(
+        tools.resolve(tool),
+        "#!/bin/sh\nPATH=${PATH#*:}\n%s && exit 1\nexec %s \"$@\"\n".formatted(condition, tool));
+    assertTrue(tools.resolve(tool).toFile().setExecutable(true));
+    Path printed = temporary.resolve("printed");
+    assertEquals(1, shell(swap + " >" + printed, logDir, tools + ":" + System.getenv("PATH")));
+
+    String message = Files.readString(printed);
+    assertTrue(message.startsWith("foo-0 is " + said + " replaced"), message);
+    Path old =
+        said.equals("NOT")
+            ? logDir
+            : Path.of(message.replaceAll("(?s).* whole in (\\S+)\\. .*", "$1"));
+    assertEquals(before, names(old.resolve(FOO)));
+  }
+
   @Test
   void anIncompleteTransferReplacesNothing() throws Exception {
     Path logDir = logDir();

@@ -18,6 +18,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.file.DurableFiles;
 
 /** Where exported records go: standard output, one file, or a file for each partition. */
 final class ExportTarget {
@@ -108,7 +109,7 @@ final class ExportTarget {
   private void writeOwnFile(Export export) throws IOException {
     Path path =
         Path.of(out, export.partition().map(Object::toString).orElse("records") + extension);
-    Files.createDirectories(Path.of(out));
+    DurableFiles.createDirectories(Path.of(out));
     OutputFile.at(path.toString()).write(file -> write(export, path, file.bytes(), () -> true));
   }
 

@@ -9,22 +9,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashSet;
 import java.util.OptionalInt;
-import java.util.Set;
-import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.Utf8Writer;
+import org.logdiff.live.file.DurableFiles;
 
-/**
- * A file that the user wants written. But for {@link CleanedDirectories} and the history of the
- * shell, the only class of this program that writes files.
- */
+/** A file that the user wants written: a report, a script, an archive or exported records. */
 public final class OutputFile {
   /** Writes the content. */
   @FunctionalInterface
@@ -89,8 +79,8 @@ public final class OutputFile {
 
   /**
    * Writes to a temporary name beside it first, so that no half-written file is ever seen under the
-   * name. A file that is replaced keeps its permissions. A pipe, a device and a file that the shell
-   * has opened are written directly.
+   * name ({@link DurableFiles}). A pipe, a device and a file that the shell has opened are written
+   * directly.
    */
   public void write(Content content) throws IOException {
     write(content, false);
@@ -118,37 +108,9 @@ public final class OutputFile {
       fill(
           Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
           content);
-      if (exists && Files.exists(target)) {
-        copyPermissions(target, temporary, isPrivate);
-      }
-      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.publish(temporary, target, isPrivate);
     } finally {
       TemporaryFiles.remove(temporary);
-    }
-  }
-
-  /** The new file can be read by nobody who could not read the old one, except by this user. */
-  private static void copyPermissions(Path old, Path fresh, boolean isPrivate) throws IOException {
-    PosixFileAttributeView view =
-        Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-    if (view == null) {
-      return;
-    }
-    PosixFileAttributes before = Files.readAttributes(old, PosixFileAttributes.class);
-    Set<PosixFilePermission> permissions = new HashSet<>(before.permissions());
-    try {
-      view.setGroup(before.group());
-    } catch (FileSystemException e) { // this user is not in that group
-      permissions.removeAll(PosixFilePermissions.fromString("---rwx---"));
-    }
-    if (isPrivate) {
-      permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
-    }
-    try {
-      view.setPermissions(permissions);
-      view.setOwner(before.owner());
-    } catch (FileSystemException e) {
-      return; // only root may give a file away, and some file systems have no permissions
     }
   }
 
@@ -178,10 +140,7 @@ public final class OutputFile {
     if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
       return path.toAbsolutePath(); // a pipe of the shell's, as >(...) gives, has no real path
     }
-    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      return path.toRealPath();
-    }
-    Path absolute = path.toAbsolutePath();
+    Path absolute = DurableFiles.target(path);
     if (absolute.getParent() == null || given.endsWith("/")) {
       return absolute.toRealPath();
     }

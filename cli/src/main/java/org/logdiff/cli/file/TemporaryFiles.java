@@ -1,5 +1,7 @@
 package org.logdiff.cli.file;
 
+import static org.logdiff.live.file.DurableFiles.mode;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -10,11 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.logdiff.live.file.DurableFiles;
 
 /**
  * Files and directories that are removed if the program ends before their owner has done so, as by
@@ -62,10 +62,7 @@ public final class TemporaryFiles {
    * @param isPrivate whether only its owner may read it; else the umask decides
    */
   static Path file(Path folder, boolean isPrivate) throws IOException {
-    return made(
-        folder,
-        ".",
-        path -> Files.createFile(path, mode(path, isPrivate ? "rw-------" : "rw-rw-rw-")));
+    return made(folder, ".", path -> DurableFiles.create(path, isPrivate));
   }
 
   private interface Maker {
@@ -84,7 +81,7 @@ public final class TemporaryFiles {
     try {
       maker.make(path);
     } catch (IOException e) {
-      unlock(path);
+      remove(path);
       throw e;
     }
     return path;
@@ -163,8 +160,9 @@ public final class TemporaryFiles {
     try (FileChannel channel =
         FileChannel.open(lock, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
       if (belongsTo(lock, user) && channel.tryLock() != null && belongsTo(path, user)) {
-        remove(path);
-        Files.deleteIfExists(lock);
+        if (removeTree(path)) {
+          Files.deleteIfExists(lock);
+        }
       }
     } catch (IOException | OverlappingFileLockException e) {
       return; // it is another user's, or another run is removing it
@@ -176,27 +174,42 @@ public final class TemporaryFiles {
         || Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(user);
   }
 
-  /** Removes one with all that is in it, if it is still there. */
+  /**
+   * Removes one with all that is in it, if it is still there. If something cannot be removed, the
+   * lock file stays, so that later runs try again.
+   */
   public static synchronized void remove(Path path) {
-    for (int i = 0; i < TRIES && Files.exists(path, LinkOption.NOFOLLOW_LINKS); i++) {
-      try (Stream<Path> all = Files.walk(path)) {
-        for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(each);
-        }
-      } catch (IOException | UncheckedIOException e) {
-        continue; // something came or went meanwhile
-      }
-    }
-    unlock(path);
-  }
-
-  private static void unlock(Path path) {
+    boolean isGone = removeTree(path);
     try (FileChannel lock = LOCKS.remove(path)) {
-      if (lock != null) {
+      if (lock != null && isGone) {
         Files.deleteIfExists(lockOf(path));
       }
     } catch (IOException e) {
       return; // the next run removes the lock file
+    }
+  }
+
+  /** Returns whether it is gone. */
+  private static boolean removeTree(Path path) {
+    for (int i = 0; i < TRIES && !Files.notExists(path, LinkOption.NOFOLLOW_LINKS); i++) {
+      removeWhatCanBe(path);
+    }
+    return Files.notExists(path, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** One file that resists must not keep the fetched records beside it. */
+  private static void removeWhatCanBe(Path path) {
+    try {
+      if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(path)) {
+          entries = listed.toList();
+        }
+        entries.forEach(TemporaryFiles::removeWhatCanBe);
+      }
+      Files.deleteIfExists(path);
+    } catch (IOException | UncheckedIOException e) {
+      return; // the caller sees what is left
     }
   }
 
@@ -207,13 +220,5 @@ public final class TemporaryFiles {
 
   private static Path lockOf(Path path) {
     return path.resolveSibling(path.getFileName() + LOCK);
-  }
-
-  private static FileAttribute<?>[] mode(Path path, String permissions) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
   }
 }

@@ -1,8 +1,6 @@
 package org.logdiff.cli.salvage;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -14,6 +12,7 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.file.DurableFiles;
 
 /**
  * A new partition directory. It is written in a hidden folder beside its place, and gets its name
@@ -58,7 +57,7 @@ public final class SalvagedDirectory implements SalvageOutput, AutoCloseable {
 
   @Override
   public CleanedOutput segments() throws IOException {
-    Path parent = Files.createDirectories(target.getParent());
+    Path parent = DurableFiles.createDirectories(target.getParent());
     folder = TemporaryFiles.hiddenDirectory(parent);
     files = Files.createDirectory(folder.resolve("incomplete"));
     return new CleanedFiles(files);
@@ -71,20 +70,13 @@ public final class SalvagedDirectory implements SalvageOutput, AutoCloseable {
 
   @Override
   public Path complete(TopicPartition partition) throws IOException {
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(files)) {
-      for (Path file : all) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-          channel.force(true);
-        }
-      }
-    }
     files = Files.move(files, folder.resolve(partition.toString()));
     return files;
   }
 
   /** Gives it its name. */
   public void publish() throws IOException {
-    Files.move(files, target);
+    DurableFiles.publish(files, target, false);
   }
 
   @Override

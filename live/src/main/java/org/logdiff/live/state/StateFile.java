@@ -14,18 +14,18 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
+import org.logdiff.live.file.DurableFiles;
 
 /**
  * The file of {@code --state}. Each change reads the file, changes the content and replaces the
@@ -131,7 +131,7 @@ public final class StateFile {
    * Changes the file, and creates it if it does not exist.
    *
    * @return the new content, which includes what other runs have added
-   * @throws IOException as {@link #read}, or if the file cannot be written; it is unchanged then
+   * @throws IOException as {@link #read}, or if the file cannot be written; it is still whole then
    */
   public ClusterState update(String clusterId, Consumer<ClusterState> change) throws IOException {
     if (Files.exists(given) && !Files.isRegularFile(given)) {
@@ -139,13 +139,8 @@ public final class StateFile {
     }
     synchronized (IN_THIS_PROCESS) {
       try {
-        Path file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
-        try (FileChannel lock =
-            FileChannel.open(
-                beside(file, ".lock"),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                LinkOption.NOFOLLOW_LINKS)) {
+        Path file = DurableFiles.target(given);
+        try (FileChannel lock = openLock(file)) {
           acquire(lock);
           ClusterState state = read(clusterId);
           change.accept(state);
@@ -158,6 +153,19 @@ public final class StateFile {
         throw problem("cannot be created, because its directory does not exist");
       }
     }
+  }
+
+  /** A run as root must not leave a lock file that the owner of the state file cannot open. */
+  private static FileChannel openLock(Path file) throws IOException {
+    Path lock = beside(file, ".lock");
+    try {
+      DurableFiles.create(lock, false);
+      DurableFiles.imitate(file, lock);
+      lock.toFile().setWritable(true); // a state file is replaced, so it may be read-only itself
+    } catch (FileAlreadyExistsException e) {
+      // an earlier run has created it
+    }
+    return FileChannel.open(lock, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
   }
 
   private void acquire(FileChannel lock) throws IOException {
@@ -187,31 +195,25 @@ public final class StateFile {
     }
   }
 
-  /**
-   * The new content is on the disk before it gets the name, so a crash leaves the old or the new.
-   */
+  /** The lock makes one temporary name enough, and the next change removes what a kill left. */
   private void replace(Path file, ClusterState state) throws IOException {
     Path temporary = beside(file, ".tmp");
     Files.deleteIfExists(temporary);
     try {
-      try (FileChannel channel =
-          FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-        if (Files.exists(file)
-            && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
-          Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
-        }
-        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+      DurableFiles.create(temporary, Files.exists(file));
+      try (OutputStream out =
+          new BufferedOutputStream(
+              Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+              1 << 16)) {
         CRC32C crc = new CRC32C();
         StateJson.writeUpToChecksum(state, new CheckedOutputStream(out, crc));
         out.write(end(crc.getValue()).getBytes(US_ASCII));
-        out.flush();
-        channel.force(true);
       }
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.publish(temporary, file, false);
     } catch (AccessDeniedException e) {
       throw e;
     } catch (IOException e) {
-      throw problem("cannot be written, and is unchanged: " + e.getMessage());
+      throw problem("cannot be written: " + e.getMessage());
     } finally {
       Files.deleteIfExists(temporary);
     }

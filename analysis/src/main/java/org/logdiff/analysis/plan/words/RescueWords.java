@@ -223,7 +223,8 @@ public final class RescueWords {
 
   /**
    * Copies first, so that a full disk leaves the old directory in place. Between two file systems,
-   * mv removes the old directory only after it has copied all of it.
+   * mv removes the old directory only after it has copied all of it. After a failure, the names and
+   * inodes of the files show whether the old directory is still as it was.
    *
    * @param logBytes that the old directory must have
    */
@@ -231,8 +232,10 @@ public final class RescueWords {
     String directory = Shell.path(name);
     String metadata = directory + "/partition.metadata";
     String salvaged = Shell.path(replacement.directory());
+    String files = "\"$(ls -i " + directory + ")\"";
     Command command =
         Command.of("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
+            .and("old=;", "before=" + files + ";")
             .and(hasLogBytes(directory, logBytes));
     if (replacement.topic() != Replacement.Topic.SAME || replacement.origin().isSetAside()) {
       // A log whose records have all expired is empty too, but its offsets have been given out.
@@ -251,9 +254,11 @@ public final class RescueWords {
     return command
         .and("sync &&", "old=" + DeletedTopicWords.newBackup(name) + " &&")
         .and("mv " + directory + " \"$old\" &&", "mv \"$new\" " + directory + " &&", "sync ||")
-        .and(
-            "{ rm -rf \"$new\";",
-            "echo " + Shell.quoted(name + " is NOT replaced") + "; false; })");
+        .and("if test -z \"$old\" ||", "test " + files, "= \"$before\"; then", "rm -rf \"$new\";")
+        .and("echo " + Shell.quoted(name + " is NOT replaced") + "; false; else")
+        .and("echo " + Shell.quoted(name + " is PARTLY replaced."), "'Do not start the broker.'")
+        .and("\"The old directory is whole in $old.\"", "'Put that back in place of'")
+        .and(Shell.quoted(name + ","), "'and run this command again.';", "false; fi)");
   }
 
   private static String hasLogBytes(String directory, long bytes) {

@@ -42,16 +42,38 @@ remember_repair() {
 
 state_root() { say "${XDG_STATE_HOME:-${HOME:-.}/.local/state}/logdiff"; }
 
+# kill -0 alone fails for a process of another user too.
+has_process() { kill -0 "$1" 2>/dev/null || [ -d "/proc/$1" ] || ps -p "$1" >/dev/null 2>&1; }
+
+# take_lock DIRECTORY: two scripts that both found the lock stale would remove each other's new lock.
+# So each first leaves a claim under its own process id, and goes on only if it sees no other claim.
+take_lock() {
+  local claim other
+  : >"$1/claim.$$" || stop "$1 cannot be written. Set STATE_DIR to a directory that can."
+  for claim in "$1"/claim.*; do
+    other=${claim##*.}
+    if [ "$other" != $$ ] && has_process "$other"; then
+      rm -f "$1/claim.$$"
+      stop "process $other is starting a repair of this cluster. If it is not, remove $claim."
+    fi
+    [ "$other" = $$ ] || rm -f "$claim"
+  done
+  other=$(cat "$1/lock" 2>/dev/null || true)
+  if [ -n "$other" ] && ! has_process "$other"; then rm -f "$1/lock"; fi
+  if ! (set -C && say $$ >"$1/lock") 2>/dev/null; then
+    rm -f "$1/claim.$$"
+    stop "process $other repairs this cluster already. If it does not, remove $1/lock."
+  fi
+  rm -f "$1/claim.$$"
+}
+
 # Without --execute the steps work on a copy. Two runs at a time would take each other's rebuild for
 # an interrupted one.
 open_state() {
-  local kept=${STATE_DIR:-$(state_root)/${cluster//[^A-Za-z0-9_-]/_}} other name
+  local kept=${STATE_DIR:-$(state_root)/${cluster//[^A-Za-z0-9_-]/_}} name
   if "$acts"; then
     mkdir -p "$kept" || stop "$kept cannot be made. Set STATE_DIR to a directory that can."
-    other=$(cat "$kept/lock" 2>/dev/null || true)
-    if [ -n "$other" ] && ! kill -0 "$other" 2>/dev/null; then rm "$kept/lock"; fi
-    (set -C && say $$ >"$kept/lock") 2>/dev/null ||
-      stop "process $other repairs this cluster already. If it does not, remove $kept/lock."
+    take_lock "$kept"
     state=$kept
     is_locked=true
   elif [ -d "$kept" ]; then

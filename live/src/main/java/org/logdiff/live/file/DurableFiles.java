@@ -1,0 +1,196 @@
+package org.logdiff.live.file;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The one way in which a state file, a report or a backup gets its name. The caller writes it under
+ * a temporary name beside its place, and then publishes it. After a crash or a loss of power, the
+ * name has either the old content or all of the new.
+ */
+public final class DurableFiles {
+  /** What fsync answers on a file system that cannot sync a directory, such as some of SMB. */
+  private static final String UNSUPPORTED = "(?s).*(Invalid argument|not supported).*";
+
+  private DurableFiles() {}
+
+  /**
+   * The place that a path leads to. Neither that place nor the target of a link has to exist yet.
+   * The directories above a place that does not exist are left as they are written.
+   */
+  public static Path target(Path path) throws IOException {
+    try {
+      // The system refuses a circle of links here, and a link that fs.protected_symlinks forbids.
+      Files.readAttributes(path, BasicFileAttributes.class);
+      return path.toRealPath();
+    } catch (NoSuchFileException e) {
+      Path absolute = path.toAbsolutePath();
+      return Files.isSymbolicLink(absolute)
+          ? target(absolute.resolveSibling(Files.readSymbolicLink(absolute)))
+          : absolute;
+    }
+  }
+
+  /**
+   * Creates an empty file, which must not exist.
+   *
+   * @param isPrivate whether only its owner may read it; else the umask decides
+   */
+  public static void create(Path file, boolean isPrivate) throws IOException {
+    Files.createFile(file, mode(file, isPrivate ? "rw-------" : "rw-rw-rw-"));
+  }
+
+  /** Permissions for a new file, such as {@code rw-------}, if its file system has any. */
+  public static FileAttribute<?>[] mode(Path path, String permissions) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? new FileAttribute<?>[] {
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+        }
+        : new FileAttribute<?>[0];
+  }
+
+  /** Creates a directory and those above it, whose names are then on the disk too. */
+  public static Path createDirectories(Path directory) throws IOException {
+    Path absolute = directory.toAbsolutePath();
+    if (!Files.isDirectory(absolute)) {
+      createDirectories(absolute.getParent());
+      Files.createDirectories(absolute);
+      syncDirectory(absolute.getParent());
+    }
+    return directory;
+  }
+
+  /**
+   * Syncs a file, or a directory with all that is in it, renames it, and syncs the new name. It
+   * gets the owner, the group and the mode of the file or the empty directory that it replaces.
+   *
+   * @param target as {@link #target} gives it
+   * @param isPrivate whether it has keys or values, so that the mode is limited to its owner
+   */
+  public static void publish(Path temporary, Path target, boolean isPrivate) throws IOException {
+    Optional<PosixFileAttributes> old = attributes(target);
+    // Opened first, because the old mode need not let this user read.
+    try (FileChannel channel = open(temporary)) {
+      boolean isDirectory = Files.isDirectory(temporary, NOFOLLOW_LINKS);
+      if (isDirectory) {
+        syncContent(temporary, old);
+      }
+      if (old.isPresent()) {
+        imitate(old.get(), temporary, isPrivate);
+      }
+      force(channel, isDirectory);
+    }
+    Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+    syncDirectory(target.getParent());
+  }
+
+  /** Gives a new file the owner, the group and the mode of another, if that other exists. */
+  public static void imitate(Path model, Path fresh) throws IOException {
+    Optional<PosixFileAttributes> attributes = attributes(model);
+    if (attributes.isPresent()) {
+      imitate(attributes.get(), fresh, false);
+    }
+  }
+
+  /** The new file can be read by nobody who could not read the old one, except by this user. */
+  private static void imitate(PosixFileAttributes old, Path fresh, boolean isPrivate)
+      throws IOException {
+    PosixFileAttributeView view = view(fresh);
+    Set<PosixFilePermission> permissions = new HashSet<>(old.permissions());
+    if (!isAllowed(() -> view.setGroup(old.group()))) {
+      permissions.removeAll(PosixFilePermissions.fromString("---rwx---"));
+    }
+    if (isPrivate) {
+      permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
+    }
+    isAllowed(() -> view.setPermissions(permissions));
+    isAllowed(() -> view.setOwner(old.owner()));
+  }
+
+  private interface Change {
+    void make() throws IOException;
+  }
+
+  /** Only root may give a file away, and some file systems have no owners or permissions. */
+  private static boolean isAllowed(Change change) throws IOException {
+    try {
+      change.make();
+      return true;
+    } catch (FileSystemException e) {
+      return false;
+    }
+  }
+
+  private static void syncContent(Path directory, Optional<PosixFileAttributes> old)
+      throws IOException {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+      for (Path entry : entries) {
+        boolean isDirectory = Files.isDirectory(entry, NOFOLLOW_LINKS);
+        if (isDirectory) {
+          syncContent(entry, old);
+        }
+        try (FileChannel channel = open(entry)) {
+          if (old.isPresent()) {
+            isAllowed(() -> view(entry).setGroup(old.get().group()));
+            isAllowed(() -> view(entry).setOwner(old.get().owner()));
+          }
+          force(channel, isDirectory);
+        }
+      }
+    }
+  }
+
+  private static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory)) {
+      force(channel, true);
+    } catch (AccessDeniedException e) {
+      return; // a directory that may be written but not read cannot be opened for a sync
+    }
+  }
+
+  private static void force(FileChannel channel, boolean isDirectory) throws IOException {
+    try {
+      channel.force(true);
+    } catch (IOException e) {
+      if (!isDirectory || !String.valueOf(e.getMessage()).matches(UNSUPPORTED)) {
+        throw e;
+      }
+    }
+  }
+
+  private static FileChannel open(Path path) throws IOException {
+    return FileChannel.open(path, StandardOpenOption.READ, NOFOLLOW_LINKS);
+  }
+
+  private static Optional<PosixFileAttributes> attributes(Path path) throws IOException {
+    PosixFileAttributeView view = view(path);
+    try {
+      return view == null ? Optional.empty() : Optional.of(view.readAttributes());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static PosixFileAttributeView view(Path path) {
+    return Files.getFileAttributeView(path, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+  }
+}
