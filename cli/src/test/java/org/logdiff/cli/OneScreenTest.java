@@ -56,11 +56,17 @@ class OneScreenTest {
   void everyCommandTellsOfAHealthyClusterInFiveLines(String sample) {
     for (String command : List.of("start", "check", "risk")) {
       String text = run(TestConsole.screen(), command, sample);
-      assertTrue(text.lines().count() <= 5, text);
+      assertTrue(linesBesidesListeners(text) <= 5, text);
     }
     TestConsole alone = TestConsole.screen();
     assertEquals(0, Program.run(alone.console, "start", CAPTURED + sample + "/kafka1"));
-    assertTrue(alone.out().lines().count() <= 5 && alone.out().contains("--beside"), alone::out);
+    assertTrue(
+        linesBesidesListeners(alone.out()) <= 5 && alone.out().contains("--beside"), alone::out);
+  }
+
+  /** A green answer of start has one more line, which says what no start is checked for. */
+  private static long linesBesidesListeners(String text) {
+    return text.lines().filter(line -> !line.startsWith("  Not examined: listeners")).count();
   }
 
   @ParameterizedTest

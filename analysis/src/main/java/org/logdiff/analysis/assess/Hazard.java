@@ -11,7 +11,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param offsets that are lost; null if it is about none
  * @param seen what is there, in words
  * @param details a line for each directory or node, if it is about several
- * @param restore null unless the quorum tells how to get the metadata back
+ * @param restore null unless the evidence shows which metadata or settings to put back
  */
 public record Hazard(
     Cause cause,
@@ -35,6 +35,12 @@ public record Hazard(
     this(cause, path, null, seen);
   }
 
+  /** The same hazard with the lines of a properties file that remove it. */
+  public Hazard withSettings(String... lines) {
+    return new Hazard(
+        cause, path, offsets, seen, details, new Restore(null, List.of(), List.of(lines)));
+  }
+
   /** Whether it is about directories that are named -delete. */
   public boolean concernsPendingDeletion() {
     return cause == Cause.DELETED_TOPIC
@@ -50,7 +56,7 @@ public record Hazard(
   /**
    * @param from the metadata log to copy; null if the voters have theirs
    * @param to those of the voters
-   * @param identities lines of meta.properties to be set, each with its node
+   * @param identities lines of meta.properties or of the properties file to be set
    */
   public record Restore(Path from, List<Path> to, List<String> identities) {}
 
@@ -64,6 +70,7 @@ public record Hazard(
     RECORDS_SET_ASIDE,
     UNACCOUNTED,
     DIRECTORY_DISCARDED,
+    DOES_NOT_VOTE,
     BELOW_HIGH_WATERMARK,
     BELOW_RECOVERY_POINT,
     KEPT_FOR_EVER,
@@ -74,6 +81,13 @@ public record Hazard(
   public enum Cause {
     FOREIGN_NAME(Result.PROCESS_ENDS),
     META_PROPERTIES(Result.PROCESS_ENDS),
+    DUPLICATE_DIRECTORY_ID(Result.PROCESS_ENDS),
+    DIRECTORY_OF_OTHER_NODE(Result.PROCESS_ENDS),
+    NODE_SETTINGS(Result.PROCESS_ENDS),
+    NOT_FORMATTED(Result.PROCESS_ENDS),
+    LOG_DIR_NOT_LOADED(Result.LOG_DIR_OFFLINE),
+    NO_PERMISSION(Result.LOG_DIR_OFFLINE),
+    VOTER_DISK_REPLACED(Result.DOES_NOT_VOTE),
     DUPLICATE_DIRECTORY(Result.PROCESS_ENDS),
     UNREADABLE_BATCH(Result.PROCESS_ENDS),
     UNREADABLE_INDEX(Result.PROCESS_ENDS),

@@ -225,7 +225,8 @@ public record KindTable(
           LINGERING_TOMBSTONES,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
-          START_DISCARDS_DIRECTORY ->
+          START_DISCARDS_DIRECTORY,
+          VOTER_DISK_REPLACED ->
           new KindTable(
               Verdict.CONSISTENT,
               KindMeaning.NONE,

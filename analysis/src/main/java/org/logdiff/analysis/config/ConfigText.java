@@ -57,7 +57,7 @@ final class ConfigText {
           "log.dir",
           "process.roles",
           "zookeeper.connect",
-          NodeSettings.VOTERS);
+          NodeFile.VOTERS);
 
   private static final Pattern ENVIRONMENT =
       Pattern.compile("(?:KAFKA|CONNECT)_(?:CFG_)?([A-Z0-9_]+)");
@@ -219,7 +219,11 @@ final class ConfigText {
     for (String setting : NEXT_PAIR.split(text)) {
       Matcher pair = NAMED.matcher(setting);
       if (pair.matches()) {
-        into.put(name(pair.group(1)), value(pair.group(2)));
+        String name = name(pair.group(1));
+        // A container's image adds settings of its own, so its environment is no complete file.
+        if (!name.equals(NodeFile.CONTROLLER_LISTENERS) || name.equals(pair.group(1))) {
+          into.put(name, value(pair.group(2)));
+        }
       }
     }
   }
@@ -247,7 +251,7 @@ final class ConfigText {
 
   /** Whether Kafka reads a name in that place. */
   private boolean counts(ConfigScope scope, String name) {
-    if (NodeSettings.NAMES.contains(name)) {
+    if (NodeFile.NAMES.contains(name)) {
       return scope.level() == Level.BROKER_FILE;
     }
     Optional<ConfigKey> key = ConfigKey.named(name);

@@ -207,7 +207,7 @@ public final class GivenConfig implements Serializable {
       }
       for (Map.Entry<String, String> setting : scope.getValue().entrySet()) {
         String name = setting.getKey();
-        if (NodeSettings.NAMES.contains(name)) {
+        if (NodeFile.NAMES.contains(name)) {
           values.putIfAbsent(name, GivenValue.plain(setting.getValue()));
           continue;
         }
@@ -320,26 +320,42 @@ public final class GivenConfig implements Serializable {
         : settings.containsKey(common) ? Optional.of(common) : Optional.ofNullable(firstFile);
   }
 
+  /** The properties files that say something about a node's identity or directories. */
+  public List<NodeFile> nodeFiles() {
+    return settings.values().stream()
+        .filter(values -> values.keySet().stream().anyMatch(NodeFile.NAMES::contains))
+        .map(NodeFile::new)
+        .toList();
+  }
+
+  /** The one of those with that node's id, or else the one without an id. */
+  public Optional<NodeFile> nodeFile(Optional<Integer> nodeId) {
+    return nodeFiles().stream()
+        .filter(file -> file.nodeId().isEmpty() || file.nodeId().equals(nodeId))
+        .max(Comparator.comparing(file -> file.nodeId().isPresent()));
+  }
+
   /** The node ids in {@code controller.quorum.voters}; none if no broker's file has it. */
   public Set<Integer> quorumVoters() {
-    return settings.values().stream()
-        .filter(values -> values.containsKey(NodeSettings.VOTERS))
+    return nodeFiles().stream()
+        .filter(file -> file.sets(NodeFile.VOTERS))
         .findFirst()
-        .map(values -> NodeSettings.voters(values.get(NodeSettings.VOTERS)))
+        .map(NodeFile::voters)
         .orElse(Set.of());
   }
 
   /** How many directories a node has by {@code log.dirs} and {@code metadata.log.dir}. */
   public int directoryCount(Optional<Integer> nodeId) {
-    return NodeSettings.directoryCount(fileOf(nodeId).map(settings::get).orElse(Map.of()));
+    return likelyFileOf(nodeId).directories().size();
   }
 
   /** Whether the properties file of a node makes it a broker in KRaft mode. */
   public boolean isKRaftBroker(Optional<Integer> nodeId) {
-    return fileOf(nodeId)
-        .map(file -> settings.get(file).getOrDefault(NodeSettings.ROLES, ""))
-        .filter(roles -> roles.contains("broker"))
-        .isPresent();
+    return likelyFileOf(nodeId).isBroker();
+  }
+
+  private NodeFile likelyFileOf(Optional<Integer> nodeId) {
+    return new NodeFile(fileOf(nodeId).map(settings::get).orElse(Map.of()));
   }
 
   /** The partitions whose replicas a description lists. */

@@ -62,6 +62,8 @@ public enum ClusterAction implements ActionType {
       NOT_IN_ISR_OR_ELR),
   /** With the files that it has. It truncates what the leader lacks. */
   START_BROKER(Phase.START, Effect.DESTROYS, START_SIMULATED),
+  /** In a dynamic quorum, a node with a new directory id takes the place of its former self. */
+  REPLACE_VOTER(Phase.WRITE, Effect.CHANGES),
   WRITE_TOMBSTONES(
       Phase.WRITE,
       Effect.DESTROYS,

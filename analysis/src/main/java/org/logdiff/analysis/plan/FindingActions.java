@@ -240,7 +240,8 @@ final class FindingActions {
           QUORUM_LOSES_METADATA,
           QUORUM_HAS_NO_LEADER,
           UNACCOUNTED_RECORDS,
-          START_DISCARDS_DIRECTORY ->
+          START_DISCARDS_DIRECTORY,
+          VOTER_DISK_REPLACED ->
           List.of(Note.RUN_START);
     };
   }
@@ -299,6 +300,12 @@ final class FindingActions {
           isOfBrokenLog(hazard) ? List.of() : List.of(WRITE_PARTITION_METADATA);
       case FOREIGN_NAME -> List.of(MOVE_FOREIGN_DIRECTORY);
       case META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
+      case DUPLICATE_DIRECTORY_ID -> List.of(FileAction.REMOVE_DIRECTORY_ID);
+      case DIRECTORY_OF_OTHER_NODE -> List.of(FileAction.RESTORE_NODE_ID);
+      case NODE_SETTINGS, LOG_DIR_NOT_LOADED -> List.of(FileAction.CORRECT_PROPERTIES);
+      case NOT_FORMATTED -> List.of(FileAction.FORMAT_NEW_DISK);
+      case NO_PERMISSION -> List.of(FileAction.RESTORE_PERMISSIONS);
+      case VOTER_DISK_REPLACED -> List.of(ClusterAction.REPLACE_VOTER);
       case DUPLICATE_DIRECTORY -> List.of(MOVE_DUPLICATE_DIRECTORY);
       case UNREADABLE_INDEX, INDEX_HIDES_END, EARLY_RETENTION -> List.of(REBUILD_INDEXES);
       case APPENDS_BEHIND_DAMAGE -> List.of(COPY_AGAIN, SAVE_COPIES, REBUILD_INDEXES);

@@ -75,7 +75,8 @@ public enum FindingKind {
   QUORUM_LOSES_METADATA("quorum-loses-metadata", Severity.ERROR),
   QUORUM_HAS_NO_LEADER("quorum-has-no-leader", Severity.ERROR),
   START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING),
-  UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING);
+  UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING),
+  VOTER_DISK_REPLACED("voter-disk-replaced", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

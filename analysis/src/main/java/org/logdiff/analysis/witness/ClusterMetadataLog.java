@@ -38,6 +38,7 @@ public final class ClusterMetadataLog {
   private final List<BrokerEvent> brokerEvents;
   private final Map<Integer, Integer> metadataVersions;
   private final Set<Integer> kraftBrokers;
+  private final Map<Integer, List<KafkaUuid>> logDirs;
   private final List<NotExamined> notes;
   private final boolean isReadToTheEnd;
   private final long lastRecordMs;
@@ -52,6 +53,7 @@ public final class ClusterMetadataLog {
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
+    this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
     this.notes = List.copyOf(notes);
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
@@ -264,6 +266,26 @@ public final class ClusterMetadataLog {
    */
   public Optional<Integer> metadataVersion(int nodeId) {
     return Optional.ofNullable(metadataVersions.get(nodeId));
+  }
+
+  /** The broker that has registered a log dir, or else one whose replica is assigned to it. */
+  public Optional<Integer> brokerOf(KafkaUuid directoryId) {
+    return logDirs.keySet().stream()
+        .filter(node -> logDirs.get(node).contains(directoryId))
+        .min(Comparator.naturalOrder())
+        .or(
+            () ->
+                byName.values().stream()
+                    .filter(topic -> topic.removed().isEmpty())
+                    .flatMap(topic -> topic.partitions().values().stream())
+                    .map(PartitionHistory::last)
+                    .flatMap(
+                        last ->
+                            last.replicas().stream()
+                                .filter(
+                                    node ->
+                                        last.directoryOf(node).equals(Optional.of(directoryId))))
+                    .findFirst());
   }
 
   /** What the controller noted of a broker, in order. */

@@ -43,6 +43,9 @@ final class MetadataState {
 
   private final Map<Integer, Integer> metadataVersions = new HashMap<>();
 
+  /** By node id, the directory ids of its registration. */
+  private final Map<Integer, List<KafkaUuid>> logDirs = new HashMap<>();
+
   private int changes;
 
   MetadataState(Predicate<String> isAskedFor) {
@@ -207,6 +210,7 @@ final class MetadataState {
   private void broker(MetadataBody body, RecordPoint at) {
     if (body instanceof MetadataBody.RegisterBroker broker) {
       add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
+      logDirs.put(broker.brokerId(), broker.logDirs());
       if (broker.isMigratingZkBroker()) {
         kraftBrokers.remove(broker.brokerId());
       } else {
@@ -236,6 +240,7 @@ final class MetadataState {
       add(unfenced.id(), BrokerEvent.Kind.UNFENCED, at);
     } else if (body instanceof MetadataBody.UnregisterBroker gone) {
       add(gone.brokerId(), BrokerEvent.Kind.UNREGISTERED, at);
+      logDirs.remove(gone.brokerId());
     }
   }
 
@@ -261,6 +266,10 @@ final class MetadataState {
    */
   Set<Integer> kraftBrokers() {
     return kraftBrokers;
+  }
+
+  Map<Integer, List<KafkaUuid>> logDirs() {
+    return logDirs;
   }
 
   Map<Integer, Integer> metadataVersions() {

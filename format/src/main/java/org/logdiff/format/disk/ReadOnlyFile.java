@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import org.logdiff.format.Internal;
 
 /**
  * The one door to the evidence. Every file is opened here, for reading only; directories are listed
@@ -268,6 +270,27 @@ public final class ReadOnlyFile implements Closeable {
       return entry(path, attributes(real), false);
     } catch (NoSuchFileException e) {
       return null;
+    }
+  }
+
+  /**
+   * Who may open what a path leads to. Empty if nothing is there, if the file system has no Unix
+   * permissions, or if the path is in an archive or stands for a file of another name.
+   */
+  @Internal
+  public static Optional<FileAccess> accessOf(Path path) throws IOException {
+    if (Mounts.holds(path) || !StandIns.real(path).equals(path)) {
+      return Optional.empty();
+    }
+    try {
+      Map<String, Object> unix = Files.readAttributes(path, "unix:uid,gid,mode");
+      return Optional.of(
+          new FileAccess(
+              (Integer) unix.get("uid"),
+              (Integer) unix.get("gid"),
+              (Integer) unix.get("mode") & 0777));
+    } catch (NoSuchFileException | UnsupportedOperationException e) {
+      return Optional.empty();
     }
   }
 

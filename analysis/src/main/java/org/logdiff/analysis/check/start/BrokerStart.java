@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check.start;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ final class BrokerStart {
   private static final int PARTITIONS_NAMED = 3;
 
   private final BrokerLogDirs own;
-  private final int newDisks;
+  private final List<Path> newDisks;
   private final Cluster cluster;
   private final String name;
   private final StartRequest request;
@@ -69,11 +70,11 @@ final class BrokerStart {
       Quorum quorum) {}
 
   /**
-   * @param newDisks how many empty log dirs the broker has besides its own
+   * @param newDisks the empty log dirs that the broker has besides its own
    */
   BrokerStart(
       BrokerLogDirs own,
-      int newDisks,
+      List<Path> newDisks,
       Cluster cluster,
       StartRequest request,
       List<NotExamined> notes)
@@ -95,6 +96,8 @@ final class BrokerStart {
    * @param compared what the comparison says of its replicas
    */
   StartReport.StartedBroker replay(ComparedReplicas compared, StartFacts facts) throws IOException {
+    NodeStart node = NodeStart.of(own, newDisks, cluster, request, notes);
+    node.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -120,8 +123,9 @@ final class BrokerStart {
         logs.stream().filter(log -> log.use() == LoadedLog.Use.FUTURE).toList()) {
       takeOver(future, served);
     }
-    requireOneIdentity();
-    asLeader(served, accountForLogs());
+    if (!node.hasWrongId()) {
+      asLeader(served, accountForLogs());
+    }
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
     findings.forEach((partition, found) -> facts.add(partition, brokerOf(found.get(0)), found));
     findings.values().forEach(all::addAll);
@@ -184,17 +188,14 @@ final class BrokerStart {
     Optional<LoadedLog> log =
         logs.stream().filter(each -> each.partition().equals(PartitionStart.METADATA)).findFirst();
     Optional<RaftLog> raft = log.map(LoadedLog::raft);
-    raft.flatMap(request.release()::refusal)
-        .ifPresent(
-            why ->
-                tell(
-                    new Hazard(Hazard.Cause.METADATA_VERSION, log.get().directory(), why),
-                    PartitionStart.METADATA.toString()));
+    NodeStart.ofRelease(own, raft, cluster, request)
+        .ifPresent(hazard -> tell(hazard, PartitionStart.METADATA.toString()));
     if (quorum.hazard().isPresent()) {
       add(PartitionStart.METADATA.toString(), StartFindings.of(quorum).orElseThrow());
       return;
     }
     quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    quorum.replacedDiskOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
     if (metadata.isOnZooKeeper(own.meta(own.first()))) {
       comeFromZooKeeper();
       return;
@@ -339,32 +340,6 @@ final class BrokerStart {
     }
   }
 
-  /** Source: {@code MetaPropertiesEnsemble.verify}, Kafka 4.4.0. */
-  private void requireOneIdentity() {
-    Set<List<?>> nodes = new HashSet<>();
-    Set<KafkaUuid> directories = new HashSet<>();
-    for (LogDirStart logDir : logDirs) {
-      logDir
-          .meta()
-          .ifPresent(
-              meta -> {
-                boolean isOfOther =
-                    nodes.add(List.of(meta.nodeId(), meta.clusterId())) && nodes.size() > 1;
-                if (isOfOther
-                    || meta.directoryId().filter(id -> !directories.add(id)).isPresent()) {
-                  tell(
-                      new Hazard(
-                          Hazard.Cause.META_PROPERTIES,
-                          logDir.path().resolve(MetaProperties.FILE_NAME),
-                          isOfOther
-                              ? "its node id or cluster id differs from that of the first log dir"
-                              : "another log dir has the same directory.id"),
-                      StartFindings.LOG_DIR);
-                }
-              });
-    }
-  }
-
   private void asLeader(
       Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Hazard> missingEnds)
       throws IOException {
@@ -453,7 +428,7 @@ final class BrokerStart {
         hazard = assigned.ofLoaded(served.get(partition).get(0));
       } else if (isPartial) {
         continue;
-      } else if (logDirs.size() + newDisks < configured) {
+      } else if (logDirs.size() + newDisks.size() < configured) {
         elsewhere.add(partition.toString());
       } else {
         hazard = assigned.ofAbsent(partition);

@@ -24,6 +24,8 @@ final class HazardWords {
     return switch (hazard.cause()) {
       case FOREIGN_NAME,
           META_PROPERTIES,
+          DUPLICATE_DIRECTORY_ID,
+          NODE_SETTINGS,
           DUPLICATE_DIRECTORY,
           UNREADABLE_BATCH,
           UNREADABLE_INDEX,
@@ -37,7 +39,16 @@ final class HazardWords {
           FATAL_PRODUCER_SNAPSHOT ->
           "the broker does not start: " + hazard.seen();
       case REPEATED_TRANSACTIONS -> "the broker most likely does not start: " + hazard.seen();
-      case MALFORMED_PARTITION_FILE, MALFORMED_CHECKPOINT ->
+      case DIRECTORY_OF_OTHER_NODE ->
+          hazard.seen()
+              + ". The node cannot join under this id, and a broker renames its partitions to -stray";
+      case NOT_FORMATTED ->
+          "the broker does not start: " + hazard.seen() + ", and KRaft needs meta.properties in it";
+      case LOG_DIR_NOT_LOADED -> hazard.seen();
+      case VOTER_DISK_REPLACED ->
+          hazard.seen()
+              + ". It starts as an observer, and the quorum has one vote less until it is added again";
+      case MALFORMED_PARTITION_FILE, MALFORMED_CHECKPOINT, NO_PERMISSION ->
           hazard.seen()
               + ", so the log dir goes offline, and the broker may exit (always, if it has no other log dir)";
       case RECOVERY_TRUNCATES ->

@@ -1,11 +1,13 @@
 package org.logdiff.analysis.check.start;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The feature levels of {@code metadata.version} that a release can run with. Source: {@code
@@ -15,6 +17,19 @@ public record MetadataVersions(String release, int lowest, int highest) {
   private static final Pattern RELEASE = Pattern.compile("([0-9]\\.[0-9])(\\.[0-9]+)?");
   private static final SortedMap<String, Integer> HIGHEST =
       new TreeMap<>(Map.of("3.9", 21, "4.0", 25, "4.1", 27, "4.2", 29, "4.3", 30, "4.4", 33));
+
+  /**
+   * For each level of the other features, from 1 on, the first release that may support it. Source:
+   * {@code BrokerFeatures.defaultSupportedFeatures} of Kafka 3.9.1, 4.0.2, 4.2.1 and 4.4.0.
+   */
+  private static final Map<String, List<String>> FEATURES =
+      Map.of(
+          "kraft.version", List.of("3.9"),
+          "transaction.version", List.of("4.0", "4.0"),
+          "group.version", List.of("4.0"),
+          "eligible.leader.replicas.version", List.of("4.0"),
+          "share.version", List.of("4.1", "4.3"),
+          "streams.version", List.of("4.1"));
 
   /** 3.3-IV3. */
   private static final int LOWEST_FROM_4_0 = 7;
@@ -42,16 +57,58 @@ public record MetadataVersions(String release, int lowest, int highest) {
    * a later record raises it ({@code FeaturesDelta.replay}, Kafka 4.4.0).
    */
   Optional<String> refusal(RaftLog log) {
-    String taken = ", and Kafka %s supports %d to %d".formatted(release, lowest, highest);
-    if (refuses(log.metadataVersion())) {
-      return Optional.of("its metadata.version has feature level " + log.metadataVersion() + taken);
-    }
-    return refuses(log.firstMetadataVersion())
+    return refusalOfLatest(log)
+        .or(
+            () ->
+                Stream.of(log.firstMetadataVersion(), log.highestMetadataVersion())
+                    .filter(this::refuses)
+                    .findFirst()
+                    .map(
+                        level ->
+                            "no snapshot was taken since metadata.version was changed, so it still loads feature level "
+                                + level
+                                + supported()));
+  }
+
+  /** Why it cannot run with the levels at the end of a log, which may be another node's. */
+  Optional<String> refusalOfLatest(RaftLog log) {
+    return refuses(log.metadataVersion())
         ? Optional.of(
-            "no snapshot was taken since metadata.version was changed, so it still loads feature level "
-                + log.firstMetadataVersion()
-                + taken)
+            "the cluster's metadata.version has feature level "
+                + log.metadataVersion()
+                + supported())
         : Optional.empty();
+  }
+
+  /**
+   * Why the controller refuses a broker of this release ({@code
+   * ClusterControlManager.registerBroker}); empty if it does not.
+   */
+  Optional<String> refusalOfFeatures(Map<String, Integer> features) {
+    return features.entrySet().stream()
+        .filter(feature -> !supports(feature.getKey(), feature.getValue()))
+        .findFirst()
+        .map(
+            feature ->
+                "the cluster has %s=%d, which Kafka %s does not support, so the broker cannot register"
+                    .formatted(feature.getKey(), feature.getValue(), release));
+  }
+
+  boolean supports(String feature, int level) {
+    List<String> since = FEATURES.getOrDefault(feature, List.of());
+    return level <= 0 || (level <= since.size() && isAtLeast(since.get(level - 1)));
+  }
+
+  boolean knowsCordonedLogDirs() {
+    return isAtLeast("4.3");
+  }
+
+  private boolean isAtLeast(String other) {
+    return highest >= HIGHEST.get(other);
+  }
+
+  private String supported() {
+    return ", and Kafka %s supports %d to %d".formatted(release, lowest, highest);
   }
 
   /** Kafka 4.0 has removed ZooKeeper mode. */

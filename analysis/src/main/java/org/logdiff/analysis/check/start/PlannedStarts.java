@@ -73,9 +73,17 @@ public final class PlannedStarts {
           DOUBTFUL_DELETED_SEGMENTS,
           MARKED_FOR_DELETION);
 
-  /** The first is usual in a copy, and a start does not change the second. */
+  /**
+   * A start does not change a stray directory. The others are usual in a copy, or if one broker's
+   * properties file was given for all.
+   */
   private static final Set<Hazard.Cause> IRRELEVANT =
-      EnumSet.of(META_PROPERTIES, UNEXPLAINED_STRAY);
+      EnumSet.of(
+          UNEXPLAINED_STRAY,
+          META_PROPERTIES,
+          Hazard.Cause.NO_PERMISSION,
+          Hazard.Cause.NODE_SETTINGS,
+          Hazard.Cause.LOG_DIR_NOT_LOADED);
 
   private final Plan plan;
 

@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.format.KafkaUuid;
 
 /**
  * The copies of the metadata log together: who can be elected, and whether that one has all that
@@ -68,6 +69,47 @@ final class Quorum {
                                         node.clusterId(), leader.name(), leader.clusterId()))));
   }
 
+  /**
+   * Of a voter of a dynamic quorum that has a new directory id, while the other voters are a
+   * majority. It cannot vote, so its empty log does no harm.
+   */
+  Optional<Hazard> replacedDiskOf(String name) {
+    return best == null || hazard().isPresent()
+        ? Optional.empty()
+        : voters().stream()
+            .filter(node -> node.name().equals(name) && node.isOfClusterOf(best))
+            .filter(node -> !node.isIn(best.log().voters()))
+            .findFirst()
+            .map(
+                node -> {
+                  String former = best.log().voters().get(node.id());
+                  return new Hazard(
+                          Hazard.Cause.VOTER_DISK_REPLACED,
+                          node.metaProperties(),
+                          "the quorum knows voter %d with directory.id=%s, but this node has a new id"
+                              .formatted(node.id(), former))
+                      .withSettings("directory.id=" + former);
+                });
+  }
+
+  /** The latest metadata log that was given. */
+  Optional<RaftLog> latest() {
+    return Optional.ofNullable(best).map(QuorumNode::log);
+  }
+
+  Optional<RaftLog> logOf(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().map(QuorumNode::log);
+  }
+
+  /** The voter of a dynamic quorum whose metadata log is in that directory. */
+  Optional<Integer> voterWith(KafkaUuid directoryId) {
+    return latest().stream()
+        .flatMap(log -> log.voters().entrySet().stream())
+        .filter(voter -> voter.getValue().equals(directoryId.toString()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
   boolean endsOnJoining(String name) {
     return nodes.stream()
         .anyMatch(
@@ -93,8 +135,12 @@ final class Quorum {
   boolean canRefill(String name) {
     return best != null
         && !best.log().voters().isEmpty()
-        && (voters().stream().noneMatch(node -> node.name().equals(name))
-            || voters().stream().filter(node -> !node.log().isEmpty()).count() * 2
+        && (voters().stream()
+                .noneMatch(node -> node.name().equals(name) && node.isIn(best.log().voters()))
+            || voters().stream()
+                        .filter(node -> !node.log().isEmpty() && node.isIn(best.log().voters()))
+                        .count()
+                    * 2
                 > best.log().voters().size());
   }
 

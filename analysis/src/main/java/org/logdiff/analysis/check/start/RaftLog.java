@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * @param voters directory ids by node id; empty ids in a static quorum, no voters if nothing says
  * @param metadataVersion the feature level; 0 if nothing says
  * @param firstMetadataVersion the one that a start loads first, from the snapshot if there is one
+ * @param highestMetadataVersion of all that a start loads
+ * @param features the last level of each other feature
  * @param storedEpoch by {@code quorum-state}; 0 without it
  */
 public record RaftLog(
@@ -33,8 +35,11 @@ public record RaftLog(
     Map<Integer, String> voters,
     int metadataVersion,
     int firstMetadataVersion,
+    int highestMetadataVersion,
+    Map<String, Integer> features,
     int storedEpoch) {
-  static final RaftLog EMPTY = new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0);
+  static final RaftLog EMPTY =
+      new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0, Map.of(), 0);
 
   /** The order by which votes are granted. */
   static final Comparator<RaftLog> LATEST_LAST =
@@ -46,6 +51,7 @@ public record RaftLog(
   public RaftLog {
     epochStarts = new TreeMap<>(epochStarts);
     voters = new TreeMap<>(voters);
+    features = new TreeMap<>(features == null ? Map.of() : features); // null in older slim copies
   }
 
   /** With the voters of {@code controller.quorum.voters}, unless its own files name some. */
@@ -64,6 +70,8 @@ public record RaftLog(
             nodeIds.stream().collect(Collectors.toMap(id -> id, id -> "")),
             metadataVersion,
             firstMetadataVersion,
+            highestMetadataVersion,
+            features,
             storedEpoch);
   }
 

@@ -35,6 +35,8 @@ final class RaftRecords {
   private final Map<Integer, String> voters = new TreeMap<>();
   private int metadataVersion;
   private int firstMetadataVersion;
+  private int highestMetadataVersion;
+  private final Map<String, Integer> features = new TreeMap<>();
   private long lastChangeOffset = -1;
   private long lastContainedTimestampMs = -1;
   private ControlRecord.Type firstType;
@@ -52,6 +54,15 @@ final class RaftRecords {
 
   int firstMetadataVersion() {
     return firstMetadataVersion;
+  }
+
+  int highestMetadataVersion() {
+    return highestMetadataVersion;
+  }
+
+  /** The last level of each feature but metadata.version. */
+  Map<String, Integer> features() {
+    return features;
   }
 
   long lastChangeOffset() {
@@ -203,6 +214,9 @@ final class RaftRecords {
         && level.name().equals("metadata.version")) {
       metadataVersion = level.featureLevel();
       firstMetadataVersion = firstMetadataVersion == 0 ? metadataVersion : firstMetadataVersion;
+      highestMetadataVersion = Math.max(highestMetadataVersion, metadataVersion);
+    } else if (body instanceof MetadataBody.FeatureLevel level) {
+      features.put(level.name(), (int) level.featureLevel());
     }
     return body != null && !(body instanceof MetadataBody.Undecoded)
         ? Optional.empty()

@@ -104,6 +104,8 @@ final class RaftStart {
         voters,
         records.metadataVersion(),
         records.firstMetadataVersion(),
+        records.highestMetadataVersion(),
+        records.features(),
         state.leaderEpoch());
   }
 

@@ -59,6 +59,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
         switch (hazard.cause().result()) {
           case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
           case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
+          case DOES_NOT_VOTE -> FindingKind.VOTER_DISK_REPLACED;
           case UNACCOUNTED -> FindingKind.UNACCOUNTED_RECORDS;
           case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
           case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;

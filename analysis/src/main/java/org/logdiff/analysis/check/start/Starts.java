@@ -88,7 +88,8 @@ public final class Starts {
     List<PartitionFacts> partitions = List.of();
     try {
       List<Path> empty = new ArrayList<>();
-      List<List<Path>> asked = found(withoutEmpty(request.brokers(), empty));
+      List<List<Path>> asked =
+          NodeStart.joined(found(withoutEmpty(request.brokers(), empty)), request.config());
       for (List<Path> own : asked) {
         FetchManifest.requireBrokersOwn(own.get(0), "start");
       }
@@ -111,12 +112,16 @@ public final class Starts {
                   .toList());
       for (BrokerLogDirs broker : brokers) {
         started.add(
-            new BrokerStart(broker, hasNewDisks ? empty.size() : 0, cluster, request, notes)
+            new BrokerStart(broker, hasNewDisks ? empty : List.of(), cluster, request, notes)
                 .replay(compared, facts));
       }
       partitions = facts.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
       notes.addAll(compared.notes());
+      if (!started.isEmpty()
+          && started.stream().noneMatch(StartReport.StartedBroker::mustNotStart)) {
+        notes.add(NodeStart.unchecked(request.config()));
+      }
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
     }
@@ -148,7 +153,8 @@ public final class Starts {
 
   /**
    * A broker in ZooKeeper mode takes an empty log dir into use ({@code KafkaServer.startup}, Kafka
-   * 3.9.1). A KRaft node needs it formatted.
+   * 3.9.1). A KRaft node needs it formatted, which {@link NodeStart} reports if the properties file
+   * lists the directory.
    */
   private boolean admitNewDisks(
       List<Path> empty, List<BrokerLogDirs> brokers, ClusterMetadataLog metadata) {
@@ -156,6 +162,11 @@ public final class Starts {
         brokers.size() == 1
             && metadata.isOnZooKeeper(brokers.get(0).meta(brokers.get(0).first()))
             && !request.startsInKRaftMode(brokers.get(0).nodeId());
+    if (!isAdmitted
+        && brokers.size() == 1
+        && request.config().nodeFiles().stream().anyMatch(file -> NodeStart.lists(file, empty))) {
+      return true;
+    }
     boolean isAssignmentUnknown = request.config().describedPartitions().isEmpty();
     for (Path path : empty) {
       if (isAdmitted) {
@@ -186,11 +197,14 @@ public final class Starts {
       }
       BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings);
       for (BrokerLogDirs earlier : nodes) {
-        if (earlier.nodeId().equals(node.nodeId())
-            && SameNode.areCopies(earlier.paths(), node.paths())) {
+        List<Path> copies =
+            earlier.nodeId().equals(node.nodeId())
+                ? SameNode.copies(earlier.paths(), node.paths())
+                : List.of();
+        if (!copies.isEmpty()) {
           throw new IOException(
-              "%s and %s are the same log dir or copies of it; give each broker once"
-                  .formatted(earlier.first(), node.first()));
+              "%s and %s are the same log dir or copies of it; join them with a comma if both are in log.dirs, and otherwise give each broker once"
+                  .formatted(copies.get(0), copies.get(1)));
         }
       }
       nodes.add(node);

@@ -77,6 +77,7 @@ record ClusterWords(Subject subject) {
       case REBUILD_BY_REASSIGNMENT -> new RebuildWords(subject).byReassignment();
       case REBUILD_ON_DISK -> new RebuildWords(subject).onDisk();
       case START_BROKER -> start();
+      case REPLACE_VOTER -> new NodeWords(subject).replaceVoter();
       case WRITE_TOMBSTONES ->
           new AdviceBuilder("Write the lost tombstones of " + subject.partitions() + " again")
               .say(

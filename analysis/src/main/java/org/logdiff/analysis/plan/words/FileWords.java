@@ -74,6 +74,11 @@ record FileWords(Subject subject) {
               .say(
                   "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
               .build();
+      case REMOVE_DIRECTORY_ID -> new NodeWords(subject).removeDirectoryId();
+      case RESTORE_NODE_ID -> new NodeWords(subject).restoreNodeId();
+      case CORRECT_PROPERTIES -> new NodeWords(subject).correctProperties();
+      case FORMAT_NEW_DISK -> new NodeWords(subject).formatNewDisk();
+      case RESTORE_PERMISSIONS -> new NodeWords(subject).restorePermissions();
       case MOVE_FOREIGN_DIRECTORY ->
           move("Move " + files() + " out of the log dir of " + broker, "It is not a partition.")
               .build();

@@ -189,6 +189,20 @@ public final class KafkaTools {
     return tool("kafka-metadata-quorum").and("describe --replication");
   }
 
+  Command removeController(int nodeId, String directoryId) {
+    return tool("kafka-metadata-quorum")
+        .and("remove-controller", "--controller-id " + nodeId)
+        // An id may begin with a hyphen, which would be taken for an option.
+        .and("--controller-directory-id=" + Shell.word(directoryId));
+  }
+
+  /** The tool reads the new controller's id, directory and listeners from that file. */
+  Command addController(String controllerProperties) {
+    return new KafkaTools(server, controllerProperties)
+        .tool("kafka-metadata-quorum")
+        .and("add-controller");
+  }
+
   Command underMinIsr() {
     return tool("kafka-topics").and("--describe", "--under-min-isr-partitions");
   }

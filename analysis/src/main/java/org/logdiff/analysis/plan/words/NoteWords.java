@@ -22,8 +22,8 @@ record NoteWords(Subject subject) {
       case USE_LAST_RELEASE ->
           note(
               "Start " + broker + " with the Kafka release that has run last",
-              "An older release cannot read newer metadata. Before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
-              "After raising it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
+              "An older release cannot read newer metadata, and a broker cannot register while a feature is enabled that it lacks: kafka-features.sh describe lists them. Before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
+              "After raising or lowering it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
       case MIGRATE_FIRST ->
           note(
               "Keep " + broker + " in ZooKeeper mode on Kafka 3.9, and migrate the cluster first",

@@ -24,6 +24,8 @@ public final class PlanWords {
               "BROKER_LOG_DIR", "the broker's own log dir that holds the partition, not a copy",
               "BROKER_LOG_DIRS",
                   "only if the broker has several log dirs: all of them, joined by commas",
+              "BROKER_USER", "the user that the broker runs as",
+              "SERVER_PROPERTIES", "the path of the node's properties file",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
 

@@ -3,7 +3,9 @@ package org.logdiff.analysis.replica.intake;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,13 +63,35 @@ public final class SameNode {
   }
 
   /** Whether a log dir of the first list is the same as one of the second, or a copy of it. */
-  public static boolean areCopies(List<Path> some, List<Path> others) {
-    List<Identity> known = some.stream().flatMap(path -> identityOf(path).stream()).toList();
-    return others.stream()
-        .flatMap(path -> identityOf(path).stream())
-        .anyMatch(
-            other ->
-                known.stream().anyMatch(own -> own.node.equals(other.node) && own.isCopyOf(other)));
+  private static boolean areCopies(List<Path> some, List<Path> others) {
+    return !copies(some, others).isEmpty();
+  }
+
+  /** The first such pair; an empty list if there is none. */
+  public static List<Path> copies(List<Path> some, List<Path> others) {
+    Map<Path, Identity> known = new LinkedHashMap<>();
+    some.forEach(path -> identityOf(path).ifPresent(identity -> known.put(path, identity)));
+    for (Path path : others) {
+      Identity other = identityOf(path).orElse(null);
+      for (Map.Entry<Path, Identity> own : known.entrySet()) {
+        if (other != null
+            && own.getValue().node.equals(other.node)
+            && own.getValue().isCopyOf(other)) {
+          return List.of(own.getKey(), path);
+        }
+      }
+    }
+    return List.of();
+  }
+
+  /** Whether the two that look like copies have no partition in common. */
+  public static boolean shareOnlyAnId(List<Path> some, List<Path> others) {
+    List<Set<String>> pair =
+        copies(some, others).stream()
+            .flatMap(path -> identityOf(path).stream())
+            .map(Identity::partitions)
+            .toList();
+    return pair.size() == 2 && Collections.disjoint(pair.get(0), pair.get(1));
   }
 
   /** The cluster id and node id; empty unless all are log dirs that name the same ones. */

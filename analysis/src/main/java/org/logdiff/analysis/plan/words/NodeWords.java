@@ -1,0 +1,105 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Words;
+
+/** The words for what is done to a node's identity, settings and permissions. */
+record NodeWords(Subject subject) {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+  private static final String PROPERTIES = "\"${SERVER_PROPERTIES:?}\"";
+  private static final String KEEP_DIRECTORIES =
+      "Do not format a log dir or delete __cluster_metadata-0 to get past Kafka's error: it may be the only copy of the metadata.";
+
+  Advice correctProperties() {
+    return stopped(
+            "Correct the properties file of "
+                + subject.broker()
+                + (settings().isEmpty() ? "" : ": set " + Words.and(settings())))
+        .say(
+            "If the file that you gave is not the one that this node starts with, give that one to --config instead. Otherwise check that the right volumes are mounted, and then change the file, not the directories.")
+        .say(
+            settings().isEmpty()
+                ? "Compare the file with the one that the node last ran with."
+                : "Write paths as they are on the node's host, and addresses as the node last had them.")
+        .risk(KEEP_DIRECTORIES);
+  }
+
+  Advice restoreNodeId() {
+    return stopped(
+            "Put "
+                + Words.and(settings())
+                + " back in the properties file and in every meta.properties of "
+                + subject.broker())
+        .say(
+            "If this volume is mounted on the wrong host, mount it on its own node instead. A node's id cannot be changed: to move its partitions to another id, add a new broker and reassign them.")
+        .risk(KEEP_DIRECTORIES);
+  }
+
+  Advice removeDirectoryId() {
+    return stopped("Remove the line directory.id from " + paths())
+        .say(
+            "That file was copied from another log dir. The node generates a new id for the directory when it starts. Leave the other lines, and the other log dir's file, as they are.")
+        .build();
+  }
+
+  Advice formatNewDisk() {
+    return stopped("Mount the disk of " + paths() + ", or format it if it is new")
+        .say(
+            "If the disk is only unmounted, mount it and run logdiff start again. If it is new, format it with the cluster.id from meta.properties of another log dir: kafka-storage.sh format --ignore-formatted leaves the other log dirs alone.")
+        .risk(
+            "Do not pass --standalone or --initial-controllers: they begin a new, empty metadata log.");
+  }
+
+  Advice restorePermissions() {
+    return stopped("Give the files in " + paths() + " back to the user that the broker runs as")
+        .say(
+            "If this is a copy, look at the owners of the broker's own files first. Run this as root, for each of these log dirs.",
+            Command.of("chown -R \"${BROKER_USER:?}\"", BrokerFiles.LOG_DIR + "/"),
+            Command.of("chmod -R u+rwX", BrokerFiles.LOG_DIR + "/"))
+        .build();
+  }
+
+  Advice replaceVoter() {
+    String formerId = settings().get(0).substring(settings().get(0).indexOf('=') + 1);
+    return new AdviceBuilder(
+            "Start " + subject.broker() + ", and then replace its old entry among the voters")
+        .say(
+            "If its old disk is only unmounted, mount that disk instead. Otherwise start the other voters and this node, and wait until the quorum has a leader and lists this node as an observer without lag.",
+            TOOLS.describeQuorum())
+        .say(
+            "Remove the voter with the old directory id. With controller.quorum.auto.join.enable=true, the node does this and the next step by itself.",
+            TOOLS.removeController(subject.action().broker().nodeId(), formerId))
+        .say(
+            "On the node's own host, add it again. If the cluster needs client settings, add them to a copy of the properties file.",
+            TOOLS.addController(PROPERTIES))
+        .risk(
+            "Do not write the old directory.id into meta.properties: the node would vote without the records that it has acknowledged. Keep all other voters running until it is added.");
+  }
+
+  private AdviceBuilder stopped(String title) {
+    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
+  }
+
+  private Stream<Hazard> hazards() {
+    return subject.findings().stream()
+        .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
+  }
+
+  private List<String> settings() {
+    return hazards()
+        .flatMap(hazard -> Stream.ofNullable(hazard.restore()))
+        .flatMap(restore -> restore.identities().stream())
+        .distinct()
+        .toList();
+  }
+
+  private String paths() {
+    return Words.and(
+        hazards().map(each -> Shell.path(SlimCopies.originalOf(each.path()))).distinct().toList());
+  }
+}
