@@ -3,15 +3,15 @@ package org.logdiff.cli;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.CompareCommand;
+import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.shell.CommandLineCommands;
@@ -41,12 +41,17 @@ final class CommandsForShell implements CommandLineCommands {
 
   @Override
   public CommandLine command(
-      String name,
-      Console console,
-      BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison) {
+      String name, Console console, BiConsumer<ReportRecipe, Result<ComparisonReport>> keeper) {
     return CommandTree.COMPARISON.contains(name)
         ? CommandTree.settled(
-                new CompareCommand(console, comparison, CommandTree.questions()), console)
+                new CompareCommand(
+                        console,
+                        // The session may export the report as JSON or HTML later.
+                        (request, progress) ->
+                            Comparison.result(request.withItemized(true), progress),
+                        CommandTree.questions())
+                    .keptBy(keeper),
+                console)
             .setCommandName(name)
         : CommandTree.command(name, console);
   }

@@ -51,7 +51,18 @@ public final class Results {
         : withStarts(resultOf.apply(report), ofStarts);
   }
 
-  /** The same, if the findings of the starts stay as they are. */
+  /**
+   * The result for a part of a report. The assessments and the plan remain those of the whole
+   * report, because a finding that is left out can still make a step unsafe.
+   */
+  public static <R> Result<R> excerpt(Result<R> whole, R part) {
+    return new Result<>(part, whole.partitions(), whole.planned(), whole.ofStarts(), whole.plan());
+  }
+
+  /**
+   * As {@link #revised(Result, Object, List, Function)}, if the findings of the starts stay as they
+   * are.
+   */
   public static <R> Result<R> revised(
       Result<R> earlier, R report, Function<R, Result<R>> resultOf) {
     return revised(earlier, report, earlier.ofStarts(), resultOf);

@@ -9,16 +9,28 @@ import java.util.List;
  * @param lineage by its leader-epoch-checkpoint, ascending
  * @param configuration that its broker goes by for the topic, the last that is known
  * @param files by path
+ * @param metadataVersion the feature level of {@code metadata.version} in its cluster; null if the
+ *     files do not show it
  */
 public record ReplicaEvidence(
     String replica,
     List<LeaderEpoch> lineage,
     List<Setting> configuration,
-    List<ExaminedFile> files) {
+    List<ExaminedFile> files,
+    Integer metadataVersion) {
   public ReplicaEvidence {
     configuration = List.copyOf(configuration);
     lineage = List.copyOf(lineage);
     files = List.copyOf(files);
+  }
+
+  /** Without a {@code metadata.version}. */
+  public ReplicaEvidence(
+      String replica,
+      List<LeaderEpoch> lineage,
+      List<Setting> configuration,
+      List<ExaminedFile> files) {
+    this(replica, lineage, configuration, files, null);
   }
 
   /**

@@ -37,6 +37,7 @@ public final class ClusterMetadataLog {
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
   private final Map<Integer, Integer> metadataVersions;
+  private final Optional<Integer> finalizedVersion;
   private final Set<Integer> kraftBrokers;
   private final Map<Integer, List<KafkaUuid>> logDirs;
   private final List<NotExamined> notes;
@@ -52,6 +53,7 @@ public final class ClusterMetadataLog {
     this.brokerEvents = replay.map(r -> List.copyOf(r.state().brokerEvents())).orElse(List.of());
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
+    this.finalizedVersion = replay.map(r -> r.state().finalizedVersion());
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
     this.notes = List.copyOf(notes);
@@ -258,6 +260,13 @@ public final class ClusterMetadataLog {
   /** When a replica was out of the ISR. */
   public List<Absence> absences(TopicPartition partition, int nodeId) {
     return partition(partition).map(history -> history.absences(nodeId)).orElse(List.of());
+  }
+
+  /**
+   * The feature level of {@code metadata.version} that the cluster runs with, if the log has it.
+   */
+  public Optional<Integer> finalizedMetadataVersion() {
+    return finalizedVersion;
   }
 
   /**

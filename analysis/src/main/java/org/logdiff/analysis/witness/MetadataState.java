@@ -46,6 +46,9 @@ final class MetadataState {
   /** By node id, the directory ids of its registration. */
   private final Map<Integer, List<KafkaUuid>> logDirs = new HashMap<>();
 
+  /** The finalized level of {@code metadata.version}; null until a record sets it. */
+  private Integer finalizedVersion;
+
   private int changes;
 
   MetadataState(Predicate<String> isAskedFor) {
@@ -88,6 +91,10 @@ final class MetadataState {
       clearElr(clear, at);
     } else if (body instanceof MetadataBody.Config config) {
       configure(config, at);
+    } else if (body instanceof MetadataBody.FeatureLevel level) {
+      if (level.name().equals("metadata.version")) {
+        finalizedVersion = (int) level.featureLevel();
+      }
     } else {
       broker(body, at);
     }
@@ -270,6 +277,10 @@ final class MetadataState {
 
   Map<Integer, List<KafkaUuid>> logDirs() {
     return logDirs;
+  }
+
+  Integer finalizedVersion() {
+    return finalizedVersion;
   }
 
   Map<Integer, Integer> metadataVersions() {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.check.start.PlannedStarts;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
@@ -38,7 +38,6 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
-import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
@@ -128,6 +127,15 @@ public final class CompareCommand extends ConsoleCommand {
       description = "Diagnose and list at most N keys per partition. Default: 50000.")
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
+  @Option(
+      names = "--finding",
+      paramLabel = "WHICH",
+      split = ",",
+      description =
+          "Write only these findings to the files of --json and --report: a fingerprint, or an id"
+              + " such as lost-abort-marker. May be repeated.")
+  private List<String> chosenFindings = new ArrayList<>();
+
   @Mixin private ConfigOption config;
 
   @Mixin private StatementOptions statement;
@@ -162,6 +170,8 @@ public final class CompareCommand extends ConsoleCommand {
   /** The question that each command of the program answers, by the command's name. */
   private final Map<String, String> questions;
 
+  private BiConsumer<ReportRecipe, Result<ComparisonReport>> keeper = (recipe, result) -> {};
+
   public CompareCommand(
       Console console,
       BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison,
@@ -169,6 +179,12 @@ public final class CompareCommand extends ConsoleCommand {
     super(console);
     this.comparison = comparison;
     this.questions = questions;
+  }
+
+  /** Hands the result to the shell too, unless the result is redacted. */
+  public CompareCommand keptBy(BiConsumer<ReportRecipe, Result<ComparisonReport>> shell) {
+    keeper = shell;
+    return this;
   }
 
   @Override
@@ -249,33 +265,44 @@ public final class CompareCommand extends ConsoleCommand {
         console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));
       }
     }
-    report = requiresAllReplicas ? report.requiringAllReplicas() : report;
-    report = fingerprints.isEmpty() ? report : report.without(fingerprints);
-    Result<ComparisonReport> unknown =
-        PlannedStarts.addedTo(
-            Results.revised(compared, report, Comparison::resultOf),
-            new PlannedStarts.Given(request.directories(), request.config(), request.namesNodes()),
-            fingerprints);
-    evidence.unrevealed(report, keys).ifPresent(console::complain);
+    ReportRecipe recipe =
+        new ReportRecipe(
+            request,
+            requiresAllReplicas,
+            fingerprints,
+            ReportRecipe.optionsOf(spec.commandLine().getParseResult()));
+    Result<ComparisonReport> finished = recipe.finished(compared, start);
+    if (!redact.redacts()) {
+      keeper.accept(recipe, finished);
+    }
+    evidence.unrevealed(finished.report(), keys).ifPresent(console::complain);
     Redaction redaction =
         privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
-    Result<ComparisonReport> shown = unknown;
-    if (redact.redacts()) { // a redacted report has fingerprints of its own, which may be known too
-      shown =
-          Results.revised(
-              unknown,
-              redaction.of(report).without(fingerprints),
-              new KnownInReport(fingerprints).without(redaction.ofStarts(unknown)),
-              Comparison::resultOf);
-    }
+    Result<ComparisonReport> shown = recipe.redacted(finished, redaction);
     if (remembered.isPresent()) {
       shown =
           Results.revised(shown, remembered.get().appliedTo(shown.report()), Comparison::resultOf);
     }
     Optional<ShownState> earlier = remembered.map(all -> new ShownState(all, !redact.redacts()));
     return ExitStatus.of(shown.report())
-        .and(write(redaction, shown, earlier, keys, start, detail))
+        .and(write(recipe, redaction, shown, earlier, keys, start, detail))
+        .and(checkChosen(shown.report()))
         .code();
+  }
+
+  private ExitStatus checkChosen(ComparisonReport report) {
+    List<String> unmatched =
+        chosenFindings.stream().filter(word -> Excerpt.chosenBy(word, report).isEmpty()).toList();
+    for (String word : unmatched) {
+      console.complain(
+          "--finding %s: no finding has this id or fingerprint; --verbose prints them%s"
+              .formatted(
+                  word,
+                  unmatched.size() == chosenFindings.size()
+                      ? ". The files have the whole report"
+                      : ""));
+    }
+    return unmatched.isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
   private static boolean isOneBroker(ComparisonRequest request) {
@@ -287,6 +314,7 @@ public final class CompareCommand extends ConsoleCommand {
   }
 
   private ExitStatus write(
+      ReportRecipe recipe,
       Redaction redaction,
       Result<ComparisonReport> shown,
       Optional<ShownState> remembered,
@@ -294,17 +322,20 @@ public final class CompareCommand extends ConsoleCommand {
       Instant start,
       Detail detail) {
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
+    Result<ComparisonReport> chosen = Excerpt.of(shown, chosenFindings);
     boolean written =
         output.write(
             console,
-            json -> new JsonRenderer(tool(redaction), run, keys).render(shown, remembered, json),
+            json ->
+                new JsonRenderer(tool(redaction), run, recipe.json(shown.report(), redaction), keys)
+                    .render(chosen, remembered, json),
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
                     .render(shown, remembered, text));
     boolean allWritten =
         pages.write(
                 console,
-                page -> new HtmlReport(tool(redaction), run, keys).render(shown, page),
+                page -> new HtmlReport(tool(redaction), run, keys).render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run).render(shown, script),
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
@@ -333,6 +364,9 @@ public final class CompareCommand extends ConsoleCommand {
     }
     if (maxKeys < 1) {
       throw problem("--max-keys must be at least 1, not " + maxKeys);
+    }
+    if (!chosenFindings.isEmpty() && !output.wantsJson() && !pages.wantsReport()) {
+      throw problem("--finding chooses what --json FILE or --report FILE writes; give one of them");
     }
     int threads = capacity.threads(spec.commandLine());
 

@@ -6,6 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.cli.file.InputText;
@@ -34,6 +35,12 @@ public final class ConfigOption {
    * @throws ParameterException if something of it is no setting, or a file cannot be read
    */
   public GivenConfig given(CommandLine command) {
+    // The names in the notes have only letters, digits and punctuation.
+    return read(config, command, note -> command.getErr().println("logdiff: --config: " + note));
+  }
+
+  /** The same for values of the option that a report has recorded. */
+  public static GivenConfig read(List<String> config, CommandLine command, Consumer<String> notes) {
     List<String> pairs = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     String last = "";
@@ -49,8 +56,7 @@ public final class ConfigOption {
       }
       last = "";
       GivenConfig given = GivenConfig.of(pairs, texts);
-      // The names in them have only letters, digits and punctuation.
-      given.notes().forEach(note -> command.getErr().println("logdiff: --config: " + note));
+      given.notes().forEach(notes);
       return given;
     } catch (InvalidConfigException e) {
       throw new ParameterException(command, "--config" + last + ": " + e.getMessage());

@@ -1,12 +1,11 @@
 package org.logdiff.cli.shell;
 
 import java.util.Collection;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.output.json.ToolJson;
 import picocli.CommandLine;
@@ -16,11 +15,13 @@ public interface CommandLineCommands {
   /** The names of its commands, with {@code diff} for the main job. */
   Collection<String> names();
 
-  /** A command for the shell's tree. */
+  /**
+   * A command for the shell's tree.
+   *
+   * @param keeper takes the result if the command is the comparison
+   */
   CommandLine command(
-      String name,
-      Console console,
-      BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison);
+      String name, Console console, BiConsumer<ReportRecipe, Result<ComparisonReport>> keeper);
 
   /** A command of the shell's own, with the settings that hold for all. */
   CommandLine settled(Object command, Console console);

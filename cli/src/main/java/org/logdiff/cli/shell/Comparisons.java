@@ -1,13 +1,16 @@
 package org.logdiff.cli.shell;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.ProgressLine;
 
 /** What comparing the session's replicas has given, compared when it is first needed. */
@@ -65,10 +68,19 @@ final class Comparisons {
             false,
             false,
             false);
+    List<String> options = new ArrayList<>();
+    partitions.forEach(partition -> options.add("--partition=" + partition));
+    if (request.exhibitBytes()) {
+      options.add("--show-values");
+    }
+    compare(new ReportRecipe(request, false, Set.of(), options));
+  }
+
+  private void compare(ReportRecipe recipe) {
     try (ProgressLine progress = session.console().progress()) {
-      Result<ComparisonReport> result = Comparison.result(request, progress);
-      result.report().failures().forEach(session.console()::complain);
-      session.remember(result);
+      Result<ComparisonReport> compared = Comparison.result(recipe.request(), progress);
+      compared.report().failures().forEach(session.console()::complain);
+      session.remember(recipe, recipe.finished(compared, Instant.now()));
     }
   }
 

@@ -13,6 +13,7 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.redact.Redaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -63,6 +64,15 @@ final class ExportCommand extends SessionCommand {
               new JsonRenderer(
                       runner.tool(),
                       RunJson.since(session().start(), session().console().hostName()),
+                      session()
+                          .recipe()
+                          .orElseThrow()
+                          .withOption("--finding", List.of())
+                          .withOption("--reveal", List.of())
+                          .withOption(
+                              "--show-keys",
+                              session().settings().showsKeys() ? List.of("--show-keys") : List.of())
+                          .json(result.report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()))
                   .render(result, seen, out));
     } catch (IOException e) {

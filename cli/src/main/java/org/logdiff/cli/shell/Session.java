@@ -17,6 +17,7 @@ import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
 
@@ -37,6 +38,7 @@ final class Session {
   private IntSupplier columns = () -> WIDTH;
   private Position position;
   private Optional<Result<ComparisonReport>> result = Optional.empty();
+  private Optional<ReportRecipe> recipe = Optional.empty();
   private Optional<Finding> finding = Optional.empty();
   private boolean isOver;
 
@@ -144,7 +146,13 @@ final class Session {
     return result;
   }
 
-  void remember(Result<ComparisonReport> compared) {
+  /** How the last comparison was made; empty before the first. */
+  Optional<ReportRecipe> recipe() {
+    return recipe;
+  }
+
+  void remember(ReportRecipe made, Result<ComparisonReport> compared) {
+    recipe = Optional.of(made);
     result = Optional.of(compared);
   }
 

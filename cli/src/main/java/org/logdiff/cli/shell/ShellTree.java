@@ -3,7 +3,6 @@ package org.logdiff.cli.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.Comparison;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,14 +70,6 @@ final class ShellTree {
   CommandLine command(String name) {
     return ShellCommands.names().contains(name)
         ? base.settled(ShellCommands.of(name, session, runner), session.console())
-        : base.command(
-            name,
-            session.console(),
-            (request, progress) -> {
-              // The session may export the report as JSON or HTML later.
-              var result = Comparison.result(request.withItemized(true), progress);
-              session.remember(result);
-              return result;
-            });
+        : base.command(name, session.console(), session::remember);
   }
 }

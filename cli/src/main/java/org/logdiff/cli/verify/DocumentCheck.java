@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.output.json.Names;
@@ -32,19 +36,57 @@ final class DocumentCheck {
 
   void check(JsonNode document) {
     boolean hasError = false;
+    Map<String, String> owners = new HashMap<>();
     for (Place partition : Place.root(document).each("partitions")) {
       for (Place finding : partition.each("findings")) {
         hasError |= finding.text("severity").equals("error");
         finding(finding);
       }
+      blame(partition);
+      partition
+          .each("replicas")
+          .forEach(each -> owners.put(each.text("directory"), each.text("name")));
       partition.each("readers").forEach(reader -> reader.each("exhibits").forEach(this::exhibit));
     }
-    Place.root(document).member("session").each("seen").forEach(this::exhibit);
+    Place.root(document).member("session").each("seen").forEach(each -> seen(each, owners));
     String verdict = document.path("verdict").asText();
     if (hasError && verdict.equals("consistent")) {
       problem(
           Place.root(document),
           "the verdict is consistent, but there is a finding of severity error");
+    }
+  }
+
+  /** No replica is both wrong and correct, and a correct one has lost nothing. */
+  private void blame(Place partition) {
+    Set<String> faulty = new HashSet<>();
+    partition.each("wrong").forEach(name -> faulty.add(name.node().asText()));
+    for (Place finding : partition.each("findings")) {
+      if (finding.text("id").startsWith("lost-") && finding.text("severity").equals("error")) {
+        faulty.add(finding.text("replica"));
+      }
+    }
+    for (Place name : partition.each("right")) {
+      if (faulty.contains(name.node().asText())) {
+        problem(name, "the report calls " + name.node().asText() + " correct, and also blames it");
+      }
+    }
+  }
+
+  /**
+   * No comparison repeats a batch that was seen in the shell, so its fields are checked here.
+   *
+   * @param owners the names of the report's replicas, by their directories
+   */
+  private void seen(Place exhibit, Map<String, String> owners) {
+    exhibit(exhibit);
+    String owner = owners.get(exhibit.text("file").replaceFirst("/[^/]*$", ""));
+    if (owner != null && !owner.equals(exhibit.text("replica"))) {
+      problem(exhibit, "its file belongs to " + owner + ", not to " + exhibit.text("replica"));
+    }
+    JsonNode baseOffset = exhibit.node().path("header").path("baseOffset");
+    if (baseOffset.isNumber() && !baseOffset.equals(exhibit.node().path("offset"))) {
+      problem(exhibit.member("offset"), "it is not the base offset of the batch");
     }
   }
 

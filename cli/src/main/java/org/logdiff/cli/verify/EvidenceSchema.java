@@ -9,14 +9,15 @@ import java.util.List;
 
 /** Holds documents against JSON Schemas, in doubt against that of evidence. */
 final class EvidenceSchema {
+  private static final Schema EVIDENCE =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+          .getSchema(PublishedSchema.EVIDENCE.text());
+
   private EvidenceSchema() {}
 
   /** What is wrong with a document's shape, each with its place; empty if nothing. */
   static List<Problem> problems(JsonNode document) {
-    return problems(
-        document,
-        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(PublishedSchema.EVIDENCE.text()));
+    return problems(document, EVIDENCE);
   }
 
   /** By another schema. */

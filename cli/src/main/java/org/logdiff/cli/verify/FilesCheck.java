@@ -2,6 +2,7 @@ package org.logdiff.cli.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.compare.evidence.FileDigest;
+import org.logdiff.cli.output.key.Salt;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -20,7 +23,7 @@ final class FilesCheck {
   private final List<Problem> problems = new ArrayList<>();
   private final List<Problem> notChecked = new ArrayList<>();
   private final FileDigest digest = new FileDigest();
-  private final UnaryOperator<String> sealing;
+  private final Optional<Salt> salt;
   private final UnaryOperator<String> revealing;
   private int exhibits;
   private int files;
@@ -29,12 +32,12 @@ final class FilesCheck {
   private record Directory(Path path, OptionalInt nodeId) {}
 
   /**
+   * @param salt with which a redacted report has hashed its digests again
    * @param revealing gives a path the topic's name back
    */
-  FilesCheck(
-      List<Path> directories, UnaryOperator<String> sealing, UnaryOperator<String> revealing) {
+  FilesCheck(List<Path> directories, Optional<Salt> salt, UnaryOperator<String> revealing) {
     this.revealing = revealing;
-    this.sealing = sealing;
+    this.salt = salt;
     for (Path directory : directories) {
       this.directories.add(new Directory(directory, nodeId(directory)));
     }
@@ -106,10 +109,12 @@ final class FilesCheck {
     for (Path file : placesOf(path, nodeId)) {
       try (ReadOnlyFile open = ReadOnlyFile.open(file)) {
         boolean isLongEnough =
-            isWhole ? open.sizeBytes() == length : open.sizeBytes() >= position + length;
+            isWhole
+                ? open.sizeBytes() == length
+                : position >= 0 && length >= 0 && open.sizeBytes() - position >= length;
         if (isLongEnough
-            && sealing.apply(digest.of(open, position, length)).equals(place.text("sha256"))) {
-          return true;
+            && sealed(digest.of(open, position, length)).equals(place.text("sha256"))) {
+          return hasHeader(place, open, position);
         }
         found.add(file);
       } catch (java.nio.file.NoSuchFileException e) {
@@ -133,9 +138,41 @@ final class FilesCheck {
     return false;
   }
 
+  private String sealed(String sha256) {
+    return salt.map(secret -> secret.digest(sha256)).orElse(sha256);
+  }
+
+  /** Whether the batch has the header that an exhibit states, if the exhibit states one. */
+  private boolean hasHeader(Place exhibit, ReadOnlyFile file, long position) throws IOException {
+    if (!exhibit.node().hasNonNull("header")) {
+      return true;
+    }
+    byte[] bytes = new byte[RecordBatchHeader.SIZE_BYTES];
+    file.read(bytes, 0, bytes.length, position);
+    if (bytes[RecordBatchHeader.MAGIC_POSITION] < 2) {
+      return true; // the header of a legacy message is derived, and is not in the file as such
+    }
+    List<String> differing =
+        HeaderFields.differing(RecordBatchHeader.read(bytes, 0), exhibit.node().path("header"));
+    for (String field : differing) {
+      problems.add(
+          new Problem(
+              exhibit.pointer() + "/header/" + field, "the batch in the file has another value"));
+    }
+    return differing.isEmpty();
+  }
+
   /** A file of a partition is sought by its own and its directory's name, others by their name. */
   private List<Path> placesOf(String path, Optional<Integer> nodeId) {
-    Path file = Path.of(revealing.apply(path));
+    Path file;
+    try {
+      file = Path.of(revealing.apply(path));
+    } catch (InvalidPathException e) {
+      return List.of();
+    }
+    if (file.getFileName() == null) {
+      return List.of();
+    }
     List<Path> places = new ArrayList<>();
     for (Directory directory : directories) {
       boolean isOther =

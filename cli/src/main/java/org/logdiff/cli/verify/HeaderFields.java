@@ -22,6 +22,13 @@ final class HeaderFields {
                 differing.add(field);
               }
             });
+    said.fieldNames()
+        .forEachRemaining(
+            field -> {
+              if (!read.has(field)) {
+                differing.add(field);
+              }
+            });
     return differing;
   }
 }

@@ -17,10 +17,14 @@ record Place(String pointer, JsonNode node) {
 
   /** The elements of an array; none if it is missing. */
   List<Place> each(String array) {
+    return member(array).elements();
+  }
+
+  /** The elements of this array. */
+  List<Place> elements() {
     List<Place> places = new ArrayList<>();
-    int index = 0;
-    for (JsonNode element : node.path(array)) {
-      places.add(new Place(pointer + "/" + array + "/" + index++, element));
+    for (JsonNode element : node) {
+      places.add(new Place(pointer + "/" + places.size(), element));
     }
     return places;
   }

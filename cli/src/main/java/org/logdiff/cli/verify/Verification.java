@@ -1,13 +1,16 @@
 package org.logdiff.cli.verify;
 
 import java.util.List;
+import org.logdiff.cli.command.ExitStatus;
 
 /**
  * What has become of a document when it was checked.
  *
  * @param problems what does not hold
  * @param notChecked what could not be checked
- * @param judgedDifferently where this build finds more or less than the one that wrote the document
+ * @param judgedDifferently where this build judges differently than the one that wrote the document
+ * @param notes what the result rests on besides the files, in sentences
+ * @param isOfThisBuild whether the build that checks the document has also written it
  * @param exhibitsInDocument exhibits whose bytes are in the document and agree with the rest of it
  * @param exhibitsInFiles exhibits that lie in the files as the document says
  * @param exhibits how many there are
@@ -20,6 +23,8 @@ public record Verification(
     List<Problem> problems,
     List<Problem> notChecked,
     List<Problem> judgedDifferently,
+    List<String> notes,
+    boolean isOfThisBuild,
     int exhibitsInDocument,
     int exhibitsInFiles,
     int exhibits,
@@ -31,5 +36,39 @@ public record Verification(
     problems = List.copyOf(problems);
     notChecked = List.copyOf(notChecked);
     judgedDifferently = List.copyOf(judgedDifferently);
+    notes = List.copyOf(notes);
+  }
+
+  /** The answer. Of several that apply, the first counts. */
+  enum Outcome {
+    FAILED(ExitStatus.ERROR_FOUND),
+    INCOMPLETE(ExitStatus.NOT_DONE),
+    JUDGED_DIFFERENTLY(ExitStatus.UNDETERMINED),
+    CONSISTENT_IN_ITSELF(ExitStatus.CLEAN),
+    VERIFIED_WITHOUT_WORDING(ExitStatus.CLEAN),
+    VERIFIED(ExitStatus.CLEAN);
+
+    private final ExitStatus status;
+
+    Outcome(ExitStatus status) {
+      this.status = status;
+    }
+
+    ExitStatus status() {
+      return status;
+    }
+  }
+
+  Outcome outcome() {
+    if (!problems.isEmpty()) {
+      return Outcome.FAILED;
+    } else if (!notChecked.isEmpty()) {
+      return Outcome.INCOMPLETE;
+    } else if (!judgedDifferently.isEmpty()) {
+      return Outcome.JUDGED_DIFFERENTLY;
+    } else if (findingsReproduced == null) {
+      return Outcome.CONSISTENT_IN_ITSELF;
+    }
+    return isOfThisBuild ? Outcome.VERIFIED : Outcome.VERIFIED_WITHOUT_WORDING;
   }
 }

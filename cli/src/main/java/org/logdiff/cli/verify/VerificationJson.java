@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** What has become of a document when it was checked, as data for programs. */
@@ -20,7 +21,9 @@ public record VerificationJson(
     int files,
     int filesInManifest,
     int findings,
-    Integer findingsReproduced) {
+    Integer findingsReproduced,
+    String outcome,
+    List<String> notes) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-verification/1";
 
@@ -38,7 +41,9 @@ public record VerificationJson(
         verification.files(),
         verification.filesInManifest(),
         verification.findings(),
-        verification.findingsReproduced());
+        verification.findingsReproduced(),
+        Names.hyphenated(verification.outcome()),
+        verification.notes());
   }
 
   public void write(Writer out) throws IOException {

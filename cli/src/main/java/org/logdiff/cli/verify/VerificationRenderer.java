@@ -27,19 +27,11 @@ public final class VerificationRenderer {
         "Written by another build, and judged differently today",
         verification.judgedDifferently());
     page.blank();
-    boolean holds = verification.problems().isEmpty();
     boolean isAgainstFiles =
         verification.exhibitsInFiles() > 0
             || verification.filesInManifest() > 0
             || verification.findingsReproduced() != null;
-    page.heading(
-        0,
-        holds ? Style.GOOD : Style.BAD,
-        !holds
-            ? "The report failed verification."
-            : isAgainstFiles
-                ? "The report is verified."
-                : "The report is valid in itself, but was not checked against the brokers' files.");
+    headline(page, verification.outcome());
     String ranges = "cited byte range";
     if (verification.exhibitsInDocument() > 0) {
       page.paragraph(
@@ -62,15 +54,57 @@ public final class VerificationRenderer {
               + of(verification.filesInManifest(), verification.files(), "file")
               + ".");
     }
-    page.paragraph(
-        2,
-        verification.findingsReproduced() != null
-            ? of(verification.findingsReproduced(), verification.findings(), "finding")
-                + " found again by comparing the replicas."
-            : isAgainstFiles
-                ? "The replicas were not compared again: that needs the directories of at least two"
-                    + " brokers."
-                : "To check the findings too, name the brokers' log dirs after the report.");
+    if (verification.findingsReproduced() != null) {
+      page.paragraph(
+          2,
+          of(verification.findingsReproduced(), verification.findings(), "finding")
+              + " found again by comparing the replicas.");
+    }
+    switch (verification.outcome()) {
+      case VERIFIED ->
+          page.paragraph(2, "Every field that follows from the files equals a new comparison.");
+      case VERIFIED_WITHOUT_WORDING ->
+          page.paragraph(
+              2,
+              "The verdicts, findings, replicas and exhibits equal a new comparison. Do not rely on"
+                  + " the report's sentences and commands; compare the replicas yourself for those.");
+      case JUDGED_DIFFERENTLY ->
+          page.paragraph(
+              2,
+              "Either the report was changed, or logdiff's rules were. Compare the replicas"
+                  + " yourself, and follow the new plan. The wording was not checked.");
+      case CONSISTENT_IN_ITSELF ->
+          page.paragraph(
+              2,
+              "An edited report can pass this check. To verify it, name the brokers' log dirs after"
+                  + " the report.");
+      case FAILED, INCOMPLETE -> {}
+    }
+    for (String note : verification.notes()) {
+      page.paragraph(2, note);
+    }
+  }
+
+  private static void headline(Page page, Verification.Outcome outcome) throws IOException {
+    page.heading(
+        0,
+        switch (outcome) {
+          case FAILED -> Style.BAD;
+          case VERIFIED, VERIFIED_WITHOUT_WORDING -> Style.GOOD;
+          case INCOMPLETE, JUDGED_DIFFERENTLY, CONSISTENT_IN_ITSELF -> Style.WARNING;
+        },
+        switch (outcome) {
+          case FAILED -> "The report failed verification.";
+          case INCOMPLETE -> "The report is not verified, because some of it could not be checked.";
+          case JUDGED_DIFFERENTLY ->
+              "The report is not verified: this build judges the files differently.";
+          case CONSISTENT_IN_ITSELF ->
+              "Only the report's own consistency was checked, and no fault was found.";
+          case VERIFIED_WITHOUT_WORDING ->
+              "The report is verified. Its wording was not checked, because another build of"
+                  + " logdiff wrote it.";
+          case VERIFIED -> "The report is verified.";
+        });
   }
 
   private static String of(int verified, int all, String what) {

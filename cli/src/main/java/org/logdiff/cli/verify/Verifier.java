@@ -3,24 +3,34 @@ package org.logdiff.cli.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.report.ComparisonReport;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.HiddenNames;
+import org.logdiff.cli.output.text.Phrases;
+import picocli.CommandLine.ParameterException;
 
 /**
- * Checks a document: against its schema, against itself, and, given directories, against the files
- * and by comparing the replicas again.
+ * Checks one report: against its schema, against itself and, given directories, against the files
+ * and against a new comparison.
  */
-public final class Verifier {
-  private static final int FINGERPRINT_DIGITS = 24;
+final class Verifier {
+  /** One wrong verdict makes many fields differ, and the first ones say enough. */
+  private static final int MOST_DIFFERENCES = 10;
+
+  /** Writes the report that this build gives for a recorded request. */
+  interface Comparer {
+    JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers);
+  }
 
   private final JsonNode document;
   private final Optional<Salt> salt;
@@ -28,58 +38,46 @@ public final class Verifier {
   private final List<Problem> judgedDifferently = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
   private final List<Problem> notChecked = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private Integer reproduced;
 
   /**
    * @param salt that a redacted document was made with; empty if it is not there
    * @param today the build that checks it
    */
-  public Verifier(JsonNode document, Optional<Salt> salt, ToolJson today) {
+  Verifier(JsonNode document, Optional<Salt> salt, ToolJson today) {
     JsonNode tool = document.path("tool");
     this.isOfThisBuild =
         today.version().equals(tool.path("version").textValue())
             && Objects.equals(today.build(), tool.path("build").textValue());
     this.document = document;
-    this.salt = salt;
-  }
-
-  /** Partitions that the document speaks of. */
-  public List<String> partitions() {
-    return Place.root(document).each("partitions").stream().map(p -> p.text("partition")).toList();
+    this.salt = salt.filter(any -> document.path("isRedacted").booleanValue());
   }
 
   /**
-   * Checks it.
-   *
-   * @param directories all that were given; empty to check the document alone
-   * @param comparison compares the partitions named; null if there are not two brokers to compare
+   * @param brokers the directories of each broker; empty to check the document alone
    */
-  public Verification verify(
-      List<Path> directories, Function<List<String>, ComparisonReport> comparison) {
-    problems.addAll(EvidenceSchema.problems(document));
-    boolean hasShape = problems.isEmpty();
-    DocumentCheck inside = new DocumentCheck();
-    UnaryOperator<String> plain =
+  Verification verify(List<List<Path>> brokers, Comparer comparer) {
+    List<Path> directories = brokers.stream().flatMap(List::stream).toList();
+    UnaryOperator<String> reveal =
         salt.map(secret -> HiddenNames.revealing(directories, secret))
             .orElse(UnaryOperator.identity());
-    FilesCheck outside = new FilesCheck(directories, this::sealed, plain);
-    boolean isSealed = document.path("isRedacted").booleanValue() && salt.isEmpty();
-    Integer reproduced = null;
-    if (hasShape) {
+    DocumentCheck inside = new DocumentCheck();
+    FilesCheck outside = new FilesCheck(directories, salt, reveal);
+    problems.addAll(EvidenceSchema.problems(document));
+    if (!problems.isEmpty()) {
+      notChecked.add(new Problem("", "the content, because the report does not match its schema"));
+    } else {
       inside.check(document);
-      if (isSealed && !directories.isEmpty()) {
+      if (!brokers.isEmpty() && document.path("isRedacted").booleanValue() && salt.isEmpty()) {
         notChecked.add(
             new Problem(
                 "/isRedacted",
                 "the files: the report is redacted, so pass its secret with --redact FILE"));
-      }
-      if (!isSealed && !directories.isEmpty()) {
+      } else if (!brokers.isEmpty()) {
         outside.check(document);
+        compareAgain(brokers, comparer, reveal);
       }
-      if (!isSealed && comparison != null) {
-        reproduced = reproduce(comparison.apply(partitions().stream().map(plain).toList()));
-      }
-    } else {
-      notChecked.add(new Problem("", "the content, because the report does not match its schema"));
     }
     problems.addAll(inside.problems());
     problems.addAll(outside.problems());
@@ -88,80 +86,152 @@ public final class Verifier {
         problems,
         notChecked,
         judgedDifferently,
+        notes,
+        isOfThisBuild,
         inside.exhibitsWithBytes(),
         outside.exhibits(),
-        count("exhibits"),
+        exhibits(),
         outside.files(),
         digests(),
         reproduced,
-        fingerprints().size());
+        fingerprints(document).size());
   }
 
-  private int reproduce(ComparisonReport report) {
-    Set<String> found = new TreeSet<>();
-    report.partitions().stream()
-        .flatMap(partition -> partition.findings().stream())
-        .map(finding -> sealedFingerprint(finding.fingerprint()))
-        .forEach(found::add);
-    report.failures().forEach(failure -> notChecked.add(new Problem("", failure)));
-    // Another build may find more or less in the same files, and nobody has forged anything.
-    List<Problem> differences = isOfThisBuild ? problems : judgedDifferently;
-    int reproduced = 0;
-    for (Place partition : Place.root(document).each("partitions")) {
-      for (Place finding : partition.each("findings")) {
-        if (found.remove(finding.text("fingerprint"))) {
-          reproduced++;
-        } else {
-          differences.add(
-              new Problem(
-                  finding.pointer(), "comparing again does not find " + finding.text("id")));
-        }
+  private void compareAgain(
+      List<List<Path>> given, Comparer comparer, UnaryOperator<String> reveal) {
+    RecordedRequest request;
+    try {
+      request = new RecordedRequest(document, reveal);
+    } catch (ParameterException e) {
+      (isOfThisBuild ? problems : notChecked)
+          .add(new Problem("/request", "the recorded options cannot be read: " + e.getMessage()));
+      return;
+    }
+    Optional<List<List<Path>>> brokers = brokersOf(request, given);
+    if (brokers.isEmpty()) {
+      return;
+    }
+    JsonNode today = comparer.compare(document, request, brokers.get());
+    Set<String> found = new HashSet<>(fingerprints(today));
+    reproduced = (int) fingerprints(document).stream().filter(found::contains).count();
+    Relocation relocation = new Relocation(document, today);
+    List<Problem> differences =
+        new ArrayList<>(Differences.of(document, today, relocation, isOfThisBuild));
+    if (isOfThisBuild && !request.hasRequest()) {
+      differences.add(0, new Problem("/request", "the report lacks it"));
+    }
+    record(differences, request);
+    if (!differences.isEmpty() && !timesOf(document).equals(timesOf(today))) {
+      notes.add(
+          "The files have other modification times than the report lists, and some conclusions"
+              + " depend on those times. Copy log dirs with cp -a or rsync -a.");
+    }
+    describe(request, relocation);
+  }
+
+  /** The given brokers that the report was made from; empty if some of them are missing. */
+  private Optional<List<List<Path>>> brokersOf(RecordedRequest request, List<List<Path>> given) {
+    Set<Integer> missing = new TreeSet<>(request.nodeIds());
+    List<List<Path>> brokers = new ArrayList<>();
+    for (List<Path> broker : given) {
+      Optional<Integer> nodeId = ReportRecipe.nodeIdOf(broker);
+      nodeId.ifPresent(missing::remove);
+      if (request.hasRequest() && nodeId.isPresent() && !request.nodeIds().contains(nodeId.get())) {
+        notes.add(
+            "The report was made without node id %d, so %s was left out."
+                .formatted(nodeId.get(), broker.get(0)));
+      } else {
+        // Relocation can distinguish an absolute path from a replica's name.
+        brokers.add(broker.stream().map(path -> path.toAbsolutePath().normalize()).toList());
       }
     }
-    if (!found.isEmpty() && !isCutShort()) {
-      differences.add(new Problem("", "comparing again finds what is not in the report: " + found));
+    if (!missing.isEmpty() || brokers.size() < Math.max(2, mostReplicas())) {
+      notChecked.add(
+          new Problem(
+              "",
+              "the verdicts and findings: give the directories of all brokers that were compared"
+                  + (missing.isEmpty()
+                      ? ""
+                      : ", also those with node id "
+                          + Words.some(missing.stream().map(String::valueOf).toList(), 5))));
+      return Optional.empty();
     }
-    return reproduced;
+    return Optional.of(brokers);
   }
 
-  private String sealed(String digest) {
-    return document.path("isRedacted").booleanValue() && salt.isPresent()
-        ? salt.get().digest(digest)
-        : digest;
+  private int mostReplicas() {
+    return partitions(document).mapToInt(each -> each.each("replicas").size()).max().orElse(0);
   }
 
-  private String sealedFingerprint(String fingerprint) {
-    return sealed(fingerprint).substring(0, FINGERPRINT_DIGITS);
+  private void record(List<Problem> differences, RecordedRequest request) {
+    List<Problem> list = isOfThisBuild ? problems : judgedDifferently;
+    if (!differences.isEmpty() && !request.lacking().isEmpty()) {
+      list = notChecked;
+      notChecked.add(
+          new Problem(
+              "",
+              "the following fields differ, but the comparison could not be repeated exactly: "
+                  + String.join("; ", request.lacking())));
+    }
+    list.addAll(differences.subList(0, Math.min(differences.size(), MOST_DIFFERENCES)));
+    if (differences.size() > MOST_DIFFERENCES) {
+      int more = differences.size() - MOST_DIFFERENCES;
+      list.add(new Problem("", Phrases.count(more, "more field differs", "more fields differ")));
+    }
   }
 
-  private boolean isCutShort() {
-    return Place.root(document).each("partitions").stream()
-        .anyMatch(
-            partition ->
-                partition.node().path("findingsNotListed").longValue() > 0
-                    || partition.node().path("findingsKnown").longValue() > 0);
+  /** Says what the report's author has contributed, because no file can confirm that. */
+  private void describe(RecordedRequest request, Relocation relocation) {
+    if (!request.premises().isEmpty()) {
+      notes.add("The report was made with " + Words.some(request.premises(), 8) + ".");
+    }
+    long known =
+        partitions(document).mapToLong(each -> each.node().path("findingsKnown").longValue()).sum();
+    if (known > 0) {
+      notes.add(
+          "The report leaves out "
+              + Phrases.count(known, "finding", "findings")
+              + " that its author has marked as known.");
+    }
+    relocation
+        .names()
+        .forEach(
+            (now, then) -> notes.add("The report's replica " + then + " is " + now + " here."));
+    if (!document.at("/session/notes").isEmpty() || !document.at("/session/marks").isEmpty()) {
+      notes.add("The notes and marks are the author's own, and cannot be verified.");
+    }
+    if (document.has("state")) {
+      notes.add("The field state comes from earlier runs, and cannot be verified.");
+    }
   }
 
-  /** Of the document's findings. */
-  public List<String> fingerprints() {
-    return Place.root(document).each("partitions").stream()
+  private static Set<JsonNode> timesOf(JsonNode report) {
+    return new HashSet<>(report.findValues("lastModified"));
+  }
+
+  private static Stream<Place> partitions(JsonNode report) {
+    return Place.root(report).each("partitions").stream();
+  }
+
+  private static List<String> fingerprints(JsonNode report) {
+    return partitions(report)
         .flatMap(partition -> partition.each("findings").stream())
         .map(finding -> finding.text("fingerprint"))
         .toList();
   }
 
-  /** What the findings have of something, and what was seen beside them. */
-  private int count(String array) {
+  /** The exhibits of findings and readers, and the batches that were seen in the shell. */
+  private int exhibits() {
     return Place.root(document).member("session").each("seen").size()
-        + Place.root(document).each("partitions").stream()
+        + partitions(document)
             .flatMap(partition -> partition.withExhibits().stream())
-            .mapToInt(finding -> finding.each(array).size())
+            .mapToInt(finding -> finding.each("exhibits").size())
             .sum();
   }
 
   private int digests() {
     return (int)
-        Place.root(document).each("partitions").stream()
+        partitions(document)
             .flatMap(partition -> partition.each("replicas").stream())
             .flatMap(replica -> replica.each("files").stream())
             .filter(file -> !file.text("sha256").isEmpty())

@@ -8,21 +8,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.intake.Intake;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
-import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.key.Salt;
 import picocli.CommandLine.Command;
@@ -36,13 +31,13 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Verifies a report that --json has written.",
-      "Checks it against its schema and the bytes that it contains. Given directories,"
-          + " also checks the files and compares the replicas again."
+      "Compares the replicas again, and checks every field that follows from the files."
+          + " Without directories, checks only the report's own consistency."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff verify-evidence FILE [DIR...] [--redact FILE] [--json FILE]",
-      "                               [--io-nice RATE]"
+      "                               [--config K=V]... [--io-nice RATE]"
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
@@ -50,11 +45,11 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:All checks passed.",
       "1:A check failed.",
-      "2:Something could not be checked."
+      "2:Something could not be checked.",
+      "3:Another build wrote the report, and this build judges differently."
     })
 public final class VerifyEvidenceCommand extends ConsoleCommand {
   private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
-  private static final long MEMORY_BYTES = 512L << 20;
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The JSON report.")
   private String document;
@@ -72,6 +67,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
       description = "The secret that a redacted report was made with.")
   private String salt;
 
+  @Mixin private ConfigOption config;
   @Mixin private FormOptions form;
 
   @Mixin private ReadingOptions reading;
@@ -102,8 +98,16 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     }
     Intake intake = Intake.of(brokers);
     intake.failures().forEach(console::complain);
+    Optional<GivenConfig> settings =
+        spec.commandLine().getParseResult().hasMatchedOption("--config")
+            ? Optional.of(config.given(spec.commandLine()))
+            : Optional.empty();
+    if (intake.brokers().isEmpty() && !brokers.isEmpty()) {
+      return ExitStatus.NOT_DONE.code();
+    }
     Verification verification =
-        verify(new Verifier(read, secret, tool()), intake.brokers(), statementOf(read));
+        new Verifier(read, secret, tool())
+            .verify(intake.brokers(), new NewComparison(console, tool(), secret, settings));
     boolean written =
         form.write(
             console,
@@ -111,44 +115,12 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
             text ->
                 new VerificationRenderer(form.paint(console), console.printable())
                     .render(verification, text));
-    return status(verification)
+    return verification
+        .outcome()
+        .status()
         .and(intake.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .code();
-  }
-
-  private Verification verify(
-      Verifier verifier, List<List<Path>> brokers, OperatorStatement statement) {
-    Function<List<String>, ComparisonReport> comparison =
-        brokers.size() < 2
-            ? null
-            : partitions -> compare(brokers, partitions, verifier.fingerprints().size(), statement);
-    return verifier.verify(brokers.stream().flatMap(List::stream).toList(), comparison);
-  }
-
-  /** Findings that rest on what the operator has stated come again only with that. */
-  private static OperatorStatement statementOf(JsonNode document) {
-    return StatementOptions.in(
-        document.at("/tool/commandLine").valueStream().map(JsonNode::asText).toList());
-  }
-
-  private ComparisonReport compare(
-      List<List<Path>> brokers,
-      List<String> partitions,
-      int findings,
-      OperatorStatement statement) {
-    try (ProgressLine progress = console.progress()) {
-      return Comparison.run(
-          new ComparisonRequest(
-                  brokers,
-                  partitions,
-                  List.of(),
-                  Runtime.getRuntime().availableProcessors(),
-                  MEMORY_BYTES,
-                  Math.max(findings, ComparisonRequest.DEFAULT_LISTED_FINDINGS))
-              .withStatement(statement),
-          progress);
-    }
   }
 
   private JsonNode read() {
@@ -172,11 +144,5 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     return location == null
         ? ""
         : "line %d, column %d: ".formatted(location.getLineNr(), location.getColumnNr());
-  }
-
-  private static ExitStatus status(Verification verification) {
-    ExitStatus holds =
-        verification.problems().isEmpty() ? ExitStatus.CLEAN : ExitStatus.ERROR_FOUND;
-    return holds.and(verification.notChecked().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 }

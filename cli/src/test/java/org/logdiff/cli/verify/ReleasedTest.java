@@ -198,11 +198,11 @@ class ReleasedTest {
   }
 
   @Test
-  void anotherJudgementOfAnOlderDocumentIsNoFailure(@TempDir Path folder) throws IOException {
+  void anotherJudgementOfAnOlderDocumentIsUndetermined(@TempDir Path folder) throws IOException {
     JsonNode document = MAPPER.readTree(RELEASED.resolve("96e1a64a/evidence.json").toFile());
     ((ObjectNode) document.at("/partitions/0/findings/0")).put("fingerprint", "0".repeat(24));
     Path file = Files.writeString(folder.resolve("older.json"), document.toString());
-    String said = succeeding("verify-evidence", file.toString(), "samples/captured/lost-tombstone");
+    String said = ending(3, "verify-evidence", file.toString(), "samples/captured/lost-tombstone");
     assertTrue(said.contains("judged differently today"), said);
   }
 

@@ -36,9 +36,10 @@ class VerifyEvidenceTest {
     assertEquals(0, verify(test, write(evidence("--show-values"))));
     assertEquals(
         """
-        The report is valid in itself, but was not checked against the brokers' files.
+        Only the report's own consistency was checked, and no fault was found.
           Checked against the bytes that the report quotes: 6 of 6 cited byte ranges.
-          To check the findings too, name the brokers' log dirs after the report.
+          An edited report can pass this check. To verify it, name the brokers' log dirs
+          after the report.
         """,
         test.out());
   }

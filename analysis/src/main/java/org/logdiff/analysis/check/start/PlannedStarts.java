@@ -130,8 +130,18 @@ public final class PlannedStarts {
         .collect(Collectors.toSet());
   }
 
-  /** The directories and settings that a command was given. */
-  public record Given(List<List<Path>> directories, GivenConfig config, boolean namesNodes) {}
+  /**
+   * The directories and settings that a command was given.
+   *
+   * @param atMs when the brokers start
+   */
+  public record Given(
+      List<List<Path>> directories, GivenConfig config, boolean namesNodes, long atMs) {
+    /** For brokers that start now. */
+    public Given(List<List<Path>> directories, GivenConfig config, boolean namesNodes) {
+      this(directories, config, namesNodes, System.currentTimeMillis());
+    }
+  }
 
   private List<PartitionFacts> simulate(Given given) throws IOException {
     List<List<Path>> started = new ArrayList<>();
@@ -142,7 +152,7 @@ public final class PlannedStarts {
         LogDirectory.list(path).filter(LogDirectory::hasMetaProperties).ifPresent(logDirs::add);
       }
       if (logDirs.size() == paths.size() && !FetchManifest.isIn(paths.get(0))) {
-        (isStarted(logDirs) && isAffordable(logDirs) ? started : beside).add(paths);
+        (isStarted(logDirs, given.atMs()) && isAffordable(logDirs) ? started : beside).add(paths);
       }
     }
     if (started.isEmpty()) {
@@ -154,7 +164,7 @@ public final class PlannedStarts {
                     started,
                     beside,
                     given.config(),
-                    System.currentTimeMillis(),
+                    given.atMs(),
                     MetadataVersions.any(),
                     given.namesNodes()))
             .replay();
@@ -165,11 +175,10 @@ public final class PlannedStarts {
     return found;
   }
 
-  private boolean isStarted(List<LogDirectory> logDirs) throws IOException {
+  private boolean isStarted(List<LogDirectory> logDirs, long nowMs) throws IOException {
     if (logDirs.stream().allMatch(logDir -> logDir.stoppedCleanly().isEmpty())) {
       return false; // the log dir's own files were not copied
     }
-    long nowMs = System.currentTimeMillis();
     Broker broker = brokerOf("", logDirs.get(0).path());
     return logDirs.stream().anyMatch(logDir -> logDir.stoppedCleanly().orElse(false))
         || WholeBrokerPlanner.isDown(plan, broker)

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
@@ -141,6 +142,14 @@ public final class Witnesses {
     return topicId == null
         ? latestTopic(partition)
         : KafkaUuid.parse(topicId).flatMap(metadata()::topic);
+  }
+
+  /** The cluster's {@code metadata.version}, as running brokers or the metadata log report it. */
+  public Optional<Integer> metadataVersion() {
+    return fetched.manifests().stream()
+        .flatMap(manifest -> Stream.ofNullable(manifest.features().get("metadata.version")))
+        .findFirst()
+        .or(() -> metadata().finalizedMetadataVersion());
   }
 
   public synchronized ClusterMetadataLog metadata() {

@@ -315,9 +315,8 @@ public final class PartitionJob {
                               v.origin() == ConfigOrigin.TOPIC,
                               configuration.valueToRestore(v.key()).orElse(null)))
                   .toList(),
-              files.isEmpty()
-                  ? List.of()
-                  : files.get(r).after(work.request().manifest(), failures)));
+              files.isEmpty() ? List.of() : files.get(r).after(work.request().manifest(), failures),
+              work.witnesses().metadataVersion().orElse(null)));
     }
     return evidence;
   }

@@ -18,6 +18,7 @@ import org.logdiff.cli.output.key.KeyDisclosure;
  * The evidence file.
  *
  * @param isRedacted whether hashes need a salt to be checked
+ * @param request null for a report that no command has made
  * @param failures what was asked for and could not be done
  * @param state what a state file adds; else left out
  * @param session what somebody has seen and noted in a shell; else left out
@@ -26,10 +27,12 @@ record EvidenceJson(
     String schema,
     ToolJson tool,
     RunJson run,
+    @JsonInclude(JsonInclude.Include.NON_NULL) RequestJson request,
     @JsonProperty("isRedacted") boolean isRedacted,
     String verdict,
     String verdictWithKnown,
     long replicasNotCompared,
+    MetadataVersionJson metadataVersion,
     List<TopicJson> topics,
     List<PartitionJson> partitions,
     PlanJson plan,
@@ -44,6 +47,7 @@ record EvidenceJson(
       Result<ComparisonReport> result,
       ToolJson tool,
       RunJson run,
+      RequestJson request,
       KeyDisclosure keys,
       SessionJson session,
       StateSummaryJson state) {
@@ -52,6 +56,7 @@ record EvidenceJson(
         SCHEMA,
         tool,
         run,
+        request,
         keys.salt().isPresent(),
         Names.of(report.verdict()),
         Names.of(
@@ -61,6 +66,7 @@ record EvidenceJson(
                     report.verdict(),
                     (a, b) -> a == Verdict.INCONSISTENT || b == Verdict.CONSISTENT ? a : b)),
         report.replicasNotCompared(),
+        MetadataVersionJson.of(report),
         TopicJson.of(report.partitions()),
         report.partitions().stream()
             .map(p -> PartitionJson.of(p, result.partition(p.partition()), keys))

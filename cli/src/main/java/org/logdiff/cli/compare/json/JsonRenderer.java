@@ -15,9 +15,16 @@ import org.logdiff.cli.output.monitoring.ShownState;
 public final class JsonRenderer {
   private final ToolJson tool;
   private final RunJson run;
+  private final RequestJson request;
   private final KeyDisclosure keys;
 
+  /** For a report that does not say what was requested. */
   public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys) {
+    this(tool, run, null, keys);
+  }
+
+  public JsonRenderer(ToolJson tool, RunJson run, RequestJson request, KeyDisclosure keys) {
+    this.request = request;
     this.tool = tool;
     this.run = run;
     this.keys = keys;
@@ -32,12 +39,12 @@ public final class JsonRenderer {
       throws IOException {
     StateSummaryJson summary =
         state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
-    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, null, summary), out);
+    JsonDocument.write(EvidenceJson.of(result, tool, run, request, keys, null, summary), out);
   }
 
   /** With what somebody has seen and noted in a shell. */
   public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
       throws IOException {
-    JsonDocument.write(EvidenceJson.of(result, tool, run, keys, session, null), out);
+    JsonDocument.write(EvidenceJson.of(result, tool, run, request, keys, session, null), out);
   }
 }

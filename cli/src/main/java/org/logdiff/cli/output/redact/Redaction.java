@@ -59,7 +59,8 @@ public final class Redaction {
   /** Node ids and times are in the report anyway, and verify-evidence needs them. */
   private static final Pattern OUTAGES = Pattern.compile("--away=(none|[0-9][0-9TZ:.,=+-]*)");
 
-  private static final String HIDDEN = "*";
+  /** Stands for the value of an option. */
+  public static final String HIDDEN = "*";
 
   private final Salt salt;
   private final HiddenNames names;
@@ -175,6 +176,20 @@ public final class Redaction {
       before = argument;
     }
     return shown;
+  }
+
+  /**
+   * An option with its value, as in {@code --away=2}; the value is hidden unless it is harmless.
+   */
+  public String ofOption(String option) {
+    return salt == null
+            || OUTAGES.matcher(option).matches()
+            || option.matches(
+                "--max-keys=\\d+|--finding=[a-z0-9,-]+|--reveal=hmac-sha256:[0-9a-f.]+")
+        ? option
+        : option.matches("--(partition|topic)=.*") && !names.hidesTopics()
+            ? option
+            : ofArgument(option);
   }
 
   private static String ofArgument(String argument) {
@@ -340,7 +355,8 @@ public final class Redaction {
         of(evidence.replica()),
         evidence.lineage(),
         evidence.configuration(),
-        evidence.files().stream().map(this::of).toList());
+        evidence.files().stream().map(this::of).toList(),
+        evidence.metadataVersion());
   }
 
   private ExaminedFile of(ExaminedFile file) {

@@ -46,7 +46,7 @@ class JsonRendererTest {
     JsonNode root = parse(broken("K"), false);
     assertFields(
         root,
-        "schema tool run isRedacted verdict verdictWithKnown replicasNotCompared topics partitions plan failures notExamined");
+        "schema tool run isRedacted verdict verdictWithKnown replicasNotCompared metadataVersion topics partitions plan failures notExamined");
     assertEquals("logdiff-evidence/1", root.get("schema").textValue());
     assertEquals("inconsistent", root.get("verdict").textValue());
     assertEquals(

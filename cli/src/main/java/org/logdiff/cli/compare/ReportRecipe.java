@@ -1,0 +1,164 @@
+package org.logdiff.cli.compare;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.check.start.PlannedStarts;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.compare.json.RequestJson;
+import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.layout.LogDirectory;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Everything besides the files that decides what a report says. The comparison, the shell and
+ * {@code verify-evidence} all make their reports by a recipe, and the JSON records it.
+ *
+ * @param known the fingerprints of {@code --known}
+ * @param options the same request in words, each as {@code --name} or {@code --name=value}
+ */
+public record ReportRecipe(
+    ComparisonRequest request,
+    boolean requiresAllReplicas,
+    Set<String> known,
+    List<String> options) {
+  /** The options of the comparison that change its report, apart from {@code --known}. */
+  private static final List<String> RECORDED =
+      List.of(
+          "--partition",
+          "--topic",
+          "--finding",
+          "--max-keys",
+          "--ignore-ids",
+          "--require-all-replicas",
+          "--config",
+          "--no-unclean-election",
+          "--away",
+          "--cannot-answer",
+          "--show-keys",
+          "--show-values",
+          "--manifest",
+          "--reveal",
+          "--redact-topics");
+
+  /** Says that replicas were fetched from a running cluster. The address is not recorded. */
+  public static final String FETCHED = "--bootstrap-server";
+
+  public ReportRecipe {
+    known = Set.copyOf(known);
+    options = List.copyOf(options);
+  }
+
+  /** The options of a command line that a recipe records. */
+  public static List<String> optionsOf(ParseResult parsed) {
+    List<String> options = new ArrayList<>();
+    for (String name : RECORDED) {
+      OptionSpec option = parsed.matchedOption(name);
+      if (option != null && option.arity().max() == 0) {
+        if (option.<Boolean>getValue()) {
+          options.add(name);
+        }
+      } else if (option != null) {
+        for (String value : option.originalStringValues()) {
+          options.add(name + "=" + value);
+        }
+      }
+    }
+    if (parsed.hasMatchedOption(FETCHED)) {
+      options.add(FETCHED);
+    }
+    return options;
+  }
+
+  /** The same recipe, in which an option has these words in place of its earlier ones. */
+  public ReportRecipe withOption(String name, List<String> words) {
+    List<String> others = new ArrayList<>(options);
+    others.removeIf(option -> option.equals(name) || option.startsWith(name + "="));
+    others.addAll(words);
+    return new ReportRecipe(request, requiresAllReplicas, known, others);
+  }
+
+  /** The same recipe for another form of its request. */
+  public ReportRecipe withRequest(ComparisonRequest other) {
+    return new ReportRecipe(other, requiresAllReplicas, known, options);
+  }
+
+  /**
+   * Turns what the comparison has found into the result that is shown.
+   *
+   * @param at when the brokers of the plan would start
+   */
+  public Result<ComparisonReport> finished(Result<ComparisonReport> compared, Instant at) {
+    ComparisonReport report = compared.report();
+    report = requiresAllReplicas ? report.requiringAllReplicas() : report;
+    report = known.isEmpty() ? report : report.without(known);
+    return PlannedStarts.addedTo(
+        Results.revised(compared, report, Comparison::resultOf),
+        new PlannedStarts.Given(
+            request.directories(), request.config(), request.namesNodes(), at.toEpochMilli()),
+        known);
+  }
+
+  /** A redacted report has fingerprints of its own, which may be known too. */
+  public Result<ComparisonReport> redacted(Result<ComparisonReport> finished, Redaction redaction) {
+    return redaction == Redaction.NONE
+        ? finished
+        : Results.revised(
+            finished,
+            redaction.of(finished.report()).without(known),
+            new KnownInReport(known).without(redaction.ofStarts(finished)),
+            Comparison::resultOf);
+  }
+
+  /** The recipe as the JSON of a report has it. */
+  public RequestJson json(ComparisonReport shown, Redaction redaction) {
+    // Anybody could test a guessed key against a fingerprint that was made without the secret.
+    Stream<String> fingerprints =
+        redaction == Redaction.NONE
+            ? known.stream()
+            : shown.partitions().stream()
+                .flatMap(partition -> partition.background().knownFindings().stream())
+                .map(Finding::fingerprint);
+    boolean hasQuestion =
+        shown.partitions().stream()
+            .anyMatch(partition -> partition.background().premises().question() != null);
+    return new RequestJson(
+        Intake.of(request.directories()).brokers().stream()
+            .flatMap(broker -> nodeIdOf(broker).stream())
+            .distinct()
+            .sorted()
+            .toList(),
+        options.stream().map(redaction::ofOption).toList(),
+        fingerprints.sorted().toList(),
+        hasQuestion ? request.statement().commandLine() : List.of());
+  }
+
+  /** The node id of one broker's directories; empty if they do not show it. */
+  public static Optional<Integer> nodeIdOf(List<Path> directories) {
+    for (Path directory : directories) {
+      try {
+        OptionalInt nodeId = LogDirectory.nodeIdOf(directory);
+        if (nodeId.isPresent()) {
+          return Optional.of(nodeId.getAsInt());
+        }
+      } catch (IOException e) {
+        // the comparison reports what it cannot read
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,289 @@
+package org.logdiff.cli.verify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.Phrases;
+
+/** Finds the fields in which a report differs from a new report on the same files. */
+final class Differences {
+  /** A field's path is its JSON pointer without the array indexes. docs/json.md lists these. */
+  static final List<String> NOT_VERIFIABLE =
+      List.of(
+          "/tool",
+          "/run",
+          "/request",
+          "/session",
+          "/state",
+          "/partitions/replicas/files/lastModified");
+
+  /** The fields that all builds must agree on, each with all that it contains. */
+  private static final List<String> JUDGEMENT =
+      List.of(
+          "/verdict",
+          "/verdictWithKnown",
+          "/metadataVersion",
+          "/topics",
+          "/partitions/partition",
+          "/partitions/topic",
+          "/partitions/partitionNumber",
+          "/partitions/topicId",
+          "/partitions/clusterId",
+          "/partitions/verdict",
+          "/partitions/compared",
+          "/partitions/wrong",
+          "/partitions/right",
+          "/partitions/remedy/truthful",
+          "/partitions/findingsKnown",
+          "/partitions/findingsNotListed",
+          "/partitions/replicas/name",
+          "/partitions/replicas/nodeId",
+          "/partitions/replicas/directory",
+          "/partitions/replicas/logStartOffset",
+          "/partitions/replicas/logEndOffset",
+          "/partitions/replicas/highWatermark",
+          "/partitions/replicas/lastStableOffset",
+          "/partitions/replicas/cleanedTo",
+          "/partitions/replicas/segments",
+          "/partitions/replicas/bytes",
+          "/partitions/replicas/damagedBytes",
+          "/partitions/replicas/leaderEpochs",
+          "/partitions/findings/id",
+          "/partitions/findings/fingerprint",
+          "/partitions/findings/severity",
+          "/partitions/findings/replica",
+          "/partitions/findings/offset",
+          "/partitions/findings/candidateOffsets",
+          "/partitions/findings/producerId",
+          "/partitions/findings/key/size",
+          "/partitions/findings/key/hash",
+          "/partitions/findings/key/text",
+          "/partitions/findings/key/base64",
+          "/partitions/findings/exhibits/replica",
+          "/partitions/findings/exhibits/file",
+          "/partitions/findings/exhibits/position",
+          "/partitions/findings/exhibits/length",
+          "/partitions/findings/exhibits/offset",
+          "/partitions/findings/exhibits/sha256",
+          "/partitions/findings/exhibits/header",
+          "/plan/partitions/partition",
+          "/plan/partitions/states");
+
+  /** By an array's path, the field that identifies each element. */
+  private static final Map<String, String> IDENTIFIERS =
+      Map.of(
+          "/topics", "topic",
+          "/partitions", "partition",
+          "/partitions/findings", "fingerprint",
+          "/plan/partitions", "partition");
+
+  private static final int LONGEST_QUOTE = 60;
+  private static final int QUOTED_BEFORE = 20;
+
+  private final Relocation relocation;
+  private final boolean isOfThisBuild;
+  private final List<Problem> found = new ArrayList<>();
+
+  private Differences(Relocation relocation, boolean isOfThisBuild) {
+    this.relocation = relocation;
+    this.isOfThisBuild = isOfThisBuild;
+  }
+
+  /**
+   * In the order of the document.
+   *
+   * @param isOfThisBuild whether every field counts, or only the judgement
+   */
+  static List<Problem> of(
+      JsonNode report, JsonNode today, Relocation relocation, boolean isOfThisBuild) {
+    Differences differences = new Differences(relocation, isOfThisBuild);
+    differences.compare("", Place.root(report), today);
+    if (!isOfThisBuild) {
+      differences.compareDestructiveSteps(report, today);
+    }
+    return differences.found;
+  }
+
+  private boolean counts(String path) {
+    return isOfThisBuild
+        ? !NOT_VERIFIABLE.contains(path)
+        : JUDGEMENT.stream()
+            .anyMatch(
+                field -> (path + "/").startsWith(field + "/") || field.startsWith(path + "/"));
+  }
+
+  private void compare(String path, Place then, JsonNode now) {
+    JsonNode value = then.node();
+    if (!counts(path)) {
+      return;
+    }
+    if (value.isObject() && now.isObject()) {
+      Set<String> fields = new LinkedHashSet<>();
+      value.fieldNames().forEachRemaining(fields::add);
+      if (isOfThisBuild) { // a report of an earlier build lacks the later fields
+        now.fieldNames().forEachRemaining(fields::add);
+      }
+      fields.forEach(field -> compare(path + "/" + field, then.member(field), now.path(field)));
+    } else if (value.isArray() && now.isArray()) {
+      if (IDENTIFIERS.containsKey(path)) {
+        compareByIdentifier(path, then, now);
+      } else {
+        compareInOrder(path, then, now);
+      }
+    } else if (value.isTextual() && now.isTextual()
+        ? !relocation.isSame(value.textValue(), now.textValue())
+        : !value.equals(now)
+            && (isOfThisBuild || !now.isMissingNode() || JUDGEMENT.contains(path))) {
+      found.add(new Problem(then.pointer(), contrast(value, now)));
+    }
+  }
+
+  private void compareInOrder(String path, Place then, JsonNode now) {
+    List<Place> reported = claims(path, then);
+    List<Place> today = claims(path, new Place("", now));
+    if (reported.size() == today.size()) {
+      for (int i = 0; i < reported.size(); i++) {
+        compare(path, reported.get(i), today.get(i).node());
+      }
+    } else if (Stream.concat(then.node().valueStream(), now.valueStream())
+        .allMatch(JsonNode::isValueNode)) {
+      found.add(new Problem(then.pointer(), contrast(then.node(), now)));
+    } else {
+      found.add(
+          new Problem(
+              then.pointer(),
+              "the report has %s, and a new comparison gives %d"
+                  .formatted(Phrases.count(reported.size(), "entry", "entries"), today.size())));
+    }
+  }
+
+  private static List<Place> claims(String path, Place array) {
+    return array.elements().stream()
+        .filter(element -> !dependsOnTheCopy(path, element.node()))
+        .toList();
+  }
+
+  /**
+   * Whether an entry only says how the files were handed over: in which folder, with which times.
+   */
+  private static boolean dependsOnTheCopy(String path, JsonNode entry) {
+    return switch (path) {
+      case "/notExamined" ->
+          entry.isObject()
+              && !entry.path("leavesVerdictOpen").booleanValue()
+              && (entry.path("remark").booleanValue() || entry.path("what").asText().contains("/"));
+      case "/partitions/coverage/unknownEvidence" ->
+          entry.path("kind").asText().equals("file-times");
+      default -> false;
+    };
+  }
+
+  private void compareByIdentifier(String path, Place then, JsonNode now) {
+    String identifier = IDENTIFIERS.get(path);
+    Map<String, Deque<JsonNode>> today = new LinkedHashMap<>();
+    for (JsonNode element : now) {
+      today
+          .computeIfAbsent(element.path(identifier).asText(), any -> new ArrayDeque<>())
+          .add(element);
+    }
+    for (Place element : then.elements()) {
+      JsonNode same = today.getOrDefault(element.text(identifier), new ArrayDeque<>()).poll();
+      if (same != null) {
+        compare(path, element, same);
+      } else {
+        found.add(
+            new Problem(
+                element.pointer(),
+                "comparing again does not find " + name(element.node(), identifier)));
+      }
+    }
+    List<String> omitted =
+        today.values().stream()
+            .flatMap(Deque::stream)
+            .filter(element -> isOfThisBuild || isJudged(path, element))
+            .map(element -> name(element, identifier))
+            .toList();
+    if (!omitted.isEmpty()) {
+      found.add(
+          new Problem(
+              then.pointer(),
+              "comparing again finds what is not in the report: " + Words.some(omitted, 3)));
+    }
+  }
+
+  /** A later build may compare more partitions, which changes nothing if they are healthy. */
+  private static boolean isJudged(String path, JsonNode element) {
+    return path.equals("/partitions/findings")
+        || (path.equals("/partitions")
+            && (!element.path("verdict").asText().equals("consistent")
+                || !element.path("findings").isEmpty()));
+  }
+
+  private static String name(JsonNode element, String identifier) {
+    return (element.has("id") ? element.path("id").asText() + " " : "")
+        + element.path(identifier).asText();
+  }
+
+  /** Plans change between builds, but a step that destroys data must still be advised today. */
+  private void compareDestructiveSteps(JsonNode report, JsonNode today) {
+    Collection<String> advised = destructiveSteps(today).values();
+    destructiveSteps(report)
+        .forEach(
+            (pointer, step) -> {
+              if (advised.stream().noneMatch(now -> relocation.isSame(step, now))) {
+                found.add(new Problem(pointer, "today's plan does not have the step " + step));
+              }
+            });
+  }
+
+  private static Map<String, String> destructiveSteps(JsonNode document) {
+    Map<String, String> steps = new LinkedHashMap<>();
+    for (Place step : Place.root(document).member("plan").each("steps")) {
+      for (Place action :
+          Stream.concat(step.each("actions").stream(), step.each("alternatives").stream())
+              .filter(each -> each.text("effect").equals("destroys"))
+              .toList()) {
+        for (Place target : action.each("targets")) {
+          steps.put(
+              target.pointer(),
+              action.text("type")
+                  + " for "
+                  + target.text("partition")
+                  + (action.text("broker").isEmpty() ? "" : " on " + action.text("broker")));
+        }
+      }
+    }
+    return steps;
+  }
+
+  /** Long texts are quoted from shortly before their first difference. */
+  private static String contrast(JsonNode then, JsonNode now) {
+    String reported = then.toString();
+    String today = now.toString();
+    int same = Math.max(0, Arrays.mismatch(reported.toCharArray(), today.toCharArray()));
+    int from =
+        Math.max(reported.length(), today.length()) > LONGEST_QUOTE
+            ? Math.max(0, same - QUOTED_BEFORE)
+            : 0;
+    return (then.isMissingNode()
+            ? "the report lacks it"
+            : "the report has " + quote(reported, from))
+        + ", but a new comparison "
+        + (now.isMissingNode() ? "has no such field" : "gives " + quote(today, from));
+  }
+
+  private static String quote(String text, int from) {
+    int to = Math.min(text.length(), from + LONGEST_QUOTE);
+    return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
+  }
+}

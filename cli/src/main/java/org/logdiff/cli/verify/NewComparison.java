@@ -1,0 +1,121 @@
+package org.logdiff.cli.verify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.compare.Excerpt;
+import org.logdiff.cli.compare.ReportRecipe;
+import org.logdiff.cli.compare.json.JsonRenderer;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.output.json.JsonTree;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.Salt;
+import org.logdiff.cli.output.redact.Redaction;
+
+/** Compares the replicas again as a report says they were compared, and writes a new report. */
+final class NewComparison implements Verifier.Comparer {
+  private final Console console;
+  private final ToolJson tool;
+  private final Optional<Salt> salt;
+  private final Optional<GivenConfig> config;
+
+  /**
+   * @param config the settings that the user has given again
+   */
+  NewComparison(Console console, ToolJson tool, Optional<Salt> salt, Optional<GivenConfig> config) {
+    this.console = console;
+    this.tool = tool;
+    this.salt = salt;
+    this.config = config;
+  }
+
+  @Override
+  public JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
+    if (document.has("session")) { // the shell calls brokers by their directories
+      return report(document, request, brokers);
+    }
+    JsonNode[] report = new JsonNode[1];
+    BrokerNames.during(
+        document.path("isRedacted").booleanValue(),
+        () -> {
+          report[0] = report(document, request, brokers);
+          return 0;
+        });
+    return report[0];
+  }
+
+  private JsonNode report(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
+    Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
+    ReportRecipe recipe = request.recipe(brokers, config);
+    Redaction redaction = request.redaction(brokers, secret);
+    Result<ComparisonReport> compared;
+    try (ProgressLine progress = console.progress()) {
+      compared = Comparison.result(recipe.request(), progress);
+    }
+    if (!request.hasRequest()) {
+      recipe =
+          new ReportRecipe(
+              recipe.request(),
+              recipe.requiresAllReplicas(),
+              knownIn(document, redaction.of(compared.report())),
+              List.of());
+    }
+    Instant at = startOf(document);
+    Result<ComparisonReport> shown = recipe.redacted(recipe.finished(compared, at), redaction);
+    StringWriter json = new StringWriter();
+    try {
+      new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret))
+          .render(Excerpt.of(shown, request.findings()), json);
+      return JsonTree.read(json.toString().getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Earlier releases have only counted the findings that {@code --known} left out. */
+  private static Set<String> knownIn(JsonNode document, ComparisonReport today) {
+    Set<String> known = new HashSet<>();
+    for (Place partition : Place.root(document).each("partitions")) {
+      Set<String> listed = new HashSet<>();
+      partition.each("findings").forEach(finding -> listed.add(finding.text("fingerprint")));
+      List<String> others =
+          today.partitions().stream()
+              .filter(each -> each.partition().equals(partition.text("partition")))
+              .flatMap(each -> each.findings().stream())
+              .map(Finding::fingerprint)
+              .filter(fingerprint -> !listed.contains(fingerprint))
+              .toList();
+      if (others.size() == partition.node().path("findingsKnown").longValue()) {
+        known.addAll(others);
+      }
+    }
+    return known;
+  }
+
+  /** What retention deletes when a broker starts, and so the plan, depends on the time. */
+  private static Instant startOf(JsonNode document) {
+    try {
+      return Instant.ofEpochMilli(
+          Instant.parse(document.at("/run/startedAt").asText()).toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException e) {
+      return Instant.now();
+    }
+  }
+}
