@@ -27,10 +27,12 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Replays the log cleaner over one replica. The evidence is only read. */
 public final class CleaningReplay {
@@ -52,6 +54,7 @@ public final class CleaningReplay {
 
   private final CleaningRequest request;
   private final Outputs outputs;
+  private final BrokerNames names;
   private final Progress progress;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -63,7 +66,9 @@ public final class CleaningReplay {
   private boolean isProfileKnown;
   private CleaningPasses passes;
 
-  private CleaningReplay(CleaningRequest request, Outputs outputs, Progress progress) {
+  private CleaningReplay(
+      CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
+    this.names = names;
     this.request = request;
     this.outputs = outputs;
     this.progress = progress;
@@ -74,15 +79,26 @@ public final class CleaningReplay {
 
   /** Replays what the request asks for. Bad input is in the report's failures. */
   public static CleaningReport run(CleaningRequest request, Outputs outputs, Progress progress) {
-    CleaningReplay replay = new CleaningReplay(request, outputs, progress);
-    ReplicaChoice.of(request.directories(), request.partition(), replay.notes, replay.failures)
-        .ifPresent(replay::replay);
-    return replay.report();
+    return run(request, outputs, BrokerNames.STORED, progress);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static CleaningReport run(
+      CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
+    return EvidenceView.inRun(new CleaningReplay(request, outputs, names, progress)::run);
+  }
+
+  private CleaningReport run() {
+    ReplicaChoice.of(request.directories(), request.partition(), names, notes, failures)
+        .ifPresent(this::replay);
+    return report();
   }
 
   private void replay(ReplicaChoice choice) {
     partition = Optional.of(choice.source().partition().toString());
-    if (SlimCopies.holding(choice.source().directory()).isPresent()) {
+    if (choice.source().logDir().slim().isPresent()) {
       failures.add(
           choice.source().directory()
               + ": a slim copy lacks the record sizes that the cleaner needs; run logdiff clean on"

@@ -39,6 +39,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A comparison in steps, for more partitions than one report should hold. The log dirs are listed,
@@ -48,6 +49,7 @@ public final class ClusterComparison {
   /** A page with more pictures is read by nobody. */
   private static final int MOST_OUTLINES = 100;
 
+  private final EvidenceView view = EvidenceView.ofRun();
   private final ComparisonRequest request;
   private final PagePool memory;
   private final RequestResolver resolver;
@@ -100,35 +102,40 @@ public final class ClusterComparison {
   ClusterComparison(ComparisonRequest request, PagePool memory, Scope scope) {
     this.memory = memory;
     resolver =
-        new RequestResolver(
-            request.directories(),
-            new PartitionSelection(request.partitions(), request.topicGlobs()),
-            request.namesNodes(),
-            request.ignoresIds(),
-            scope);
-    sources = resolver.resolve();
+        view.enter(
+            () ->
+                new RequestResolver(
+                    request.directories(),
+                    new PartitionSelection(request.partitions(), request.topicGlobs()),
+                    request.namesNodes(),
+                    request.brokerNames(),
+                    request.ignoresIds(),
+                    scope));
+    sources = view.enter(resolver::resolve);
     named = new NamedBrokers(request.statement(), resolver, sources.values());
     this.request =
         request
             .withStatement(named.usable())
             .with(request.config().with(resolver.given().fetched()), request.ignoresIds());
     witnesses =
-        new Witnesses(
-            resolver.logDirs(),
-            resolver.namesByNodeId(),
-            Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
-                .flatMap(Set::stream)
-                .map(TopicPartition::topic)
-                .distinct()
-                .toList(),
-            sources.values().stream()
-                .flatMap(List::stream)
-                .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
-                .map(source -> source.partition().topic())
-                .collect(Collectors.toSet()),
-            request.config(),
-            resolver.given().fetched(),
-            request.threads());
+        view.enter(
+            () ->
+                new Witnesses(
+                    resolver.logDirs(),
+                    resolver.namesByNodeId(),
+                    Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
+                        .flatMap(Set::stream)
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .toList(),
+                    sources.values().stream()
+                        .flatMap(List::stream)
+                        .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
+                        .map(source -> source.partition().topic())
+                        .collect(Collectors.toSet()),
+                    request.config(),
+                    resolver.given().fetched(),
+                    request.threads()));
   }
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
@@ -165,6 +172,10 @@ public final class ClusterComparison {
    * Of partitions that only one given broker holds, or whose directories were left out of a copy.
    */
   public List<Uncompared> uncompared() {
+    return view.enter(this::findUncompared);
+  }
+
+  private List<Uncompared> findUncompared() {
     List<Uncompared> uncompared = new ArrayList<>();
     resolver.lone().forEach((partition, source) -> uncompared.add(lone(partition, source)));
     resolver.unread().forEach(partition -> uncompared.add(uncompared(partition, List.of())));
@@ -218,7 +229,7 @@ public final class ClusterComparison {
 
   /** Compares some of the {@link #partitions}, several at once. */
   public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
-    return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
+    return view.enter(() -> compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE));
   }
 
   /**
@@ -331,7 +342,7 @@ public final class ClusterComparison {
           draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
           new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
     }
-    LikeliestAnswer.addTo(drafts, request.statement());
+    LikeliestAnswer.addTo(drafts, request.statement(), request.brokerNames());
     Iterator<PartitionDraft> next = drafts.iterator();
     List<Outcome> outcomes = new ArrayList<>();
     for (Unfinished each : examined) {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** The main job: compares the replicas of partitions. */
@@ -87,6 +88,11 @@ public final class Comparison {
 
   /** As above, with something to follow for each partition. */
   static Result<ComparisonReport> result(
+      ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
+    return EvidenceView.inRun(() -> compare(request, progress, chunkBytes, sequel));
+  }
+
+  private static Result<ComparisonReport> compare(
       ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
     ClusterComparison cluster = new ClusterComparison(request);
     progress.planned(

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.format.Internal;
 
 /**
  * What to compare.
@@ -26,7 +28,9 @@ import org.logdiff.analysis.config.OperatorStatement;
  * @param itemized whether each partition's report lists its latest transactions and the files that
  *     were examined. No finding depends on these lists, which are most of the report of a healthy
  *     cluster. The files are always listed for a manifest.
+ * @param brokerNames internal: how the command line names brokers
  */
+@SuppressWarnings("exports")
 public record ComparisonRequest(
     List<List<Path>> directories,
     List<String> partitions,
@@ -41,11 +45,46 @@ public record ComparisonRequest(
     GivenConfig config,
     boolean ignoresIds,
     OperatorStatement statement,
-    boolean itemized) {
+    boolean itemized,
+    BrokerNames brokerNames) {
   public ComparisonRequest {
     directories = directories.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** With brokers that have their stored names. */
+  public ComparisonRequest(
+      List<List<Path>> directories,
+      List<String> partitions,
+      List<String> topicGlobs,
+      int threads,
+      long memoryBytes,
+      int listedFindings,
+      boolean exhibitBytes,
+      boolean manifest,
+      boolean outline,
+      boolean namesNodes,
+      GivenConfig config,
+      boolean ignoresIds,
+      OperatorStatement statement,
+      boolean itemized) {
+    this(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        itemized,
+        BrokerNames.STORED);
   }
 
   /** With itemized reports. */
@@ -153,7 +192,8 @@ public record ComparisonRequest(
         given,
         ignored,
         statement,
-        itemized);
+        itemized,
+        brokerNames);
   }
 
   /** The same with what the operator knows of the cluster's past. */
@@ -172,7 +212,8 @@ public record ComparisonRequest(
         config,
         ignoresIds,
         stated,
-        itemized);
+        itemized,
+        brokerNames);
   }
 
   /** The same, of other directories. */
@@ -191,7 +232,8 @@ public record ComparisonRequest(
         config,
         ignoresIds,
         statement,
-        itemized);
+        itemized,
+        brokerNames);
   }
 
   /** The same, with or without each partition's lists of transactions and files. */
@@ -210,7 +252,29 @@ public record ComparisonRequest(
         config,
         ignoresIds,
         statement,
-        value);
+        value,
+        brokerNames);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @Internal
+  public ComparisonRequest withBrokerNames(BrokerNames names) {
+    return new ComparisonRequest(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        itemized,
+        names);
   }
 
   /** Places of exhibits alone, without their bytes, without a manifest or an outline. */

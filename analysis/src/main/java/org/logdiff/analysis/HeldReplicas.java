@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
@@ -47,7 +48,13 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
    * @param directories as of a {@link ComparisonRequest}; one is enough
    */
   public static HeldReplicas of(List<List<Path>> directories) {
-    RequestResolver resolver = new RequestResolver(directories);
+    return of(directories, BrokerNames.STORED);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @SuppressWarnings("exports")
+  public static HeldReplicas of(List<List<Path>> directories, BrokerNames names) {
+    RequestResolver resolver = new RequestResolver(directories, names);
     SortedMap<TopicPartition, List<ReplicaSource>> held = resolver.held();
     List<HeldReplica> replicas = new ArrayList<>();
     held.values().forEach(sources -> sources.forEach(source -> replicas.add(replica(source))));

@@ -30,6 +30,7 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Compares the replicas of partitions, and finds what is about to be lost. */
 public final class RiskAssessment {
@@ -56,7 +57,13 @@ public final class RiskAssessment {
   @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(RiskRequest request, Progress progress) {
-    return new RiskAssessment(request, request::atMs, progress).run(ParallelWalk.CHUNK_BYTES);
+    return result(request, progress, ParallelWalk.CHUNK_BYTES);
+  }
+
+  private static Result<RiskReport> result(
+      RiskRequest request, Progress progress, long chunkBytes) {
+    return EvidenceView.inRun(
+        () -> new RiskAssessment(request, request::atMs, progress).run(chunkBytes));
   }
 
   /** The result of a report that was changed, for example by redaction. */
@@ -76,7 +83,7 @@ public final class RiskAssessment {
 
   /** As {@link #run(RiskRequest, Progress)}, cut into chunks of another size. */
   static RiskReport run(RiskRequest request, Progress progress, long chunkBytes) {
-    return new RiskAssessment(request, request::atMs, progress).run(chunkBytes).report();
+    return result(request, progress, chunkBytes).report();
   }
 
   /**

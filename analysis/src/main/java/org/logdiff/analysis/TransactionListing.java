@@ -16,6 +16,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.Fates;
@@ -34,7 +35,9 @@ import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
@@ -43,6 +46,7 @@ public final class TransactionListing {
 
   private final TransactionsRequest request;
   private final OtherBrokers others;
+  private final BrokerNames names;
   private final Progress progress;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -53,7 +57,9 @@ public final class TransactionListing {
   private Placement placement = Placement.UNKNOWN;
   private Fates fates = Fates.NONE;
 
-  private TransactionListing(TransactionsRequest request, OtherBrokers others, Progress progress) {
+  private TransactionListing(
+      TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
+    this.names = names;
     this.others = others;
     this.request = request;
     this.progress = progress;
@@ -72,10 +78,21 @@ public final class TransactionListing {
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       TransactionsRequest request, OtherBrokers others, Progress progress) {
-    TransactionListing listing = new TransactionListing(request, others, progress);
-    ReplicaChoice.of(request.directories(), request.partition(), listing.notes, listing.failures)
-        .ifPresent(listing::list);
-    return listing.report();
+    return run(request, others, BrokerNames.STORED, progress);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static TransactionsReport run(
+      TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
+    return EvidenceView.inRun(new TransactionListing(request, others, names, progress)::run);
+  }
+
+  private TransactionsReport run() {
+    ReplicaChoice.of(request.directories(), request.partition(), names, notes, failures)
+        .ifPresent(this::list);
+    return report();
   }
 
   private void list(ReplicaChoice choice) {
@@ -128,7 +145,8 @@ public final class TransactionListing {
             Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
             facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet()),
             metadata,
-            others.statePartitions());
+            others.statePartitions(),
+            names);
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
       Outlooks.Judged judged = outlooks.of(choice.source(), facts, data, open.isEmpty());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.health.AbortCause;
@@ -25,6 +26,8 @@ import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Lists the transactions of a producer across partitions and replicas. */
 public final class WholeTransactions {
@@ -42,7 +45,28 @@ public final class WholeTransactions {
       Optional<String> transactionalId,
       TransactionFilter filter,
       int listed) {
-    RequestResolver resolver = new RequestResolver(directories);
+    return run(directories, transactionalId, filter, listed, BrokerNames.STORED);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static WholeTransactionsReport run(
+      List<List<Path>> directories,
+      Optional<String> transactionalId,
+      TransactionFilter filter,
+      int listed,
+      BrokerNames names) {
+    return EvidenceView.inRun(() -> list(directories, transactionalId, filter, listed, names));
+  }
+
+  private static WholeTransactionsReport list(
+      List<List<Path>> directories,
+      Optional<String> transactionalId,
+      TransactionFilter filter,
+      int listed,
+      BrokerNames names) {
+    RequestResolver resolver = new RequestResolver(directories, names);
     resolver.held();
     List<String> failures = new ArrayList<>(resolver.failures());
     CoordinatorDigest digest = new CoordinatorDigest();
@@ -115,7 +139,7 @@ public final class WholeTransactions {
         Stream.of(resolver.notes(), coordinator.notes(), siblings.notes())
             .flatMap(List::stream)
             .toList(),
-        new WholeFates(outlooks(directories, shown), causes));
+        new WholeFates(outlooks(directories, shown, names), causes));
   }
 
   private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {
@@ -126,7 +150,7 @@ public final class WholeTransactions {
 
   /** Surveys the partitions in which a transaction is open. */
   private static List<WholeFates.Open> outlooks(
-      List<List<Path>> directories, List<WholeTransaction> transactions) {
+      List<List<Path>> directories, List<WholeTransaction> transactions, BrokerNames names) {
     List<String> partitions =
         transactions.stream()
             .flatMap(each -> each.parts().stream())
@@ -146,7 +170,8 @@ public final class WholeTransactions {
             new TransactionFilter(true, false, OptionalLong.empty()),
             0,
             1,
-            OptionalInt.empty());
+            OptionalInt.empty(),
+            names);
     return TransactionSurvey.run(request, Progress.NONE::advanced).blocked().stream()
         .flatMap(
             blocked ->

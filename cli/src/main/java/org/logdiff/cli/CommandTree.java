@@ -175,20 +175,24 @@ final class CommandTree {
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
       FormOptions.recogniseStandardOutput(command);
-      return ReadingOptions.atPace(command, console, new Last(parsed, command));
+      console.use(brokerNames(command));
+      return ReadingOptions.atPace(command, console, new Last(parsed));
     }
   }
 
+  private static BrokerNames brokerNames(ParseResult command) {
+    CommandSpec spec = command.commandSpec();
+    boolean isInShell = spec.root().name().isEmpty();
+    return isInShell || KEEP_STORED_NAMES.contains(spec.name())
+        ? BrokerNames.STORED
+        : BrokerNames.byNodeId(command.hasMatchedOption("--redact"));
+  }
+
   /** No lambda either. */
-  private record Last(ParseResult parsed, ParseResult command) implements IntSupplier {
+  private record Last(ParseResult parsed) implements IntSupplier {
     @Override
     public int getAsInt() {
-      CommandSpec spec = command.commandSpec();
-      boolean isInShell = spec.root().name().isEmpty();
-      return isInShell || KEEP_STORED_NAMES.contains(spec.name())
-          ? new RunLast().execute(parsed)
-          : BrokerNames.during(
-              command.hasMatchedOption("--redact"), () -> new RunLast().execute(parsed));
+      return new RunLast().execute(parsed);
     }
   }
 }

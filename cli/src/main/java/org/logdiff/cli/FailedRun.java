@@ -114,7 +114,7 @@ final class FailedRun {
                 Instant.now(),
                 out));
     write("--markdown", out -> MarkdownSummary.write(summary, out));
-    write("--junit", out -> JUnitReport.write(summary, out));
+    write("--junit", out -> JUnitReport.write(summary, console.brokerNames(), out));
     console.log().monitored(STATUS);
   }
 

@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -23,7 +24,8 @@ public final class Program {
       console.out().println(Build.current());
       return finish(console, ExitStatus.CLEAN);
     }
-    return run(console, () -> CommandTree.of(console, arguments), arguments);
+    return EvidenceView.newRun(
+        () -> run(console, () -> CommandTree.of(console, arguments), arguments));
   }
 
   static int run(Console console, Supplier<CommandLine> commands, String... arguments) {

@@ -1,12 +1,18 @@
 package org.logdiff.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Runs the program for its JSON. */
 final class JsonRun {
+  private static final Set<String> USERS_TEXT =
+      Set.of("text", "group", "groups", "transactionalId", "commandLine", "directory");
+
   private JsonRun() {}
 
   static JsonNode of(Object... words) throws IOException {
@@ -15,6 +21,21 @@ final class JsonRun {
         test.console,
         Stream.concat(Stream.of(words).map(Object::toString), Stream.of("--json", "-"))
             .toArray(String[]::new));
-    return new ObjectMapper().readTree(test.out());
+    JsonNode document = new ObjectMapper().readTree(test.out());
+    requireStoredNames("", document);
+    return document;
+  }
+
+  /** Finds a field that names a broker and lacks {@code @BrokerName}. */
+  private static void requireStoredNames(String field, JsonNode node) {
+    if (node.isObject()) {
+      node.properties().forEach(each -> requireStoredNames(each.getKey(), each.getValue()));
+    } else if (node.isArray()) {
+      node.forEach(each -> requireStoredNames(field, each));
+    } else {
+      assertFalse(
+          node.asText().matches("broker \\d+") && !USERS_TEXT.contains(field),
+          () -> "mark the JSON field '" + field + "' with @BrokerName: it has " + node);
+    }
   }
 }

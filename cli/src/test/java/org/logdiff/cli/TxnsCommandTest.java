@@ -22,12 +22,14 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.plan.OpenTransactionResults;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.txns.TransactionsJson;
 
@@ -105,7 +107,8 @@ class TxnsCommandTest {
                     TransactionFilter.ALL,
                     0,
                     1,
-                    OptionalInt.empty()),
+                    OptionalInt.empty(),
+                    BrokerNames.STORED),
                 Progress.NONE::advanced);
         assertEquals(
             listed.standstill().stream()
@@ -232,7 +235,8 @@ class TxnsCommandTest {
   })
   void everyFieldOfTheJson(String sample, String broker) throws IOException {
     StringWriter out = new StringWriter();
-    TransactionsJson.of(
+    JsonDocument.write(
+        TransactionsJson.of(
             OpenTransactionResults.of(
                 TransactionListing.run(
                     new TransactionsRequest(
@@ -241,8 +245,9 @@ class TxnsCommandTest {
                         TransactionFilter.ALL,
                         10),
                     Progress.NONE)),
-            ToolJson.of("1.0", null, List.of("txns")))
-        .write(out);
+            ToolJson.of("1.0", null, List.of("txns"))),
+        BrokerNames.STORED,
+        out);
     Golden.check("json/txns-" + sample + ".json", out.toString());
   }
 

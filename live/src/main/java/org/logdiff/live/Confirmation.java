@@ -112,6 +112,7 @@ public final class Confirmation {
             request.listedFindings())
         .with(request.config(), request.ignoresIds())
         .withStatement(request.statement())
-        .withItemized(request.itemized());
+        .withItemized(request.itemized())
+        .withBrokerNames(request.brokerNames());
   }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Works on several things at once. After a failure nothing further is begun. */
 final class Parallel {
@@ -40,24 +41,25 @@ final class Parallel {
     ExecutorService threads = Executors.newFixedThreadPool(atOnce);
     AtomicBoolean hasFailed = new AtomicBoolean();
     List<Future<?>> results = new ArrayList<>();
+    EvidenceView.Work<Void, IOException> work =
+        () -> {
+          boolean isDone = false;
+          try {
+            while (!isDone) {
+              Optional<T> item = hasFailed.get() ? Optional.empty() : source.next();
+              if (item.isPresent()) {
+                job.run(item.get());
+              }
+              isDone = item.isEmpty();
+            }
+          } finally {
+            hasFailed.compareAndSet(false, !isDone);
+          }
+          return null;
+        };
+    EvidenceView view = EvidenceView.current();
     for (int i = 0; i < atOnce; i++) {
-      results.add(
-          threads.submit(
-              () -> {
-                boolean isDone = false;
-                try {
-                  while (!isDone) {
-                    Optional<T> item = hasFailed.get() ? Optional.empty() : source.next();
-                    if (item.isPresent()) {
-                      job.run(item.get());
-                    }
-                    isDone = item.isEmpty();
-                  }
-                } finally {
-                  hasFailed.compareAndSet(false, !isDone);
-                }
-                return null;
-              }));
+      results.add(threads.submit(() -> view.enter(work)));
     }
     threads.shutdown();
     Throwable first = null;

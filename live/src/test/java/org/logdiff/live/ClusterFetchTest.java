@@ -32,6 +32,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
@@ -412,7 +413,8 @@ class ClusterFetchTest {
               List.of(),
               OptionalLong.empty(),
               false,
-              GivenConfig.NONE);
+              GivenConfig.NONE,
+              BrokerNames.STORED);
       try (Export export = Export.open(request, Progress.NONE, new ArrayList<>()).orElseThrow()) {
         ExportReport report =
             export.run(

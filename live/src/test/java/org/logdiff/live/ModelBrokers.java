@@ -17,6 +17,7 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -57,7 +58,8 @@ class ModelBrokers implements Brokers {
         }
       }
     }
-    for (List<ReplicaSource> sources : new RequestResolver(logDirs).held().values()) {
+    for (List<ReplicaSource> sources :
+        new RequestResolver(logDirs, BrokerNames.STORED).held().values()) {
       for (ReplicaSource source : sources) {
         Optional<Replica> opened = ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>());
         try (Replica disk = opened.orElse(null)) {

@@ -19,6 +19,7 @@ import org.logdiff.cli.fleet.FleetResults;
 import org.logdiff.cli.fleet.FleetSettings;
 import org.logdiff.cli.fleet.FleetWorker;
 import org.logdiff.cli.input.unpack.Unpacker;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.StandIns;
 
 /**
@@ -69,6 +70,11 @@ record FleetTasks(
   }
 
   List<Bundle> plan(String cluster) throws IOException {
+    prepare();
+    return EvidenceView.newRun(() -> planInRun(cluster));
+  }
+
+  private List<Bundle> planInRun(String cluster) throws IOException {
     List<Bundle> bundles = ClusterPlanner.bundles(begin().resolve(cluster), settings);
     failBeforeLastTry(troubleOfStore());
     return bundles;
@@ -76,6 +82,11 @@ record FleetTasks(
 
   /** Gives how many bundles it has compared. */
   int compare(List<Bundle> bundles) throws IOException {
+    prepare();
+    return EvidenceView.newRun(() -> compareInRun(bundles));
+  }
+
+  private int compareInRun(List<Bundle> bundles) throws IOException {
     FleetResults results = new FleetResults(HadoopResultFiles.at(out, hadoop.value()));
     List<Bundle> left = results.notDone(bundles);
     int threads =
@@ -94,7 +105,6 @@ record FleetTasks(
   }
 
   private Path begin() throws IOException {
-    prepare();
     HadoopStore.TROUBLE.set(new AtomicReference<>());
     return HadoopStore.mounted(evidence, hadoop.value());
   }

@@ -49,7 +49,8 @@ record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> fi
             replica.abortedTransactions(),
             List.of(),
             replica.lastStop(),
-            replica.fetched());
+            replica.fetched(),
+            replica.slim());
   }
 
   private OptionalLong segmentAskedFor() {

@@ -18,10 +18,10 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.DirectoryNames;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.analysis.replica.select.PartitionSelection;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
@@ -35,6 +35,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 /** Finds out what the paths of a request are, and which replicas to check. */
 final class CheckTargets {
   private final CheckRequest request;
+  private final BrokerNames brokerNames;
   private final List<NotExamined> notes;
   private final List<String> failures;
   private final List<Broker> brokers = new ArrayList<>();
@@ -75,7 +76,12 @@ final class CheckTargets {
    * @param notes takes what is said of paths and entries that are not used as they are
    * @param failures takes what cannot be checked
    */
-  CheckTargets(CheckRequest request, List<NotExamined> notes, List<String> failures) {
+  CheckTargets(
+      CheckRequest request,
+      BrokerNames brokerNames,
+      List<NotExamined> notes,
+      List<String> failures) {
+    this.brokerNames = brokerNames;
     this.request = request;
     this.notes = notes;
     this.failures = failures;
@@ -91,7 +97,7 @@ final class CheckTargets {
     failures.addAll(intake.failures());
     List<List<Path>> logDirs =
         intake.brokers().stream().map(Argument::logDirsOf).distinct().toList();
-    List<String> names = DirectoryNames.ofBrokers(logDirs, request.namesNodes());
+    List<String> names = DirectoryNames.ofBrokers(logDirs, request.namesNodes(), brokerNames);
     for (List<Path> paths : intake.brokers()) {
       Argument argument = new Argument(names.get(logDirs.indexOf(Argument.logDirsOf(paths))));
       for (Path path : paths) {
@@ -218,7 +224,7 @@ final class CheckTargets {
       for (PartitionDirectoryName partition : listing.partitions()) {
         if (partition.state() == PartitionDirectoryName.State.CURRENT
             && isWanted(partition.partition())
-            && !SlimCopies.isOnlyWitness(listing.path(), partition.partition())) {
+            && !files.isSlimCopyWithout(partition.partition())) {
           add(
               listing,
               files,

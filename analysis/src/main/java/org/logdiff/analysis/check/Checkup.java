@@ -24,6 +24,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.WorkThreads;
@@ -32,11 +33,13 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
   private final CheckRequest request;
+  private final BrokerNames names;
   private final Progress progress;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -44,7 +47,8 @@ public final class Checkup {
   private final List<PartitionResult> ofLogDirs = new ArrayList<>();
   private final List<PartitionResult> ofReplicas = new ArrayList<>();
 
-  private Checkup(CheckRequest request, Progress progress) {
+  private Checkup(CheckRequest request, BrokerNames names, Progress progress) {
+    this.names = names;
     this.request = request;
     this.progress = progress;
   }
@@ -58,7 +62,15 @@ public final class Checkup {
   @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(CheckRequest request, Progress progress) {
-    return new Checkup(request, progress).run();
+    return result(request, BrokerNames.STORED, progress);
+  }
+
+  /** The same, with brokers named as the command line names them. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<CheckReport> result(
+      CheckRequest request, BrokerNames names, Progress progress) {
+    return EvidenceView.inRun(() -> new Checkup(request, names, progress).run());
   }
 
   /** The result of a report that was changed, for example by redaction. */
@@ -97,11 +109,13 @@ public final class Checkup {
 
   /** Replicas are checked side by side; what is found comes in their order all the same. */
   private Result<CheckReport> run() {
-    CheckTargets targets = new CheckTargets(request, notes, failures);
+    CheckTargets targets = new CheckTargets(request, names, notes, failures);
     targets.resolve();
     List<CheckedLogDir> logDirs = new ArrayList<>();
     List<BrokerJob> jobs =
-        targets.brokers().stream().map(broker -> BrokerJob.of(broker, request, progress)).toList();
+        targets.brokers().stream()
+            .map(broker -> BrokerJob.of(broker, request, names, progress))
+            .toList();
     WorkThreads.workOff(
         jobs.stream().flatMap(job -> job.replicas().stream()).toList(),
         request.threads(),
@@ -140,7 +154,7 @@ public final class Checkup {
         && !broker.whole().isEmpty()
         && broker.whole().stream()
             .flatMap(logDir -> SlimCopies.holding(logDir.path()).stream())
-            .allMatch(copy -> copy.manifest().selection().takesAll());
+            .noneMatch(SlimCopy::isPartial);
   }
 
   /** One log dir of several may be checked by itself, so this leaves the verdict as it is. */
@@ -200,13 +214,14 @@ public final class Checkup {
       ClusterMetadataLog metadata,
       Coordinator coordinator,
       List<ReplicaJob> replicas) {
-    static BrokerJob of(CheckTargets.Broker broker, CheckRequest request, Progress progress) {
+    static BrokerJob of(
+        CheckTargets.Broker broker, CheckRequest request, BrokerNames names, Progress progress) {
       ClusterMetadataLog metadata =
           ClusterMetadataLog.readMatching(
               broker.paths(),
               isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
               request.config().isMigrating());
-      Coordinator coordinator = new Coordinator(broker.paths());
+      Coordinator coordinator = new Coordinator(broker.paths(), names);
       return new BrokerJob(
           broker,
           metadata,

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
@@ -26,9 +27,9 @@ final class Coordinator {
   private final Siblings siblings;
   private TransactionCoordinatorLog log;
 
-  Coordinator(List<Path> logDirs) {
+  Coordinator(List<Path> logDirs, BrokerNames names) {
     this.logDirs = List.copyOf(logDirs);
-    siblings = Siblings.in(logDirs);
+    siblings = Siblings.in(logDirs, names);
   }
 
   /**

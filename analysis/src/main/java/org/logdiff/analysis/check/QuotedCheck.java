@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.ReplicaSummaries;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -66,9 +65,9 @@ public record QuotedCheck(
     return named(logDirs.getOrDefault(copy.manifest().logDir(), List.of()), name);
   }
 
-  CheckedPartition ofTarget(CheckTarget target) throws IOException {
+  CheckedPartition ofTarget(SlimCopy copy, CheckTarget target) throws IOException {
     CheckedPartition there =
-        partitions.get(SlimCopies.originalOf(target.source().directory()).toString());
+        partitions.get(copy.originalOf(target.source().directory()).toString());
     if (there == null) {
       throw new IOException(
           "it was not checked when the slim copy was made; run logdiff check on the broker");

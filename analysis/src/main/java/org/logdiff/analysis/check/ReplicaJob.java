@@ -8,7 +8,6 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.NotExamined;
@@ -70,9 +69,9 @@ final class ReplicaJob {
   void run(SpareThreads spare) {
     String name = target.source().partition().toString();
     try {
-      Optional<SlimCopy> slim = SlimCopies.holding(target.source().directory());
+      Optional<SlimCopy> slim = target.source().logDir().slim();
       if (slim.isPresent()) {
-        checked = QuotedCheck.in(slim.get()).ofTarget(target);
+        checked = QuotedCheck.in(slim.get()).ofTarget(slim.get(), target);
         return;
       }
       checked =

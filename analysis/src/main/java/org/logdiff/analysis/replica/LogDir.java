@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -19,6 +20,7 @@ import org.logdiff.format.layout.LogDirectory;
  *     files are not
  * @param isInUse whether a broker seems to run with it
  * @param fetched present if this was fetched from a running broker
+ * @param slim present if this is a slim copy, or lies in one
  */
 public record LogDir(
     Path path,
@@ -29,7 +31,8 @@ public record LogDir(
     Optional<OffsetCheckpoint> recoveryPoints,
     Optional<Boolean> stoppedCleanly,
     boolean isInUse,
-    Optional<FetchManifest> fetched) {
+    Optional<FetchManifest> fetched,
+    Optional<SlimCopy> slim) {
 
   /**
    * Reads the small files. A damaged checkpoint says nothing, as to the broker, which refuses it as
@@ -39,6 +42,7 @@ public record LogDir(
   public static LogDir read(LogDirectory directory, SmallFiles files) {
     Path path = directory.path();
     Optional<FetchManifest> fetched = files.manifest(path);
+    Optional<SlimCopy> slim = SlimCopies.holding(path);
     return new LogDir(
         path,
         files.decoded(path.resolve(MetaProperties.FILE_NAME), directory::metaProperties),
@@ -48,10 +52,10 @@ public record LogDir(
         checkpoint(directory, OffsetCheckpoint.Kind.RECOVERY_POINT, files),
         directory.stoppedCleanly(),
         fetched.isPresent()
-            || SlimCopies.holding(path)
-                .map(copy -> copy.manifest().wasInUse())
+            || slim.map(copy -> copy.manifest().wasInUse())
                 .orElse(directory.isInUse(System.currentTimeMillis())),
-        fetched);
+        fetched,
+        slim);
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */
@@ -65,7 +69,8 @@ public record LogDir(
         Optional.empty(),
         Optional.empty(),
         false,
-        Optional.empty());
+        Optional.empty(),
+        SlimCopies.holding(path));
   }
 
   private static Optional<OffsetCheckpoint> checkpoint(
@@ -77,6 +82,11 @@ public record LogDir(
   /** Whether a partition was fetched only as evidence about others. */
   public boolean isOnlyWitness(TopicPartition partition) {
     return fetched.isPresent() && !fetched.get().partitions().containsKey(partition.toString());
+  }
+
+  /** Whether this is a slim copy that was collected for other partitions than this one. */
+  public boolean isSlimCopyWithout(TopicPartition partition) {
+    return slim.filter(copy -> copy.isOnlyWitness(partition)).isPresent();
   }
 
   /** Whether the cleaner's checkpoint has an entry for a partition of a topic. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -31,6 +32,8 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * @param lastStop how its broker stopped
  * @param fetched present if this was fetched from a running broker; its files are then not the
  *     broker's
+ * @param slim present if this is part of a slim copy; its positions and sizes are then not the
+ *     broker's
  */
 public record Replica(
     String name,
@@ -47,7 +50,8 @@ public record Replica(
     List<AbortedIn> abortedTransactions,
     List<Path> deletedLogs,
     LastStop lastStop,
-    Optional<FetchedReplica> fetched)
+    Optional<FetchedReplica> fetched,
+    Optional<SlimCopy> slim)
     implements Closeable {
   public Replica {
     segments = List.copyOf(segments);
@@ -83,7 +87,8 @@ public record Replica(
         abortedTransactions,
         deletedLogs,
         lastStop,
-        fetched);
+        fetched,
+        slim);
   }
 
   /** The same replica, read from other segments or from another offset. */
@@ -103,7 +108,8 @@ public record Replica(
         abortedTransactions,
         deletedLogs,
         lastStop,
-        fetched);
+        fetched,
+        slim);
   }
 
   /** Where the log starts if remote storage has offsets below the local start. */
@@ -125,6 +131,16 @@ public record Replica(
   /** As on its broker, also if this is a slim copy. */
   public long originalBytes() {
     return segments.stream().mapToLong(Segment::originalBytes).sum();
+  }
+
+  /** A position in one of its logs, as on its broker. */
+  public long originalPosition(Path log, long position) {
+    return slim.flatMap(copy -> copy.originalPosition(log, position)).orElse(position);
+  }
+
+  /** The length of a stretch of one of its logs, as on its broker. */
+  public long originalLength(Path log, long position, long length) {
+    return slim.map(copy -> copy.originalLength(log, position, length)).orElse(length);
   }
 
   /** The number of the segment in which an offset belongs: the last whose base is not above it. */

@@ -243,7 +243,8 @@ public final class ReplicaOpener {
         deletedLogs(directory, atStart),
         new LastStop(
             logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
-        Optional.empty());
+        Optional.empty(),
+        logDir.slim());
   }
 
   private static Optional<Integer> nodeId(LogDir logDir) {
@@ -292,7 +293,8 @@ public final class ReplicaOpener {
         aborted,
         List.of(),
         new LastStop(Optional.empty(), OptionalLong.empty()),
-        Optional.of(fetched));
+        Optional.of(fetched),
+        source.logDir().slim());
   }
 
   /** A log start beyond the log's end would hide all of the log. */

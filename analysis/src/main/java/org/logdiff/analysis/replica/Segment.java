@@ -19,26 +19,29 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param extent how far it should reach
  * @param landmarks positions by base offset of some batches that were passed, for a segment without
  *     an index
+ * @param originalBytes the log's size on its broker, also if this is a slim copy
  */
 public record Segment(
     long baseOffset,
     ReadOnlyFile log,
     Optional<OffsetIndexLookup> index,
     SegmentExtent extent,
-    NavigableMap<Long, Long> landmarks)
+    NavigableMap<Long, Long> landmarks,
+    long originalBytes)
     implements Closeable {
   public Segment(
       long baseOffset, ReadOnlyFile log, Optional<OffsetIndexLookup> index, SegmentExtent extent) {
-    this(baseOffset, log, index, extent, Collections.synchronizedNavigableMap(new TreeMap<>()));
+    this(
+        baseOffset,
+        log,
+        index,
+        extent,
+        Collections.synchronizedNavigableMap(new TreeMap<>()),
+        SlimCopies.originalBytes(log.path(), log.sizeBytes()));
   }
 
   public long sizeBytes() {
     return log.sizeBytes();
-  }
-
-  /** As on its broker, also if this is a slim copy. */
-  public long originalBytes() {
-    return SlimCopies.originalBytes(log.path(), sizeBytes());
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
@@ -39,7 +40,11 @@ final class DonorComparison {
    * @param all for each replica, its broker's log dirs or its own directory
    */
   static DonorComparison of(
-      List<List<Path>> all, TopicPartition partition, GivenConfig config, Progress progress) {
+      List<List<Path>> all,
+      TopicPartition partition,
+      GivenConfig config,
+      BrokerNames names,
+      Progress progress) {
     return new DonorComparison(
         Comparison.run(
                 new ComparisonRequest(
@@ -49,7 +54,8 @@ final class DonorComparison {
                         1,
                         MEMORY_BYTES,
                         LISTED_FINDINGS)
-                    .with(config, false),
+                    .with(config, false)
+                    .withBrokerNames(names),
                 progress)
             .partitions());
   }

@@ -72,6 +72,7 @@ public final class Export implements Closeable {
         GivenReplica.open(
             request.directories(),
             request.partition(),
+            request.brokerNames(),
             request.config(),
             request.deleted(),
             progress,
@@ -92,6 +93,7 @@ public final class Export implements Closeable {
         OtherReplica.open(
             given,
             request.notOn(),
+            request.brokerNames(),
             request.config(),
             LogExtent.Deleted.NONE,
             progress,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.transaction.IsolationLevel;
 
 /**
@@ -36,7 +37,8 @@ public record ExportRequest(
     List<List<Path>> notOn,
     OptionalLong producerId,
     boolean withDeleted,
-    GivenConfig config) {
+    GivenConfig config,
+    BrokerNames brokerNames) {
 
   public ExportRequest {
     directories = List.copyOf(directories);

@@ -45,16 +45,18 @@ record FoundReplica(
   static Optional<FoundReplica> find(
       List<Path> directories,
       Optional<String> partition,
+      BrokerNames names,
       List<NotExamined> notes,
       List<String> failures)
       throws IOException {
     Optional<FoundReplica> renamed =
-        directories.size() == 1 ? renamed(directories.get(0), partition) : Optional.empty();
+        directories.size() == 1 ? renamed(directories.get(0), partition, names) : Optional.empty();
     if (renamed.isPresent()) {
       return renamed;
     }
     List<String> refusals = new ArrayList<>();
-    Optional<ReplicaChoice> choice = ReplicaChoice.of(directories, partition, notes, refusals);
+    Optional<ReplicaChoice> choice =
+        ReplicaChoice.of(directories, partition, names, notes, refusals);
     List<List<Path>> brokers = Intake.of(List.of(directories)).brokers();
     List<Path> paths = brokers.size() == 1 ? brokers.get(0) : List.of();
     Optional<TopicPartition> named = partition.flatMap(TopicPartition::parse);
@@ -64,7 +66,7 @@ record FoundReplica(
     }
     List<Path> candidates = named.isPresent() ? setAside(paths, named.get()) : List.of();
     if (candidates.size() == 1) {
-      return find(candidates, partition, notes, failures);
+      return find(candidates, partition, names, notes, failures);
     }
     if (candidates.size() > 1) {
       failures.add(
@@ -84,8 +86,8 @@ record FoundReplica(
   /**
    * A log dir's checkpoints say nothing of a directory that was set aside, but of its successor.
    */
-  static Optional<FoundReplica> renamed(Path directory, Optional<String> partition)
-      throws IOException {
+  static Optional<FoundReplica> renamed(
+      Path directory, Optional<String> partition, BrokerNames names) throws IOException {
     Optional<TopicPartition> held =
         nameOf(directory)
             .filter(name -> name.state() != PartitionDirectoryName.State.CURRENT)
@@ -99,7 +101,7 @@ record FoundReplica(
     Path file = parent.resolve(MetaProperties.FILE_NAME);
     Optional<MetaProperties> meta =
         ReadOnlyFile.describe(file) == null ? Optional.empty() : MetaProperties.read(file).value();
-    String name = BrokerNames.ofOne(List.of(directory), String.valueOf(parent.getFileName()));
+    String name = names.ofOne(List.of(directory), String.valueOf(parent.getFileName()));
     return Optional.of(
         new FoundReplica(
             new ReplicaSource(name, LogDir.unknown(directory), directory, held.get()),

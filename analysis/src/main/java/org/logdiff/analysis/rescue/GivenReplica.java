@@ -18,6 +18,7 @@ import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -75,13 +76,14 @@ final class GivenReplica implements Closeable {
   static Optional<GivenReplica> open(
       List<Path> directories,
       Optional<String> partition,
+      BrokerNames names,
       GivenConfig config,
       LogExtent.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,
       List<String> failures) {
     try {
-      return FoundReplica.find(directories, partition, notes, failures)
+      return FoundReplica.find(directories, partition, names, notes, failures)
           .flatMap(
               found -> {
                 String topic = found.source().partition().topic();

@@ -88,6 +88,7 @@ final class LooseSegments {
         List.of(),
         List.of(),
         new LastStop(Optional.empty(), OptionalLong.empty()),
+        Optional.empty(),
         Optional.empty());
   }
 

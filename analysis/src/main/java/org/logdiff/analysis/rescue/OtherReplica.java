@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
@@ -33,6 +34,7 @@ final class OtherReplica implements Closeable {
   static List<OtherReplica> open(
       GivenReplica own,
       List<List<Path>> brokers,
+      BrokerNames names,
       GivenConfig config,
       LogExtent.Deleted deleted,
       Progress progress,
@@ -55,6 +57,7 @@ final class OtherReplica implements Closeable {
           GivenReplica.open(
               paths,
               own.partition().map(Object::toString),
+              names,
               config,
               deleted,
               progress,

@@ -80,6 +80,7 @@ public final class Salvage {
         GivenReplica.open(
             request.directories(),
             request.partition(),
+            request.brokerNames(),
             request.config(),
             request.deleted(),
             progress,
@@ -107,6 +108,7 @@ public final class Salvage {
             OtherReplica.open(
                 given,
                 request.beside(),
+                request.brokerNames(),
                 request.config(),
                 request.deleted(),
                 progress,
@@ -216,7 +218,8 @@ public final class Salvage {
   private void compare(Progress progress) throws IOException {
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(0, request.directories());
-    comparison = DonorComparison.of(all, partition, request.config(), progress);
+    comparison =
+        DonorComparison.of(all, partition, request.config(), request.brokerNames(), progress);
     for (OffsetRange offsets : comparison.missingOn(given)) {
       given
           .extent()
@@ -329,8 +332,11 @@ public final class Salvage {
 
   private List<String> errors(Path written, ReplacementStart start, Progress progress) {
     CheckReport check =
-        Checkup.run(
-            CheckRequest.builder().broker(written).config(request.config()).build(), progress);
+        Checkup.result(
+                CheckRequest.builder().broker(written).config(request.config()).build(),
+                request.brokerNames(),
+                progress)
+            .report();
     List<String> errors = new ArrayList<>();
     check.failures().forEach(failure -> errors.add("check: " + failure));
     check.partitions().stream()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.format.KafkaUuid;
 
 /**
@@ -27,7 +28,8 @@ public record SalvageRequest(
     Map<Long, Outcome> outcomes,
     boolean withDeleted,
     GivenConfig config,
-    long nowMs) {
+    long nowMs,
+    BrokerNames brokerNames) {
 
   public SalvageRequest {
     directories = List.copyOf(directories);

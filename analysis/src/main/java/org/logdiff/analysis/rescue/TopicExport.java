@@ -61,7 +61,10 @@ public final class TopicExport {
       List<String> failures)
       throws IOException {
     return new TopicExport(
-        request, new TopicReplicas(directories, selection, request.config(), failures), progress);
+        request,
+        new TopicReplicas(
+            directories, selection, request.config(), request.brokerNames(), failures),
+        progress);
   }
 
   public List<TopicPartition> partitions() {
@@ -158,6 +161,7 @@ public final class TopicExport {
             bestFirst.stream().map(each -> List.of(each.given().replica().directory())).toList(),
             partition,
             request.config(),
+            request.brokerNames(),
             progress);
     List<String> objections = new ArrayList<>();
     for (Opened each : bestFirst) {

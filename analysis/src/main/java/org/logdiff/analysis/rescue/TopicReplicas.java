@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -50,13 +51,16 @@ final class TopicReplicas {
   private final SortedMap<TopicPartition, List<FoundReplica>> byPartition = new TreeMap<>();
   private final List<TopicExport.AbsentPartition> absent = new ArrayList<>();
   private final GivenCluster cluster;
+  private final BrokerNames names;
 
   TopicReplicas(
       List<List<Path>> given,
       PartitionSelection selection,
       GivenConfig config,
+      BrokerNames names,
       List<String> failures)
       throws IOException {
+    this.names = names;
     this.selection = selection;
     this.failures = failures;
     List<List<Path>> brokers = new ArrayList<>();
@@ -72,7 +76,7 @@ final class TopicReplicas {
       }
     }
     if (!brokers.isEmpty()) {
-      addBrokers(new RequestResolver(brokers));
+      addBrokers(new RequestResolver(brokers, names));
     }
     cluster = new GivenCluster(List.copyOf(logDirs), selection::takesAnyOf, config);
     for (Map.Entry<String, List<FoundReplica>> topic : byTopic.entrySet()) {
@@ -111,7 +115,7 @@ final class TopicReplicas {
   }
 
   private boolean addSetAside(Path directory) throws IOException {
-    Optional<FoundReplica> found = FoundReplica.renamed(directory, Optional.empty());
+    Optional<FoundReplica> found = FoundReplica.renamed(directory, Optional.empty(), names);
     found.ifPresent(this::add);
     return found.isPresent();
   }

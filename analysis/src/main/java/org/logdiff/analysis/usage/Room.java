@@ -25,6 +25,7 @@ import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -42,8 +43,10 @@ final class Room {
   private final List<Path> logDirs;
   private final GivenConfig config;
   private final long atMs;
+  private final BrokerNames names;
 
-  Room(List<Path> logDirs, GivenConfig config, long atMs) {
+  Room(List<Path> logDirs, GivenConfig config, long atMs, BrokerNames names) {
+    this.names = names;
     this.logDirs = logDirs;
     this.config = config;
     this.atMs = atMs;
@@ -207,7 +210,7 @@ final class Room {
 
   private StartReport start(List<Account> without) {
     StartRequest request =
-        new StartRequest(List.of(logDirs), List.of(), config, atMs, MetadataVersions.any());
+        new StartRequest(List.of(logDirs), List.of(), config, atMs, MetadataVersions.any(), names);
     return StandIns.without(
         without.stream()
             .flatMap(account -> account.movable.stream())

@@ -190,7 +190,7 @@ public final class Usage {
 
   private UsageReport report(List<LogDirectory> own, List<LogDirectory> beside) throws IOException {
     List<Path> paths = own.stream().map(LogDirectory::path).toList();
-    String name = DirectoryNames.ofBrokers(List.of(paths)).get(0);
+    String name = DirectoryNames.ofBrokers(List.of(paths), false, request.brokerNames()).get(0);
     List<LogDir> logDirs =
         own.stream()
             .map(listing -> LogDir.read(listing, new SmallFiles(name, notes, failures)))
@@ -254,7 +254,8 @@ public final class Usage {
     List<SpacePlanner.Need> needs = new ArrayList<>();
     if (request.makesRoom()) {
       Set<Path> relieved =
-          new Room(paths, request.config(), startMs).make(accounts, notes, failures);
+          new Room(paths, request.config(), startMs, request.brokerNames())
+              .make(accounts, notes, failures);
       for (Path logDir : paths) {
         if (!relieved.contains(logDir)) {
           needs.add(

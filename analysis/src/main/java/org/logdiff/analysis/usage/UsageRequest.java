@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 
 /**
@@ -24,4 +25,5 @@ public record UsageRequest(
     OptionalLong atMs,
     long nowMs,
     boolean isDeep,
-    boolean makesRoom) {}
+    boolean makesRoom,
+    BrokerNames brokerNames) {}

@@ -12,6 +12,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -27,7 +28,7 @@ public final class CheckedReplica {
         logDirPath,
         partition,
         (findings, name) -> {
-          Coordinator coordinator = new Coordinator(List.of(logDirPath));
+          Coordinator coordinator = new Coordinator(List.of(logDirPath), BrokerNames.STORED);
           return TransactionChecks.of(
               findings, (producer, logEndMs) -> coordinator.endOf(producer, name, logEndMs));
         });

@@ -32,6 +32,7 @@ import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.cleaner.CleanedOutput;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
@@ -396,7 +397,8 @@ class SalvageOracleTest {
         List.of(),
         OptionalLong.empty(),
         false,
-        GivenConfig.NONE);
+        GivenConfig.NONE,
+        BrokerNames.STORED);
   }
 
   private static Set<Long> exported(ExportRequest request) throws IOException {
@@ -425,7 +427,8 @@ class SalvageOracleTest {
             Map.of(),
             false,
             GivenConfig.NONE,
-            0),
+            0,
+            BrokerNames.STORED),
         new Written(Files.createDirectory(out)),
         (what, done, total) -> {},
         failures);

@@ -32,6 +32,7 @@ import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -176,6 +177,7 @@ class StableOffsetOracleTest {
             request(logDirs).directories(),
             new PartitionSelection(List.of("foo-0"), List.of()),
             false,
+            BrokerNames.STORED,
             false)
         .resolve();
   }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.IsolationLevel;
@@ -141,7 +142,7 @@ class ReplicaViewTruthTest {
 
   private static Replica open(CapturedCase captured, ConsumedView consumed) throws IOException {
     RequestResolver resolver =
-        new RequestResolver(captured.request(captured.brokers()).directories());
+        new RequestResolver(captured.request(captured.brokers()).directories(), BrokerNames.STORED);
     SortedMap<TopicPartition, List<ReplicaSource>> sources = resolver.resolve();
     ReplicaSource source =
         sources.get(TopicPartition.parse(consumed.partition()).orElseThrow()).stream()

@@ -38,6 +38,7 @@ import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.InternalLog;
@@ -434,7 +435,8 @@ class UsageAdviceTest {
                 OptionalLong.empty(),
                 time(hours),
                 false,
-                makesRoom),
+                makesRoom,
+                BrokerNames.STORED),
             (step, done, total) -> {});
     assertEquals(List.of(), report.failures());
     return report;

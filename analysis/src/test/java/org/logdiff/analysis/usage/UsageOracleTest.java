@@ -30,6 +30,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
@@ -212,7 +213,8 @@ class UsageOracleTest {
                 OptionalLong.of(atMs),
                 atMs,
                 isDeep,
-                false),
+                false,
+                BrokerNames.STORED),
             (step, done, total) -> {});
     assertEquals(List.of(), report.failures(), where);
     return report;

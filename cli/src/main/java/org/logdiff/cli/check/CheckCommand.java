@@ -28,6 +28,7 @@ import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
 import picocli.CommandLine.Command;
@@ -102,11 +103,11 @@ public final class CheckCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Result<CheckReport> found;
     try (ProgressLine progress = console.progress()) {
-      found = Checkup.result(request, progress);
+      found = Checkup.result(request, console.brokerNames(), progress);
     }
     found.report().failures().forEach(console::complain);
     Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
@@ -114,7 +115,8 @@ public final class CheckCommand extends ConsoleCommand {
         PlannedStarts.addedTo(
             Results.revised(
                 found, new KnownInReport(fingerprints).without(found.report()), Checkup::resultOf),
-            new PlannedStarts.Given(request.paths(), request.config(), request.namesNodes()),
+            new PlannedStarts.Given(
+                request.paths(), request.config(), request.namesNodes(), console.brokerNames()),
             fingerprints);
     // A redacted report has fingerprints of its own.
     KnownInReport inRedacted = new KnownInReport(fingerprints);
@@ -125,7 +127,9 @@ public final class CheckCommand extends ConsoleCommand {
     boolean written =
         form.write(
             console,
-            json -> CheckJson.of(shown, tool(redaction)).write(json),
+            json ->
+                JsonDocument.write(
+                    CheckJson.of(shown, tool(redaction)), console.brokerNames(), json),
             text ->
                 new CheckRenderer(form.paint(console), console.printable(), detail)
                     .render(shown, text));

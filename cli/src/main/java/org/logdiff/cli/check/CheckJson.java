@@ -1,7 +1,5 @@
 package org.logdiff.cli.check;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,8 +7,8 @@ import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
-import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.cli.output.json.ReplicaJson;
@@ -46,12 +44,8 @@ public record CheckJson(
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
-  }
-
   /** The files of a log dir that belong to no partition. */
-  record LogDirJson(String name, String path, List<FindingJson> findings) {
+  record LogDirJson(@BrokerName String name, String path, List<FindingJson> findings) {
     static LogDirJson of(CheckedLogDir logDir) {
       return new LogDirJson(
           logDir.name(),

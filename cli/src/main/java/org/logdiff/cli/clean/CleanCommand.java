@@ -24,6 +24,7 @@ import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.output.json.JsonDocument;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -148,7 +149,7 @@ public final class CleanCommand extends ConsoleCommand {
       }
       CleaningReport report;
       try (ProgressLine progress = console.progress()) {
-        report = CleaningReplay.run(request, directories, progress);
+        report = CleaningReplay.run(request, directories, console.brokerNames(), progress);
       }
       directories.finish((int) report.passes().stream().filter(PassResult::isPass).count());
       report.failures().forEach(console::complain);
@@ -166,7 +167,8 @@ public final class CleanCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> CleaningJson.of(report, tool()).write(json),
+            json ->
+                JsonDocument.write(CleaningJson.of(report, tool()), console.brokerNames(), json),
             text ->
                 new CleaningRenderer(output.paint(console), console.printable(), detail)
                     .render(report, text));

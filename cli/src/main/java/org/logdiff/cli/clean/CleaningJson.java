@@ -1,7 +1,5 @@
 package org.logdiff.cli.clean;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +13,8 @@ import org.logdiff.analysis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.SegmentTotals;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.HeaderJson;
-import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -66,15 +64,11 @@ public record CleaningJson(
         report.isProfileKnown());
   }
 
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
-  }
-
   record ObstacleJson(String id, long bytes, String why, String outlook) {}
 
   /** The replica. */
   record CleanedReplicaJson(
-      String name,
+      @BrokerName String name,
       String directory,
       Integer nodeId,
       long logStartOffset,

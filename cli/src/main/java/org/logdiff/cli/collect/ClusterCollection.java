@@ -97,7 +97,9 @@ public final class ClusterCollection {
   }
 
   private ComparisonRequest comparison() {
-    return FetchedEvidence.comparison(List.of(), request.threads()).with(request.config(), false);
+    return FetchedEvidence.comparison(List.of(), request.threads())
+        .with(request.config(), false)
+        .withBrokerNames(console.brokerNames());
   }
 
   private void whole(FetchedEvidence evidence, Path place) throws IOException {

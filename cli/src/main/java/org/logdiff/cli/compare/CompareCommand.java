@@ -195,7 +195,7 @@ public final class CompareCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
@@ -327,7 +327,12 @@ public final class CompareCommand extends ConsoleCommand {
         output.write(
             console,
             json ->
-                new JsonRenderer(tool(redaction), run, recipe.json(shown.report(), redaction), keys)
+                new JsonRenderer(
+                        tool(redaction),
+                        run,
+                        recipe.json(shown.report(), redaction),
+                        keys,
+                        console.brokerNames())
                     .render(chosen, remembered, json),
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
@@ -335,7 +340,9 @@ public final class CompareCommand extends ConsoleCommand {
     boolean allWritten =
         pages.write(
                 console,
-                page -> new HtmlReport(tool(redaction), run, keys).render(chosen, page),
+                page ->
+                    new HtmlReport(tool(redaction), run, keys, console.brokerNames())
+                        .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run).render(shown, script),
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
             && written;
@@ -347,8 +354,11 @@ public final class CompareCommand extends ConsoleCommand {
                 ExitStatus.of(shown.report()).code(),
                 out ->
                     MarkdownSummary.write(
-                        new ComparisonSummary(shown).screen(null), shown.plan(), out),
-                out -> ComparisonJUnit.write(shown, out))
+                        new ComparisonSummary(shown).screen(null),
+                        shown.plan(),
+                        console.brokerNames(),
+                        out),
+                out -> ComparisonJUnit.write(shown, console.brokerNames(), out))
             && allWritten
         ? ExitStatus.CLEAN
         : ExitStatus.NOT_DONE;
@@ -385,7 +395,8 @@ public final class CompareCommand extends ConsoleCommand {
         config.given(spec.commandLine()),
         ignoresIds,
         statement.given(spec.commandLine()),
-        output.wantsJson() || pages.wantsReport());
+        output.wantsJson() || pages.wantsReport(),
+        console.brokerNames());
   }
 
   /** A mistyped command would else be reported as a missing directory. */

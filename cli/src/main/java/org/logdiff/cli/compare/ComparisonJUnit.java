@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -21,11 +22,12 @@ import org.logdiff.cli.output.text.BrokerMentions;
 final class ComparisonJUnit {
   private ComparisonJUnit() {}
 
-  static void write(Result<ComparisonReport> result, Writer out) throws IOException {
+  static void write(Result<ComparisonReport> result, BrokerNames names, Writer out)
+      throws IOException {
     ComparisonReport report = result.report();
     ComparisonSummary summary = new ComparisonSummary(result);
     List<Case> cases =
-        new ArrayList<>(summary.partitions().stream().map(ComparisonJUnit::of).toList());
+        new ArrayList<>(summary.partitions().stream().map(each -> of(each, names)).toList());
     List<String> undone =
         Stream.concat(report.failures().stream(), JUnitReport.open(report.notExamined())).toList();
     Stream<String> remarks =
@@ -48,9 +50,9 @@ final class ComparisonJUnit {
         "logdiff", cases, Map.of("replicasNotCompared", report.replicasNotCompared()), out);
   }
 
-  private static Case of(PartitionSummary summary) {
+  private static Case of(PartitionSummary summary, BrokerNames names) {
     PartitionReport partition = summary.report();
-    BrokerMentions brokers = new BrokerMentions();
+    BrokerMentions brokers = new BrokerMentions(names);
     List<String> lines = new ArrayList<>();
     summary.groups().forEach(group -> lines.add(JUnitReport.line(group)));
     summary.consequence().map(brokers::inProse).ifPresent(lines::add);

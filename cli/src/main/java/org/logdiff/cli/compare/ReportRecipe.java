@@ -109,7 +109,11 @@ public record ReportRecipe(
     return PlannedStarts.addedTo(
         Results.revised(compared, report, Comparison::resultOf),
         new PlannedStarts.Given(
-            request.directories(), request.config(), request.namesNodes(), at.toEpochMilli()),
+            request.directories(),
+            request.config(),
+            request.namesNodes(),
+            request.brokerNames(),
+            at.toEpochMilli()),
         known);
   }
 

@@ -14,6 +14,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
  * What a run has around it: where results and complaints go, and what the environment says. The
@@ -32,7 +33,7 @@ public final class Console {
   private final boolean outIsTerminal;
   private final boolean errIsTerminal;
   private final Map<String, String> environment;
-  private final Printable printable;
+  private Printable printable;
   private final InputStream in;
   private final boolean inIsTerminal;
   private final Interruption interruption;
@@ -204,6 +205,16 @@ public final class Console {
 
   public Printable printable() {
     return printable;
+  }
+
+  /** Sets the names of brokers for the command that is about to run. */
+  public void use(BrokerNames names) {
+    printable = printable.with(names);
+  }
+
+  /** What the running command calls its brokers, in its requests and in its output. */
+  public BrokerNames brokerNames() {
+    return printable.brokerNames();
   }
 
   public Paint paint(ColorMode mode) {

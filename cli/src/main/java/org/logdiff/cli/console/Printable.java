@@ -1,6 +1,7 @@
 package org.logdiff.cli.console;
 
 import org.jline.utils.WCWidth;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
  * Makes text from the evidence fit to be shown. Characters that a terminal would obey instead of
@@ -17,6 +18,7 @@ public final class Printable {
   private final boolean unicode;
   private final int screenColumns;
   private final int lineColumns;
+  private final BrokerNames brokerNames;
 
   public Printable(boolean unicode) {
     this(unicode, 0, USUAL_LINE_COLUMNS);
@@ -27,9 +29,23 @@ public final class Printable {
    * @param lineColumns after which text is wrapped
    */
   Printable(boolean unicode, int screenColumns, int lineColumns) {
+    this(unicode, screenColumns, lineColumns, BrokerNames.STORED);
+  }
+
+  private Printable(boolean unicode, int screenColumns, int lineColumns, BrokerNames brokerNames) {
+    this.brokerNames = brokerNames;
     this.lineColumns = lineColumns;
     this.screenColumns = screenColumns;
     this.unicode = unicode;
+  }
+
+  Printable with(BrokerNames names) {
+    return new Printable(unicode, screenColumns, lineColumns, names);
+  }
+
+  /** Knows the directories of the brokers that a text mentions. */
+  public BrokerNames brokerNames() {
+    return brokerNames;
   }
 
   /** A name, a path, a sentence. A backslash stays as it is. */

@@ -12,6 +12,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.NearMiss;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,7 +85,8 @@ public final class ExplainCommand implements Callable<Integer> {
     boolean written =
         form.write(
             console,
-            json -> FindingPagesJson.of(shown, tool()).write(json),
+            json ->
+                JsonDocument.write(FindingPagesJson.of(shown, tool()), console.brokerNames(), json),
             text -> show(shown, text));
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }

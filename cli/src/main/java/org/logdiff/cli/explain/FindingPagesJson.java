@@ -1,9 +1,6 @@
 package org.logdiff.cli.explain;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
-import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.ToolJson;
 
@@ -14,10 +11,6 @@ public record FindingPagesJson(String schema, ToolJson tool, List<PageJson> page
 
   public static FindingPagesJson of(List<FindingPage> pages, ToolJson tool) {
     return new FindingPagesJson(SCHEMA, tool, pages.stream().map(PageJson::of).toList());
-  }
-
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
   }
 
   /**

@@ -300,6 +300,7 @@ public final class ExportCommand extends ConsoleCommand {
                         whole.isPresent()
                             ? RescueJson.of(whole.get(), steps, tool())
                             : RescueJson.of(reports.get(0), steps, tool()),
+                        console.brokerNames(),
                         json),
                 text -> {
                   // The records alone go to standard output.
@@ -376,7 +377,8 @@ public final class ExportCommand extends ConsoleCommand {
         brokers(notOn),
         producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId),
         withDeleted,
-        config.given(spec.commandLine()));
+        config.given(spec.commandLine()),
+        console.brokerNames());
   }
 
   private KeyFilter keyFilter(String key) {

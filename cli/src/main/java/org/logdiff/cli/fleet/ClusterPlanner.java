@@ -13,6 +13,7 @@ import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
 
@@ -46,8 +47,7 @@ public final class ClusterPlanner {
     ClusterPlanner planner = new ClusterPlanner();
     String name = cluster.getFileName().toString();
     planner.stamp.putString(name + settings);
-    return ClusterLease.during(
-        cluster,
+    return EvidenceView.newRun(
         () -> {
           long weight = planner.walk(cluster);
           String id = HexFormat.of().toHexDigits(planner.stamp.getAsLong());

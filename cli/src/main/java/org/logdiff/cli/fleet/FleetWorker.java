@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Compares bundles, and opens each cluster once. Nothing that goes wrong with one partition stops
@@ -45,8 +46,7 @@ public final class FleetWorker {
   public void compare(List<Bundle> bundles, Sink sink) throws IOException {
     for (List<Bundle> ofCluster : FleetPlan.byCluster(bundles)) {
       Path folder = evidence.resolve(ofCluster.get(0).cluster());
-      ClusterLease.during(
-          folder,
+      EvidenceView.newRun(
           () -> {
             ComparisonRequest request =
                 settings.request(folder).threads(threads).memoryBytes(memoryBytes).build();

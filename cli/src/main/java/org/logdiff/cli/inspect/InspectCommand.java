@@ -286,7 +286,7 @@ public final class InspectCommand extends ConsoleCommand {
 
   /** The directories of the partitions that are selected, in what was given. */
   private List<String> selected(PartitionSelection wanted) {
-    HeldReplicas held = HeldReplicas.of(brokers(paths));
+    HeldReplicas held = HeldReplicas.of(brokers(paths), console.brokerNames());
     held.failures().forEach(console::complain);
     hasFailed |= !held.failures().isEmpty();
     return held.replicas().stream()

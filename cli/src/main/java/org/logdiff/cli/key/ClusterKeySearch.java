@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeySearch;
@@ -28,20 +29,25 @@ final class ClusterKeySearch {
       List<List<Path>> stopped,
       PartitionSelection selection,
       KeyFilter key,
-      int limit)
+      int limit,
+      BrokerNames names)
       throws IOException {
     ClusterFetch fetch = stream.fetch();
     List<KeySearch> searches = new ArrayList<>();
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       List<List<Path>> brokers = new ArrayList<>(stopped);
       fetch.directories().forEach(directory -> brokers.add(List.of(directory)));
-      searches.add(KeySearch.runOn(brokers, Set.copyOf(part)::contains, key, limit));
+      searches.add(KeySearch.runOn(brokers, Set.copyOf(part)::contains, key, limit, names));
     }
     if (!stopped.isEmpty()) {
       Set<TopicPartition> fetched = fetch.available();
       searches.add(
           KeySearch.runOn(
-              stopped, each -> selection.takes(each) && !fetched.contains(each), key, limit));
+              stopped,
+              each -> selection.takes(each) && !fetched.contains(each),
+              key,
+              limit,
+              names));
     }
     searches.add(omissions(fetch, selection));
     return KeySearch.joined(searches);

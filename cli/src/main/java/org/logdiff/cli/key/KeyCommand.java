@@ -120,7 +120,7 @@ public final class KeyCommand extends ConsoleCommand {
     }
     PartitionSelection selection = partitions.given(spec.commandLine());
     if (!cluster.isGiven(spec.commandLine())) {
-      return tell(KeySearch.run(brokers, selection, filter, limit));
+      return tell(KeySearch.run(brokers, selection, filter, limit, console.brokerNames()));
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
@@ -137,7 +137,10 @@ public final class KeyCommand extends ConsoleCommand {
             "Only the compacted topics of the cluster are searched; name others with --topic.");
       }
       return tell(
-          fetched.showing(() -> ClusterKeySearch.run(stream, brokers, selection, filter, limit)));
+          fetched.showing(
+              () ->
+                  ClusterKeySearch.run(
+                      stream, brokers, selection, filter, limit, console.brokerNames())));
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -149,7 +152,11 @@ public final class KeyCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> JsonDocument.write(KeyHistoryJson.of(search, tool(), keys, showsValues), json),
+            json ->
+                JsonDocument.write(
+                    KeyHistoryJson.of(search, tool(), keys, showsValues),
+                    console.brokerNames(),
+                    json),
             text ->
                 new KeyHistoryRenderer(
                         output.paint(console), console.printable(), keys, showsValues)

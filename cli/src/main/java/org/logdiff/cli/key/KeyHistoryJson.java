@@ -4,6 +4,7 @@ import java.util.List;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.BytesJson;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
@@ -24,7 +25,7 @@ public record KeyHistoryJson(
   record History(String partition, KeyJson key, boolean agree, List<Replica> replicas) {}
 
   record Replica(
-      String name,
+      @BrokerName String name,
       long logStartOffset,
       long logEndOffset,
       long recordCount,

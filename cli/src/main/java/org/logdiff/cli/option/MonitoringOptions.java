@@ -54,7 +54,9 @@ public final class MonitoringOptions {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(shown, state, runName(), exitStatus, Instant.now(), out),
+        out ->
+            Metrics.write(
+                shown, state, console.brokerNames(), runName(), exitStatus, Instant.now(), out),
         asMarkdown,
         asJUnit);
   }
@@ -70,9 +72,17 @@ public final class MonitoringOptions {
     return write(
         console,
         exitStatus,
-        out -> Metrics.write(summary.get(), more, runName(), exitStatus, Instant.now(), out),
+        out ->
+            Metrics.write(
+                summary.get(),
+                more,
+                console.brokerNames(),
+                runName(),
+                exitStatus,
+                Instant.now(),
+                out),
         out -> MarkdownSummary.write(summary.get(), out),
-        out -> JUnitReport.write(summary.get(), out));
+        out -> JUnitReport.write(summary.get(), console.brokerNames(), out));
   }
 
   private boolean write(

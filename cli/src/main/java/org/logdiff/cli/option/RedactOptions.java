@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
@@ -16,6 +16,7 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.HiddenNames;
@@ -47,12 +48,12 @@ public final class RedactOptions {
    *
    * @throws ParameterException if it cannot be read, or another option shows what this one hides
    */
-  public Privacy given(CommandLine command, Consumer<String> remarks) {
+  public Privacy given(CommandLine command, Console console) {
     if (secretFile == null) {
       if (redactsTopics) {
         throw new ParameterException(command, "--redact-topics needs --redact FILE");
       }
-      return new Privacy(Optional.empty(), false);
+      return new Privacy(Optional.empty(), false, console.brokerNames());
     }
     for (String name :
         List.of(
@@ -67,20 +68,24 @@ public final class RedactOptions {
       }
     }
     try {
-      return new Privacy(Optional.of(Salt.read(secretFile, remarks)), redactsTopics);
+      return new Privacy(
+          Optional.of(Salt.read(secretFile, console::complain)),
+          redactsTopics,
+          console.brokerNames());
     } catch (IOException e) {
       throw new ParameterException(command, "--redact " + secretFile + ": " + OutputFile.reason(e));
     }
   }
 
   /** What the options say, with the secret read. */
-  public record Privacy(Optional<Salt> salt, boolean redactsTopics) {
+  public record Privacy(Optional<Salt> salt, boolean redactsTopics, BrokerNames brokerNames) {
     /** For a report on these directories. */
     public Redaction redaction(List<List<Path>> directories, PartitionSelection selection) {
       return salt.isEmpty()
           ? Redaction.NONE
           : new Redaction(
-              salt.get(), HiddenNames.of(directories, selection, salt.get(), redactsTopics));
+              salt.get(),
+              HiddenNames.of(directories, selection, salt.get(), redactsTopics, brokerNames));
     }
 
     /** A listing of transactions has the brokers' own names, so these are hidden too. */
@@ -133,7 +138,7 @@ public final class RedactOptions {
         return Redaction.NONE;
       }
       HiddenNames names =
-          HiddenNames.of(directories, selection, salt.get(), redactsTopics)
+          HiddenNames.of(directories, selection, salt.get(), redactsTopics, brokerNames)
               .withBrokers(directories, brokers);
       transactionalId.ifPresent(names::withTransactionalId);
       return new Redaction(salt.get(), names);

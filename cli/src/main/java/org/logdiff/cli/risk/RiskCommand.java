@@ -155,7 +155,7 @@ public final class RiskCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     Optional<StateFile> stateFile =
         state.given(spec.commandLine(), cluster, request.comparison().directories());
     if (!cluster.isGiven(spec.commandLine())) {
@@ -228,7 +228,8 @@ public final class RiskCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> JsonDocument.write(ForecastJson.of(forecast, tool()), json),
+            json ->
+                JsonDocument.write(ForecastJson.of(forecast, tool()), console.brokerNames(), json),
             text ->
                 new ForecastRenderer(
                         new Page(text, output.paint(console), console.printable()),
@@ -263,7 +264,8 @@ public final class RiskCommand extends ConsoleCommand {
     Result<RiskReport> result =
         PlannedStarts.addedTo(
             assessed,
-            new PlannedStarts.Given(given.directories(), request.config(), given.namesNodes()),
+            new PlannedStarts.Given(
+                given.directories(), request.config(), given.namesNodes(), console.brokerNames()),
             request.known());
     Redaction redaction =
         privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
@@ -283,7 +285,8 @@ public final class RiskCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> RiskJson.of(result, tool, keys).write(json),
+            json ->
+                JsonDocument.write(RiskJson.of(result, tool, keys), console.brokerNames(), json),
             text ->
                 new RiskRenderer(output.paint(console), console.printable(), keys, detail)
                     .render(result, text));
@@ -301,18 +304,19 @@ public final class RiskCommand extends ConsoleCommand {
     GivenConfig given = config.given(spec.commandLine());
     ComparisonRequest comparison =
         new ComparisonRequest(
-            brokers(directories),
-            selection.partitions(),
-            selection.topicGlobs(),
-            threads,
-            capacity.memoryBytes(),
-            LISTED,
-            false,
-            false,
-            false,
-            redact.redacts(),
-            given,
-            ignoresIds);
+                brokers(directories),
+                selection.partitions(),
+                selection.topicGlobs(),
+                threads,
+                capacity.memoryBytes(),
+                LISTED,
+                false,
+                false,
+                false,
+                redact.redacts(),
+                given,
+                ignoresIds)
+            .withBrokerNames(console.brokerNames());
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
     return new RiskRequest(
         comparison.withStatement(statement.given(spec.commandLine())),

@@ -1,8 +1,6 @@
 package org.logdiff.cli.risk;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -13,8 +11,8 @@ import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
-import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -52,10 +50,6 @@ public record RiskJson(
         PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
-  }
-
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
   }
 
   /** A time; null for never. */
@@ -134,7 +128,7 @@ public record RiskJson(
 
   /** A replica that does not get what is written now. */
   record AbsentJson(
-      String replica,
+      @BrokerName String replica,
       boolean outOfIsr,
       Long losesFromMs,
       String assumes,
@@ -144,7 +138,7 @@ public record RiskJson(
 
   /** One replica and its bounds. */
   record BoundsJson(
-      String name,
+      @BrokerName String name,
       String directory,
       Integer nodeId,
       Long logStartOffset,
@@ -177,7 +171,7 @@ public record RiskJson(
   }
 
   /** A configuration. */
-  record SettingJson(List<String> replicas, String name, String value, String from) {
+  record SettingJson(@BrokerName List<String> replicas, String name, String value, String from) {
     static SettingJson of(PartitionRisk.Setting setting) {
       return new SettingJson(setting.replicas(), setting.name(), setting.value(), setting.from());
     }
@@ -195,7 +189,7 @@ public record RiskJson(
       Long timeLeftMs,
       List<CopyJson> copies,
       List<NeedJson> needs,
-      List<String> goneFrom,
+      @BrokerName List<String> goneFrom,
       @JsonProperty("isOutcomeProven") boolean isOutcomeProven) {
     static RecordJson of(String partition, RecordAtRisk record, long atMs, KeyDisclosure keys) {
       return new RecordJson(
@@ -217,7 +211,8 @@ public record RiskJson(
   }
 
   /** A replica that has it. */
-  record CopyJson(String replica, Long deleteHorizonMs, Long earliestRemovalMs, Long heldByOffset) {
+  record CopyJson(
+      @BrokerName String replica, Long deleteHorizonMs, Long earliestRemovalMs, Long heldByOffset) {
     static CopyJson of(RecordAtRisk.Copy copy) {
       return new CopyJson(
           copy.replica(),
@@ -228,7 +223,7 @@ public record RiskJson(
   }
 
   /** A replica that needs it. */
-  record NeedJson(String replica, String reason, long orphanOffset) {
+  record NeedJson(@BrokerName String replica, String reason, long orphanOffset) {
     static NeedJson of(RecordAtRisk.Need need) {
       return new NeedJson(need.replica(), Names.of(need.reason()), need.orphanOffset());
     }

@@ -148,7 +148,11 @@ public final class SalvageCommand extends ConsoleCommand {
     boolean isTold =
         form.write(
             console,
-            json -> JsonDocument.write(RescueJson.of(report, withoutDowntime, steps, tool()), json),
+            json ->
+                JsonDocument.write(
+                    RescueJson.of(report, withoutDowntime, steps, tool()),
+                    console.brokerNames(),
+                    json),
             text ->
                 new SalvageRenderer(text, form.paint(console), console.printable())
                     .render(report, withoutDowntime, steps));
@@ -198,6 +202,7 @@ public final class SalvageCommand extends ConsoleCommand {
         stated,
         withDeleted,
         config.given(spec.commandLine()),
-        System.currentTimeMillis());
+        System.currentTimeMillis(),
+        console.brokerNames());
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.SessionJson;
@@ -73,7 +74,8 @@ final class ExportCommand extends SessionCommand {
                               "--show-keys",
                               session().settings().showsKeys() ? List.of("--show-keys") : List.of())
                           .json(result.report(), Redaction.NONE),
-                      KeyDisclosure.of(session().settings().showsKeys()))
+                      KeyDisclosure.of(session().settings().showsKeys()),
+                      BrokerNames.STORED)
                   .render(result, seen, out));
     } catch (IOException e) {
       return complain("cannot write " + file + ": " + OutputFile.reason(e));

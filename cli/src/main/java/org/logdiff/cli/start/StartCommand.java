@@ -138,14 +138,15 @@ public final class StartCommand extends ConsoleCommand {
             config.given(spec.commandLine()),
             at.toEpochMilli(),
             readable.get(),
-            redact.redacts());
+            redact.redacts(),
+            console.brokerNames());
     List<List<Path>> all =
         Stream.concat(request.brokers().stream(), request.beside().stream()).toList();
     String objection = form.objection(all);
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     if (!cluster.isGiven(spec.commandLine())) {
       ComparisonRequest given = comparison(all, request.config());
       return replay(request, given, () -> compare(given), privacy, detail);
@@ -168,7 +169,8 @@ public final class StartCommand extends ConsoleCommand {
               whole.directories().subList(request.brokers().size(), whole.directories().size()),
               request.config(),
               request.atMs(),
-              readable.get()),
+              readable.get(),
+              console.brokerNames()),
           whole,
           () -> compared,
           privacy,
@@ -206,7 +208,7 @@ public final class StartCommand extends ConsoleCommand {
     boolean isWritten =
         form.write(
             console,
-            json -> JsonDocument.write(StartJson.of(shown, tool), json),
+            json -> JsonDocument.write(StartJson.of(shown, tool), console.brokerNames(), json),
             text ->
                 new StartRenderer(form.paint(console), console.printable(), detail)
                     .render(shown, text));
@@ -229,6 +231,7 @@ public final class StartCommand extends ConsoleCommand {
             redact.redacts(),
             given,
             false)
+        .withBrokerNames(console.brokerNames())
         .withStatement(statement.given(spec.commandLine()));
   }
 

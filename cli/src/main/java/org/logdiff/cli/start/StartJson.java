@@ -10,6 +10,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -55,7 +56,10 @@ public record StartJson(
 
   /** The partition of a finding that the comparison of the replicas has made. */
   record ReplicaErrorJson(
-      String partition, String replica, String findingFingerprint, boolean preferredLeader) {
+      String partition,
+      @BrokerName String replica,
+      String findingFingerprint,
+      boolean preferredLeader) {
     static ReplicaErrorJson of(StartReport.ReplicaError error) {
       return new ReplicaErrorJson(
           error.partition(),
@@ -74,7 +78,7 @@ public record StartJson(
   }
 
   public record MetadataCopyJson(
-      String name,
+      @BrokerName String name,
       int nodeId,
       Boolean voter,
       int lastEpoch,
@@ -120,7 +124,7 @@ public record StartJson(
   record RecoveredLogJson(String directory, long bytes) {}
 
   record BrokerJson(
-      String name,
+      @BrokerName String name,
       boolean processStarts,
       List<LogDirJson> logDirs,
       List<LogJson> partitions,

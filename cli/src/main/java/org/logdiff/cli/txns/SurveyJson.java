@@ -1,14 +1,12 @@
 package org.logdiff.cli.txns;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
-import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
@@ -55,11 +53,7 @@ public record SurveyJson(
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
-  }
-
-  record BrokerJson(String name, Integer nodeId) {
+  record BrokerJson(@BrokerName String name, Integer nodeId) {
     static List<BrokerJson> of(List<Broker> brokers) {
       return brokers.stream().map(each -> new BrokerJson(each.name(), each.nodeId())).toList();
     }

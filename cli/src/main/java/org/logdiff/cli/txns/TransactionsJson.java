@@ -1,7 +1,5 @@
 package org.logdiff.cli.txns;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
@@ -10,7 +8,7 @@ import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
@@ -66,13 +64,9 @@ public record TransactionsJson(
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
-  }
-
   /** The replica. */
   record ReplicaOffsetsJson(
-      String name,
+      @BrokerName String name,
       String directory,
       Integer nodeId,
       long logStartOffset,

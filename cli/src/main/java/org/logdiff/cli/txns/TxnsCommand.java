@@ -37,6 +37,7 @@ import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.ThreadsOption;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.redact.Redaction;
 import picocli.CommandLine.Command;
@@ -224,7 +225,7 @@ public final class TxnsCommand extends ConsoleCommand {
       if (objection != null) {
         return refuse(objection);
       }
-      RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+      RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
       SurveyReport found =
           fetch.survey(surveyRequest(List.of(), PartitionSelection.ALL, fetch.statePartitions()));
       return tell(found, fetch.directories().stream().map(List::of).toList(), privacy, detail);
@@ -236,7 +237,13 @@ public final class TxnsCommand extends ConsoleCommand {
   private SurveyRequest surveyRequest(
       List<List<Path>> brokers, PartitionSelection selection, OptionalInt statePartitions) {
     return new SurveyRequest(
-        brokers, selection, filter(), limit, threads.threads(spec.commandLine()), statePartitions);
+        brokers,
+        selection,
+        filter(),
+        limit,
+        threads.threads(spec.commandLine()),
+        statePartitions,
+        console.brokerNames());
   }
 
   private int survey(List<List<Path>> brokers, PartitionSelection selection, Detail detail) {
@@ -245,7 +252,7 @@ public final class TxnsCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     SurveyReport found;
     try (ProgressLine progress = console.progress()) {
       found = TransactionSurvey.run(request, progress::advanced);
@@ -281,7 +288,9 @@ public final class TxnsCommand extends ConsoleCommand {
     written &=
         output.write(
             console,
-            json -> SurveyJson.of(result, tool(redaction)).write(json),
+            json ->
+                JsonDocument.write(
+                    SurveyJson.of(result, tool(redaction)), console.brokerNames(), json),
             text ->
                 new SurveyRenderer(
                         output.paint(console),
@@ -297,10 +306,10 @@ public final class TxnsCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
-      report = TransactionListing.run(request, others, progress);
+      report = TransactionListing.run(request, others, console.brokerNames(), progress);
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {
@@ -324,16 +333,19 @@ public final class TxnsCommand extends ConsoleCommand {
       console.complain(objection);
       return ExitStatus.NOT_DONE;
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console::complain);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     WholeTransactionsReport found =
-        WholeTransactions.run(brokers, Optional.ofNullable(transactionalId), filter, limit);
+        WholeTransactions.run(
+            brokers, Optional.ofNullable(transactionalId), filter, limit, console.brokerNames());
     found.failures().forEach(console::complain);
     Redaction redaction = privacy.redaction(brokers, Optional.ofNullable(transactionalId), found);
     WholeTransactionsReport report = redaction.of(found, WholeTransactionsReport.class);
     boolean written =
         output.write(
             console,
-            json -> WholeTransactionsJson.of(report, tool(redaction)).write(json),
+            json ->
+                JsonDocument.write(
+                    WholeTransactionsJson.of(report, tool(redaction)), console.brokerNames(), json),
             text ->
                 new WholeTransactionsRenderer(
                         output.paint(console),
@@ -350,7 +362,8 @@ public final class TxnsCommand extends ConsoleCommand {
     boolean written =
         output.write(
             console,
-            json -> TransactionsJson.of(result, tool).write(json),
+            json ->
+                JsonDocument.write(TransactionsJson.of(result, tool), console.brokerNames(), json),
             text ->
                 new TransactionsRenderer(
                         output.paint(console),

@@ -1,13 +1,11 @@
 package org.logdiff.cli.txns;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
 import org.logdiff.analysis.transaction.health.WholeFates;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
-import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -28,10 +26,6 @@ public record WholeTransactionsJson(
         report.notListed(),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
-  }
-
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
   }
 
   record WholeJson(
@@ -63,7 +57,7 @@ public record WholeTransactionsJson(
 
   record PartJson(
       String partition,
-      String replica,
+      @BrokerName String replica,
       List<Long> data,
       Long firstTimestampMs,
       String outcome,

@@ -123,7 +123,8 @@ public final class UsageCommand extends ConsoleCommand {
             at == null ? OptionalLong.empty() : OptionalLong.of(at.toEpochMilli()),
             System.currentTimeMillis(),
             deep,
-            makesRoom);
+            makesRoom,
+            console.brokerNames());
     String objection =
         output.objection(
             Stream.concat(request.broker().stream(), request.beside().stream()).toList());
@@ -143,7 +144,8 @@ public final class UsageCommand extends ConsoleCommand {
                 : ExitStatus.CLEAN;
     KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
     boolean isWritten =
-        FormOptions.writeTo(page, console, out -> new UsagePage(report, keys, out).render());
+        FormOptions.writeTo(
+            page, console, out -> new UsagePage(report, keys, console.brokerNames(), out).render());
     isWritten &=
         FormOptions.writeTo(
             metrics,
@@ -151,6 +153,7 @@ public final class UsageCommand extends ConsoleCommand {
             out ->
                 UsageMetrics.write(
                     report,
+                    console.brokerNames(),
                     MonitoringOptions.runNameOf(metrics),
                     status.code(),
                     Instant.now(),
@@ -159,7 +162,8 @@ public final class UsageCommand extends ConsoleCommand {
     isWritten &=
         output.write(
             console,
-            json -> JsonDocument.write(UsageJson.of(report, tool(), keys), json),
+            json ->
+                JsonDocument.write(UsageJson.of(report, tool(), keys), console.brokerNames(), json),
             text ->
                 new UsageRenderer(
                         text, output.paint(console), console.printable(), report, keys, shown)

@@ -12,6 +12,7 @@ import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
 import org.logdiff.analysis.usage.DirectoryUsage.Records;
 import org.logdiff.analysis.usage.DirectoryUsage.Weight;
 import org.logdiff.analysis.usage.UsageReport;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
@@ -23,7 +24,7 @@ import org.logdiff.cli.output.key.WellFormedText;
 public record UsageJson(
     String schema,
     ToolJson tool,
-    String broker,
+    @BrokerName String broker,
     Integer nodeId,
     List<String> logDirs,
     long atMs,

@@ -15,15 +15,19 @@ public final class UsageMetrics {
   private UsageMetrics() {}
 
   public static void write(
-      UsageReport report, String run, int exitStatus, Instant finished, Appendable out)
+      UsageReport report,
+      BrokerNames names,
+      String run,
+      int exitStatus,
+      Instant finished,
+      Appendable out)
       throws IOException {
     Metrics metrics =
         new Metrics(
             out,
             "logdiff_usage_",
             Metrics.label(
-                    "broker",
-                    report.broker() == null ? "" : BrokerNames.stored(report.broker().name()))
+                    "broker", report.broker() == null ? "" : names.stored(report.broker().name()))
                 + ","
                 + Metrics.label("run", run));
     Map<String, Long> bytes = new TreeMap<>();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.usage.DirectoryUsage;
 import org.logdiff.analysis.usage.UsageReport;
 import org.logdiff.analysis.usage.UsageReport.Reason;
@@ -33,10 +34,10 @@ public final class UsagePage {
   private final UsageWords words;
   private final HtmlWriter html;
 
-  public UsagePage(UsageReport report, KeyDisclosure keys, Appendable out) {
+  public UsagePage(UsageReport report, KeyDisclosure keys, BrokerNames names, Appendable out) {
     this.report = report;
     words = new UsageWords(report, new Printable(true), keys);
-    html = new HtmlWriter(out);
+    html = new HtmlWriter(out, names);
   }
 
   public void render() throws IOException {

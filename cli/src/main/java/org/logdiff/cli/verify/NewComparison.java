@@ -48,23 +48,14 @@ final class NewComparison implements Verifier.Comparer {
 
   @Override
   public JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
-    if (document.has("session")) { // the shell calls brokers by their directories
-      return report(document, request, brokers);
-    }
-    JsonNode[] report = new JsonNode[1];
-    BrokerNames.during(
-        document.path("isRedacted").booleanValue(),
-        () -> {
-          report[0] = report(document, request, brokers);
-          return 0;
-        });
-    return report[0];
-  }
-
-  private JsonNode report(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
+    // The shell calls brokers by their directories.
+    BrokerNames names =
+        document.has("session")
+            ? BrokerNames.STORED
+            : BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
-    ReportRecipe recipe = request.recipe(brokers, config);
-    Redaction redaction = request.redaction(brokers, secret);
+    ReportRecipe recipe = request.recipe(brokers, config, names);
+    Redaction redaction = request.redaction(brokers, secret, names);
     Result<ComparisonReport> compared;
     try (ProgressLine progress = console.progress()) {
       compared = Comparison.result(recipe.request(), progress);
@@ -81,7 +72,7 @@ final class NewComparison implements Verifier.Comparer {
     Result<ComparisonReport> shown = recipe.redacted(recipe.finished(compared, at), redaction);
     StringWriter json = new StringWriter();
     try {
-      new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret))
+      new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)
           .render(Excerpt.of(shown, request.findings()), json);
       return JsonTree.read(json.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {

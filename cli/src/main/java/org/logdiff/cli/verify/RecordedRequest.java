@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.option.ConfigOption;
@@ -163,26 +164,27 @@ final class RecordedRequest {
    *
    * @param given the settings that the user has given again; else the recorded ones are read
    */
-  ReportRecipe recipe(List<List<Path>> brokers, Optional<GivenConfig> given) {
+  ReportRecipe recipe(List<List<Path>> brokers, Optional<GivenConfig> given, BrokerNames names) {
     return new ReportRecipe(
         new ComparisonRequest(
-            brokers,
-            selection.partitions(),
-            selection.topicGlobs(),
-            Runtime.getRuntime().availableProcessors(),
-            MEMORY_BYTES,
-            Math.max(1, maxKeys),
-            evidence.showsValues(),
-            evidence.wantsManifest(),
-            false,
-            document.path("isRedacted").booleanValue(),
-            given.orElseGet(this::recordedConfig),
-            ignoresIds,
-            new OperatorStatement(
-                stated.hadNoUncleanElection(),
-                stated.outages(),
-                stated.cannotAnswer(),
-                texts("/request/commandLine"))),
+                brokers,
+                selection.partitions(),
+                selection.topicGlobs(),
+                Runtime.getRuntime().availableProcessors(),
+                MEMORY_BYTES,
+                Math.max(1, maxKeys),
+                evidence.showsValues(),
+                evidence.wantsManifest(),
+                false,
+                document.path("isRedacted").booleanValue(),
+                given.orElseGet(this::recordedConfig),
+                ignoresIds,
+                new OperatorStatement(
+                    stated.hadNoUncleanElection(),
+                    stated.outages(),
+                    stated.cannotAnswer(),
+                    texts("/request/commandLine")))
+            .withBrokerNames(names),
         requiresAllReplicas,
         Set.copyOf(texts("/request/known")),
         List.of());
@@ -205,8 +207,8 @@ final class RecordedRequest {
     return Files.isRegularFile(Path.of(value)) || !Files.exists(Path.of(value));
   }
 
-  Redaction redaction(List<List<Path>> brokers, Optional<Salt> salt) {
-    return new RedactOptions.Privacy(salt, redactsTopics).redaction(brokers, selection);
+  Redaction redaction(List<List<Path>> brokers, Optional<Salt> salt, BrokerNames names) {
+    return new RedactOptions.Privacy(salt, redactsTopics, names).redaction(brokers, selection);
   }
 
   KeyDisclosure keys(Optional<Salt> salt) {

@@ -1,9 +1,6 @@
 package org.logdiff.cli.verify;
 
-import java.io.IOException;
-import java.io.Writer;
 import java.util.List;
-import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.ToolJson;
 
@@ -44,10 +41,6 @@ public record VerificationJson(
         verification.findingsReproduced(),
         Names.hyphenated(verification.outcome()),
         verification.notes());
-  }
-
-  public void write(Writer out) throws IOException {
-    JsonDocument.write(this, out);
   }
 
   /** Something that does not hold, or could not be checked. */

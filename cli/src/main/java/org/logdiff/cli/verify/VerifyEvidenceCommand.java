@@ -18,6 +18,7 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.key.Salt;
 import picocli.CommandLine.Command;
@@ -111,7 +112,9 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     boolean written =
         form.write(
             console,
-            json -> VerificationJson.of(verification, tool()).write(json),
+            json ->
+                JsonDocument.write(
+                    VerificationJson.of(verification, tool()), console.brokerNames(), json),
             text ->
                 new VerificationRenderer(form.paint(console), console.printable())
                     .render(verification, text));

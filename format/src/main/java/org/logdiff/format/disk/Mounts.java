@@ -5,16 +5,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.format.Internal;
 
 /**
  * Shows evidence that lies in another file system, such as an object store, below a path of this
- * one. {@link ReadOnlyFile} asks here first. Holds for the whole process, as {@link StandIns} does.
+ * one. {@link ReadOnlyFile} asks here first. A mount belongs to the current {@link EvidenceView},
+ * and to the runs that begin in that view.
  */
 @Internal
 public final class Mounts {
-  private static final Map<Path, Store> BY_ROOT = new ConcurrentHashMap<>();
 
   private Mounts() {}
 
@@ -41,7 +40,7 @@ public final class Mounts {
    * @param root absolute
    */
   public static void mount(Path root, Store store) {
-    BY_ROOT.put(root, store);
+    EvidenceView.current().mounts.put(root, store);
   }
 
   public static boolean holds(Path path) {
@@ -50,7 +49,7 @@ public final class Mounts {
 
   /** Null for a path of this file system. */
   static Store storeOf(Path path) {
-    for (Map.Entry<Path, Store> mount : BY_ROOT.entrySet()) {
+    for (Map.Entry<Path, Store> mount : EvidenceView.current().mounts.entrySet()) {
       if (path.startsWith(mount.getKey())) {
         return mount.getValue();
       }

@@ -46,6 +46,9 @@ public final class ReadOnlyFile implements Closeable {
 
   private final Path path;
 
+  /** The file that is read for the path; see {@link StandIns}. */
+  private final Path real;
+
   /** Null if too many are open: then the file is opened for each read. */
   private final FileChannel channel;
 
@@ -67,17 +70,17 @@ public final class ReadOnlyFile implements Closeable {
   /** See {@link #zerosFrom}. */
   private volatile long zerosFrom = Long.MAX_VALUE;
 
-  private ReadOnlyFile(Path path, FileChannel channel, ReadingPace pace, int blockBytes)
+  private ReadOnlyFile(Path path, Path real, FileChannel channel, ReadingPace pace, int blockBytes)
       throws IOException {
     this.path = path;
-
+    this.real = real;
     this.pace = pace;
     this.blockBytes = blockBytes;
     sizeBytes = channel.size();
     mounted = null;
     boolean isKept = OpenFiles.keep();
     this.channel = isKept ? channel : null;
-    fileKey = isKept ? null : attributes(StandIns.real(path)).fileKey();
+    fileKey = isKept ? null : attributes(real).fileKey();
     if (!isKept) {
       channel.close();
     }
@@ -89,6 +92,7 @@ public final class ReadOnlyFile implements Closeable {
       throw new NoSuchFileException(path.toString());
     }
     this.path = path;
+    this.real = real;
     sizeBytes = entry.sizeBytes();
     mounted = store.open(real);
     channel = null;
@@ -126,7 +130,7 @@ public final class ReadOnlyFile implements Closeable {
         channel.close();
         return pastCache;
       }
-      return new ReadOnlyFile(path, channel, pace, 0);
+      return new ReadOnlyFile(path, real, channel, pace, 0);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -142,7 +146,7 @@ public final class ReadOnlyFile implements Closeable {
             FileChannel.open(real, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
         ReadOnlyFile file = null;
         try {
-          file = new ReadOnlyFile(path, channel, pace, (int) blockBytes);
+          file = new ReadOnlyFile(path, real, channel, pace, (int) blockBytes);
           file.readSome(ByteBuffer.allocate(1), 0);
           return file;
         } catch (IOException e) {
@@ -355,7 +359,7 @@ public final class ReadOnlyFile implements Closeable {
     if (mounted != null) {
       return sizeBytes;
     }
-    return channel == null ? attributes(StandIns.real(path)).size() : channel.size();
+    return channel == null ? attributes(real).size() : channel.size();
   }
 
   /**
@@ -417,7 +421,6 @@ public final class ReadOnlyFile implements Closeable {
     if (isClosed.get()) {
       throw new java.nio.channels.ClosedChannelException();
     }
-    Path real = StandIns.real(path);
     try (FileChannel again =
         blockBytes == 0
             ? openChannel(real)

@@ -36,8 +36,6 @@ public final class ReadingPace implements AutoCloseable {
         }
       };
 
-  private static volatile ReadingPace current;
-
   private final long bytesPerSecond;
   private final Clock clock;
   private final AlignedReader pastCache = new AlignedReader();
@@ -53,16 +51,19 @@ public final class ReadingPace implements AutoCloseable {
     dueNanos = clock.nanoTime();
   }
 
-  /** Holds for each file opened from now on, until it is closed; it takes the place of another. */
+  /**
+   * Holds for each file that the current {@link EvidenceView} opens until the pace is closed. It
+   * replaces another pace.
+   */
   public static ReadingPace begin(long bytesPerSecond) {
     ReadingPace pace = new ReadingPace(bytesPerSecond, SYSTEM);
-    current = pace;
+    EvidenceView.current().pace = pace;
     return pace;
   }
 
   /** What holds for files that are opened now, or null. */
   public static ReadingPace current() {
-    return current;
+    return EvidenceView.current().pace;
   }
 
   /**
@@ -115,8 +116,8 @@ public final class ReadingPace implements AutoCloseable {
 
   @Override
   public void close() {
-    if (current == this) {
-      current = null;
+    if (current() == this) {
+      EvidenceView.current().pace = null;
     }
   }
 }

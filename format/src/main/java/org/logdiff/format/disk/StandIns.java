@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.logdiff.format.Internal;
 
@@ -18,8 +17,8 @@ import org.logdiff.format.Internal;
  * that was compressed or got another ending, a partition directory that was renamed, an archive.
  * {@link ReadOnlyFile} asks here what to read at a path, so that nobody else need know.
  *
- * <p>Holds for the whole process, as {@link ReadingPace} does. Without anything put here, and
- * without files of other names, each path is what it is.
+ * <p>Each method works on the current {@link EvidenceView}. If that view has no stand-ins, each
+ * path is what it is.
  */
 @Internal
 public final class StandIns {
@@ -79,17 +78,11 @@ public final class StandIns {
     default void release(Path unpacked) {}
   }
 
-  private static final Map<Path, StandIn> BY_SHOWN = new ConcurrentHashMap<>();
-  private static final Map<Path, StandIn> BY_SOURCE = new ConcurrentHashMap<>();
-  private static final ThreadLocal<Set<Path>> LEFT_OUT = new ThreadLocal<>();
-  private static volatile boolean areAny;
-  private static volatile Unpacking unpacking = source -> Optional.empty();
-
   private StandIns() {}
 
-  /** Takes who unpacks from now on; without one, nothing is. */
+  /** Sets the unpacker of the current view and of the runs that begin in it. */
   public static void unpackWith(Unpacking unpacker) {
-    unpacking = unpacker;
+    EvidenceView.current().unpacking = unpacker;
   }
 
   /** Shows a file or directory under another name, in the same directory or its own place. */
@@ -103,36 +96,45 @@ public final class StandIns {
    * @return empty if it is neither
    * @throws IOException if it cannot be unpacked
    */
-  public static synchronized Optional<StandIn> unpack(Path source, Path shown) throws IOException {
+  public static Optional<StandIn> unpack(Path source, Path shown) throws IOException {
+    EvidenceView view = EvidenceView.current();
     Path key = absolute(shown);
-    StandIn known = BY_SHOWN.get(key);
-    if (known != null) {
-      return Optional.of(known);
+    synchronized (view.byShown) {
+      StandIn known = view.byShown.get(key);
+      if (known != null) {
+        return Optional.of(known);
+      }
+      return view.unpacking
+          .unpack(real(source))
+          .map(
+              found ->
+                  put(
+                      new StandIn(
+                          key, absolute(source), found.path(), found.trouble(), found.remarks())));
     }
-    return unpacking
-        .unpack(real(source))
-        .map(
-            found ->
-                put(
-                    new StandIn(
-                        key, absolute(source), found.path(), found.trouble(), found.remarks())));
   }
 
   private static StandIn put(StandIn standIn) {
-    BY_SHOWN.put(standIn.shown(), standIn);
-    BY_SOURCE.put(standIn.source(), standIn);
-    areAny = true;
+    EvidenceView view = EvidenceView.current();
+    view.byShown.put(standIn.shown(), standIn);
+    view.bySource.put(standIn.source(), standIn);
     return standIn;
   }
 
   /** What stands at a path in place of something else; empty if it is what it is. */
   public static Optional<StandIn> at(Path shown) {
-    return areAny ? Optional.ofNullable(BY_SHOWN.get(absolute(shown))) : Optional.empty();
+    return find(EvidenceView.current().byShown, shown);
   }
 
   /** What is shown in place of something that was brought; empty if it is shown as it is. */
   public static Optional<StandIn> of(Path source) {
-    return areAny ? Optional.ofNullable(BY_SOURCE.get(absolute(source))) : Optional.empty();
+    return find(EvidenceView.current().bySource, source);
+  }
+
+  private static Optional<StandIn> find(Map<Path, StandIn> standIns, Path path) {
+    return standIns.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(standIns.get(absolute(path)));
   }
 
   /** Why a compressed file is not read unpacked; empty if it is, or is none. */
@@ -156,46 +158,42 @@ public final class StandIns {
   }
 
   /** Forgets what lies in or below a directory, and releases what was unpacked of it. */
-  public static synchronized void forget(Path directory) {
+  public static void forget(Path directory) {
+    EvidenceView view = EvidenceView.current();
     Path root = absolute(directory);
-    BY_SHOWN.values().stream()
+    view.byShown.values().stream()
         .filter(each -> each.shown().startsWith(root) && each.isUnpacked())
-        .forEach(each -> unpacking.release(each.real()));
-    for (Map<Path, ?> known : List.of(BY_SHOWN, BY_SOURCE)) {
+        .forEach(each -> view.unpacking.release(each.real()));
+    for (Map<Path, ?> known : List.of(view.byShown, view.bySource)) {
       known.keySet().removeIf(path -> path.startsWith(root));
     }
   }
 
   /**
-   * Does something as if files and directories had been moved away: this thread's listings leave
-   * them out.
+   * Does something as if files and directories had been moved away: the work's listings leave them
+   * out.
    */
   public static <T> T without(Collection<Path> paths, Supplier<T> work) {
     Set<Path> leftOut = new HashSet<>();
     paths.forEach(path -> leftOut.add(absolute(path)));
-    LEFT_OUT.set(leftOut);
-    try {
-      return work.get();
-    } finally {
-      LEFT_OUT.remove();
-    }
+    return EvidenceView.current().without(leftOut).enter(work::get);
   }
 
   /** Forgets all. What was unpacked is not removed. */
   public static void clear() {
-    BY_SHOWN.clear();
-    BY_SOURCE.clear();
-    areAny = false;
+    EvidenceView.current().byShown.clear();
+    EvidenceView.current().bySource.clear();
   }
 
   /** What to open for a path. */
   public static Path real(Path path) {
-    if (!areAny) {
+    Map<Path, StandIn> byShown = EvidenceView.current().byShown;
+    if (byShown.isEmpty()) {
       return path;
     }
     Path real = path;
     for (Path at = absolute(path); at != null; at = at.getParent()) {
-      StandIn found = BY_SHOWN.get(at);
+      StandIn found = byShown.get(at);
       if (found != null) {
         Path below = at.relativize(absolute(real));
         real = below.toString().isEmpty() ? found.real() : found.real().resolve(below);
@@ -212,8 +210,8 @@ public final class StandIns {
   static List<DirectoryEntry> shown(Path directory, List<DirectoryEntry> entries)
       throws IOException {
     List<DirectoryEntry> named = named(directory, entries);
-    Set<Path> leftOut = LEFT_OUT.get();
-    return leftOut == null
+    Set<Path> leftOut = EvidenceView.current().leftOut;
+    return leftOut.isEmpty()
         ? named
         : named.stream().filter(entry -> !leftOut.contains(absolute(entry.path()))).toList();
   }
@@ -225,7 +223,7 @@ public final class StandIns {
     for (int i = 0; i < entries.size(); i++) {
       DirectoryEntry entry = entries.get(i);
       Optional<DirectoryEntry> other = Optional.empty();
-      StandIn known = areAny ? BY_SOURCE.get(absolute(entry.path())) : null;
+      StandIn known = of(entry.path()).orElse(null);
       if (known != null && absolute(directory).equals(known.shown().getParent())) {
         other = entry(directory, known);
       } else if (!entry.isDirectory() && !entry.isBrokenLink()) {

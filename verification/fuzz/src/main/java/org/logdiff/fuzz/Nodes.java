@@ -11,6 +11,7 @@ import org.logdiff.analysis.check.start.MetadataVersions;
 import org.logdiff.analysis.check.start.StartRequest;
 import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
  * The input replaces one file of a KRaft broker, such as {@code quorum-state} or a snapshot of the
@@ -42,7 +43,14 @@ public final class Nodes {
   public static void fuzzerTestOneInput(byte[] input) throws IOException {
     broker.write(input);
     List<List<Path>> brokers = List.of(List.of(Scratch.DIRECTORY.resolve("node")));
-    new Starts(new StartRequest(brokers, List.of(), GivenConfig.NONE, 0, MetadataVersions.any()))
+    new Starts(
+            new StartRequest(
+                brokers,
+                List.of(),
+                GivenConfig.NONE,
+                0,
+                MetadataVersions.any(),
+                BrokerNames.STORED))
         .replay(() -> null);
   }
 }

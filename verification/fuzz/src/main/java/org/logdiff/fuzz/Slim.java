@@ -20,6 +20,7 @@ import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.slim.SpanMap;
@@ -89,7 +90,12 @@ public final class Slim {
     if (!name.equals(SlimCopy.CHECK)) {
       new Starts(
               new StartRequest(
-                  List.of(List.of(copy)), List.of(), GivenConfig.NONE, 0, MetadataVersions.any()))
+                  List.of(List.of(copy)),
+                  List.of(),
+                  GivenConfig.NONE,
+                  0,
+                  MetadataVersions.any(),
+                  BrokerNames.STORED))
           .replay(() -> null);
     }
   }

@@ -20,6 +20,7 @@ import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.DamageKind;
@@ -149,9 +150,7 @@ public final class LogDirStart {
 
   /** Whether it is a slim copy that was made of some partitions only. */
   boolean isPartial() {
-    return SlimCopies.holding(path())
-        .filter(copy -> !copy.manifest().selection().takesAll())
-        .isPresent();
+    return SlimCopies.holding(path()).filter(SlimCopy::isPartial).isPresent();
   }
 
   /** The partitions of which a slim copy cannot tell. */
@@ -162,7 +161,9 @@ public final class LogDirStart {
             .filter(name -> !replayed.contains(name))
             .map(PartitionDirectoryName::partition)
             .collect(Collectors.toSet());
-    return partition -> others.contains(partition) || SlimCopies.isOnlyWitness(path(), partition);
+    return partition ->
+        others.contains(partition)
+            || SlimCopies.holding(path()).filter(copy -> copy.isOnlyWitness(partition)).isPresent();
   }
 
   /** What is to be said if it is a slim copy. */

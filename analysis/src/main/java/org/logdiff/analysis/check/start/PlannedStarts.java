@@ -35,6 +35,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.WholeBrokerPlanner;
 import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -136,10 +137,18 @@ public final class PlannedStarts {
    * @param atMs when the brokers start
    */
   public record Given(
-      List<List<Path>> directories, GivenConfig config, boolean namesNodes, long atMs) {
+      List<List<Path>> directories,
+      GivenConfig config,
+      boolean namesNodes,
+      BrokerNames brokerNames,
+      long atMs) {
     /** For brokers that start now. */
-    public Given(List<List<Path>> directories, GivenConfig config, boolean namesNodes) {
-      this(directories, config, namesNodes, System.currentTimeMillis());
+    public Given(
+        List<List<Path>> directories,
+        GivenConfig config,
+        boolean namesNodes,
+        BrokerNames brokerNames) {
+      this(directories, config, namesNodes, brokerNames, System.currentTimeMillis());
     }
   }
 
@@ -166,7 +175,8 @@ public final class PlannedStarts {
                     given.config(),
                     given.atMs(),
                     MetadataVersions.any(),
-                    given.namesNodes()))
+                    given.namesNodes(),
+                    given.brokerNames()))
             .replay();
     List<PartitionFacts> found = new ArrayList<>();
     for (StartReport.StartedBroker broker : report.brokers()) {

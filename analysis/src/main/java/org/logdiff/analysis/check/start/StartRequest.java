@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
  * Whose start to replay.
@@ -20,7 +21,8 @@ public record StartRequest(
     GivenConfig config,
     long atMs,
     MetadataVersions release,
-    boolean namesNodes) {
+    boolean namesNodes,
+    BrokerNames brokerNames) {
   public StartRequest {
     brokers = brokers.stream().map(List::copyOf).toList();
     beside = beside.stream().map(List::copyOf).toList();
@@ -32,8 +34,9 @@ public record StartRequest(
       List<List<Path>> beside,
       GivenConfig config,
       long atMs,
-      MetadataVersions release) {
-    this(brokers, beside, config, atMs, release, false);
+      MetadataVersions release,
+      BrokerNames brokerNames) {
+    this(brokers, beside, config, atMs, release, false, brokerNames);
   }
 
   /** Whether the release or the node's properties file rules out ZooKeeper mode. */

@@ -187,7 +187,7 @@ public final class Starts {
   }
 
   private List<BrokerLogDirs> named(List<List<Path>> all) throws IOException {
-    List<String> names = DirectoryNames.ofBrokers(all, request.namesNodes());
+    List<String> names = DirectoryNames.ofBrokers(all, request.namesNodes(), request.brokerNames());
     List<BrokerLogDirs> nodes = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       List<LogDirectory> listings = new ArrayList<>();

@@ -19,12 +19,14 @@ public final class NamedBrokers {
   private final OperatorStatement statement;
   private final Set<String> names = new TreeSet<>();
   private final Set<Integer> nodeIds;
+  private final BrokerNames brokerNames;
 
   public NamedBrokers(
       OperatorStatement statement,
       RequestResolver resolver,
       Collection<List<ReplicaSource>> sources) {
     nodeIds = resolver.given().nodeIds();
+    brokerNames = resolver.brokerNames();
     sources.forEach(some -> some.forEach(source -> names.add(source.name())));
     if (resolver.scope().hasOtherResults()) {
       names.addAll(resolver.logDirs().values()); // their replicas may be in other parts of the run
@@ -40,7 +42,7 @@ public final class NamedBrokers {
   /** The operator may use a broker's stored name, as the JSON and the metrics give it. */
   private Outage withNameInReport(Outage outage) {
     return names.stream()
-        .filter(name -> !outage.isByNodeId() && BrokerNames.stored(name).equals(outage.broker()))
+        .filter(name -> !outage.isByNodeId() && brokerNames.stored(name).equals(outage.broker()))
         .findFirst()
         .map(name -> new Outage(name, outage.fromMs(), outage.untilMs()))
         .orElse(outage);
@@ -59,7 +61,7 @@ public final class NamedBrokers {
                 "--away "
                     + name
                     + ": no broker has this name, so --away was ignored; use a node id, or one of "
-                    + String.join(", ", names.stream().map(BrokerNames::stored).toList()))
+                    + String.join(", ", names.stream().map(brokerNames::stored).toList()))
         .toList();
   }
 

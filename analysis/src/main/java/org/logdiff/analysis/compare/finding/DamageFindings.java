@@ -15,7 +15,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.TailCase;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -46,8 +45,7 @@ final class DamageFindings {
       return MissingSegmentFinding.of(
           context.partition(), context.topicId(), replica, missing.get());
     }
-    long position =
-        SlimCopies.originalPosition(span.file(), damage.position()).orElse(damage.position());
+    long position = replica.originalPosition(span.file(), damage.position());
     Optional<TailCase> tail = tails.caseOf(stretch.source());
     boolean isTorn = tail.map(TailCase::isTorn).orElse(false);
     FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
@@ -79,7 +77,7 @@ final class DamageFindings {
             replica.name(),
             summary(
                 replica,
-                SlimCopies.originalLength(span.file(), damage.position(), damage.length()),
+                replica.originalLength(span.file(), damage.position(), damage.length()),
                 isTorn))
         .reasoning(steps)
         .effects(List.of(new Effect(replica.name(), null, effect(tail))))

@@ -31,26 +31,32 @@ public final class LikeliestAnswer {
   private final List<PartitionDraft> drafts;
   private final OperatorStatement statement;
   private final Set<String> asked;
+  private final BrokerNames names;
 
   /** Whether the files contradict the statement somewhere, so that none of it is repeated. */
   private final boolean isContradicted;
 
   private LikeliestAnswer(
-      List<PartitionDraft> drafts, OperatorStatement statement, Set<String> asked) {
+      List<PartitionDraft> drafts,
+      OperatorStatement statement,
+      Set<String> asked,
+      BrokerNames names) {
     this.drafts = drafts;
     this.statement = statement;
     this.asked = asked;
+    this.names = names;
     isContradicted = drafts.stream().anyMatch(each -> !each.premises().contradictions().isEmpty());
   }
 
-  public static void addTo(List<PartitionDraft> drafts, OperatorStatement statement) {
+  public static void addTo(
+      List<PartitionDraft> drafts, OperatorStatement statement, BrokerNames names) {
     Set<String> asked =
         drafts.stream()
             .filter(draft -> draft.premises().question() != null)
             .flatMap(draft -> draft.premises().question().options().stream())
             .collect(Collectors.toSet());
     if (!asked.isEmpty()) {
-      new LikeliestAnswer(drafts, statement, asked).add();
+      new LikeliestAnswer(drafts, statement, asked, names).add();
     }
   }
 
@@ -170,7 +176,7 @@ public final class LikeliestAnswer {
       return options;
     }
     if (statement.outages().isPresent() && !asked.contains(AWAY)) {
-      List<String> outages = statement.outages().get().stream().map(LikeliestAnswer::of).toList();
+      List<String> outages = statement.outages().get().stream().map(this::of).toList();
       options.addAll(List.of(AWAY, outages.isEmpty() ? "none" : String.join(",", outages)));
     }
     if (statement.hadNoUncleanElection()) {
@@ -179,12 +185,12 @@ public final class LikeliestAnswer {
     return options;
   }
 
-  private static String of(OperatorStatement.Outage outage) {
+  private String of(OperatorStatement.Outage outage) {
     String from =
         outage.fromMs() == Long.MIN_VALUE ? "" : Instant.ofEpochMilli(outage.fromMs()).toString();
     String until =
         outage.untilMs() == Long.MAX_VALUE ? "" : Instant.ofEpochMilli(outage.untilMs()).toString();
-    return BrokerNames.stored(outage.broker())
+    return names.stored(outage.broker())
         + (from.isEmpty() && until.isEmpty() ? "" : "=" + from + ".." + until);
   }
 }

@@ -17,7 +17,6 @@ import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -262,8 +261,10 @@ public final class LogFindings {
               context.name(span.replica()),
               span.file().getFileName()
                   + ", position "
-                  + SlimCopies.originalPosition(span.file(), span.position())
-                      .orElse(span.position())
+                  + context
+                      .replicas()
+                      .get(span.replica())
+                      .originalPosition(span.file(), span.position())
                   + ", "
                   + span.length()
                   + " bytes",

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.compare.impact;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +10,7 @@ import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -34,13 +33,13 @@ public final class Impacts {
     if (draft.findings().isEmpty()) {
       return;
     }
-    Path directory = partition.replicas().get(0).directory();
-    boolean isSlim = SlimCopies.holding(directory).isPresent();
+    Optional<SlimCopy> slim = partition.replicas().get(0).slim();
+    boolean isSlim = slim.isPresent();
     List<Loss> losses = losses(draft, partition.replicas(), events);
     Optional<KeyDecoder> keys =
         InternalTopic.of(partition.topic())
             .filter(InternalTopic::isOfCoordinator)
-            .map(topic -> new KeyDecoder(topic, isSlim, SlimCopies.isRedacted(directory)));
+            .map(topic -> new KeyDecoder(topic, isSlim, isSlim && slim.get().isRedacted()));
     List<Impact> impacts = new ArrayList<>();
     if (keys.isEmpty()) {
       impacts.addAll(ofRestores(partition, losses, isSlim));

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.IntSupplier;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -19,19 +17,20 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 /**
  * Gives each broker one name for a whole command, such as {@code broker 2}. A broker also has a
  * stored name, such as {@code kafka2}, which comes from {@link DirectoryNames}. JSON, metrics and
- * {@code --away} use the stored name, and so does the library outside {@link #during}.
+ * {@code --away} use the stored name, and so does the library, through {@link #STORED}.
  *
- * <p>The names belong to the thread that runs the command, because one command opens the same
- * directories through several released requests, which have no field for them.
+ * <p>A command makes one instance, and passes it to the analysis and to the renderers. The analysis
+ * adds each broker when it first opens the broker's directories.
  */
 public final class BrokerNames {
   /** Finds the names in a text. */
   public static final Pattern NAME = Pattern.compile("(?<![\\w./-])(broker|node) \\d+(?![\\w/-])");
 
-  private static final ThreadLocal<BrokerNames> OF_COMMAND = new ThreadLocal<>();
+  /** Calls every broker by its stored name, and remembers nothing. */
+  public static final BrokerNames STORED = new BrokerNames(false);
 
   private final boolean hidesDirectories;
-  private final Map<String, Named> byName = new HashMap<>();
+  private final Map<String, Named> byName = new ConcurrentHashMap<>();
 
   /**
    * @param logDirs absolute
@@ -54,57 +53,47 @@ public final class BrokerNames {
   }
 
   /**
-   * Runs a command in which brokers are named by their node ids.
+   * Calls brokers by their node ids.
    *
    * @param hidesDirectories whether a directory's name must not be shown, as it may name a host
    */
-  public static int during(boolean hidesDirectories, IntSupplier command) {
-    OF_COMMAND.set(new BrokerNames(hidesDirectories));
-    try {
-      return command.getAsInt();
-    } finally {
-      OF_COMMAND.remove();
-    }
+  public static BrokerNames byNodeId(boolean hidesDirectories) {
+    return new BrokerNames(hidesDirectories);
   }
 
   /** The stored name of a broker; any other text is returned as it is. */
-  public static String stored(String name) {
-    BrokerNames names = OF_COMMAND.get();
-    Named named = names == null ? null : names.byName.get(name);
+  public String stored(String name) {
+    Named named = name == null ? null : byName.get(name);
     return named == null ? name : named.stored();
   }
 
-  /** Whether a name is one that {@link #during} has given. */
-  public static boolean isByNodeId(String name) {
-    BrokerNames names = OF_COMMAND.get();
-    return names != null && names.byName.containsKey(name);
+  /** Whether a name is one that this instance has made from a node id. */
+  public boolean isByNodeId(String name) {
+    return byName.containsKey(name);
   }
 
   /**
    * The directories of a broker in short; empty if they are hidden, or say no more than the name.
    */
-  public static Optional<String> directories(String name) {
-    BrokerNames names = OF_COMMAND.get();
-    if (!isByNodeId(name) || names.hidesDirectories) {
+  public Optional<String> directories(String name) {
+    if (!isByNodeId(name) || hidesDirectories) {
       return Optional.empty();
     }
-    return Optional.of(names.byName.get(name).shown())
+    return Optional.of(byName.get(name).shown())
         .filter(directories -> !directories.equals(name.replace(' ', '-')));
   }
 
   /** The name of the broker whose directories hold a file, if that broker has been named. */
-  public static Optional<String> holding(Path file) {
-    BrokerNames names = OF_COMMAND.get();
+  public Optional<String> holding(Path file) {
     Path absolute = DirectoryNames.absolute(file);
-    return Stream.ofNullable(names)
-        .flatMap(all -> all.byName.entrySet().stream())
+    return byName.entrySet().stream()
         .filter(each -> each.getValue().logDirs().stream().anyMatch(absolute::startsWith))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
   /** The name of one broker that is opened by itself. */
-  public static String ofOne(List<Path> directories, String stored) {
+  public String ofOne(List<Path> directories, String stored) {
     return of(List.of(directories), List.of(stored)).get(0);
   }
 
@@ -112,9 +101,8 @@ public final class BrokerNames {
    * The name of each broker. A broker keeps its stored name if its node id is not known, or if
    * other directories have the same id, as a copy or a broker of another cluster has.
    */
-  static List<String> of(List<List<Path>> brokers, List<String> stored) {
-    BrokerNames names = OF_COMMAND.get();
-    if (names == null) {
+  List<String> of(List<List<Path>> brokers, List<String> stored) {
+    if (this == STORED) {
       return stored;
     }
     List<OptionalInt> ids = brokers.stream().map(own -> NodeNames.nodeId(own.get(0))).toList();
@@ -125,8 +113,8 @@ public final class BrokerNames {
         int id = ids.get(i).getAsInt();
         String name =
             (own.stream().allMatch(BrokerNames::hasOnlyMetadata) ? "node " : "broker ") + id;
-        Named named = Named.of(names.hidesDirectories ? "node-" + id : stored.get(i), own);
-        Named first = names.byName.computeIfAbsent(name, none -> named);
+        Named named = Named.of(hidesDirectories ? "node-" + id : stored.get(i), own);
+        Named first = byName.computeIfAbsent(name, none -> named);
         if (!Collections.disjoint(first.logDirs(), named.logDirs())) {
           result.set(i, name);
         }

@@ -18,17 +18,13 @@ public final class DirectoryNames {
    * @param namesNodes whether brokers are called by their node ids: a directory's name may tell a
    *     host's
    */
-  public static List<String> ofBrokers(List<List<Path>> brokers, boolean namesNodes) {
-    return BrokerNames.of(
+  public static List<String> ofBrokers(
+      List<List<Path>> brokers, boolean namesNodes, BrokerNames names) {
+    return names.of(
         brokers,
         namesNodes
             ? NodeNames.of(brokers.stream().map(own -> own.get(0)).toList())
             : afterDirectories(brokers));
-  }
-
-  /** The same where a directory's name may be shown. */
-  public static List<String> ofBrokers(List<List<Path>> brokers) {
-    return ofBrokers(brokers, false);
   }
 
   /**

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.intake.Intake;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -41,6 +40,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
   public static Optional<ReplicaChoice> of(
       List<Path> directories,
       Optional<String> partition,
+      BrokerNames names,
       List<NotExamined> notes,
       List<String> failures) {
     Intake intake = Intake.of(List.of(directories));
@@ -58,8 +58,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     }
     List<Path> found = intake.brokers().get(0);
     Optional<Broker> broker =
-        new BrokerReader(notes, failures)
-            .read(BrokerNames.ofOne(found, nameOf(found.get(0))), found);
+        new BrokerReader(notes, failures).read(names.ofOne(found, nameOf(found.get(0))), found);
     if (broker.isEmpty()) {
       return Optional.empty();
     }
@@ -127,7 +126,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     boolean isGiven =
         broker.partitionDirectories().stream().anyMatch(own -> own.directory().equals(directory));
     if ((name.state() != PartitionDirectoryName.State.CURRENT && !isGiven)
-        || SlimCopies.isOnlyWitness(directory, name.partition())) {
+        || logDir.isSlimCopyWithout(name.partition())) {
       return;
     }
     List<ReplicaSource> found = held.computeIfAbsent(name.partition(), p -> new ArrayList<>());

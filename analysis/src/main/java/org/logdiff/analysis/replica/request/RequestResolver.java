@@ -27,6 +27,7 @@ import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -43,6 +44,7 @@ public final class RequestResolver {
   private final PartitionSelection selection;
   private final Scope scope;
   private final boolean namesNodes;
+  private final BrokerNames brokerNames;
   private final boolean ignoresIds;
   private final List<List<Path>> directories;
   private final List<String> failures = new ArrayList<>();
@@ -60,8 +62,8 @@ public final class RequestResolver {
   private boolean areAllRead;
 
   /** Of all partitions. */
-  public RequestResolver(List<List<Path>> given) {
-    this(given, PartitionSelection.ALL, false, false);
+  public RequestResolver(List<List<Path>> given, BrokerNames brokerNames) {
+    this(given, PartitionSelection.ALL, false, brokerNames, false);
   }
 
   /** The parameters are those of a {@code ComparisonRequest}. */
@@ -69,8 +71,9 @@ public final class RequestResolver {
       List<List<Path>> given,
       PartitionSelection selection,
       boolean namesNodes,
+      BrokerNames brokerNames,
       boolean ignoresIds) {
-    this(given, selection, namesNodes, ignoresIds, Scope.WHOLE);
+    this(given, selection, namesNodes, brokerNames, ignoresIds, Scope.WHOLE);
   }
 
   /** The same for some partitions of a run. */
@@ -78,11 +81,13 @@ public final class RequestResolver {
       List<List<Path>> given,
       PartitionSelection selection,
       boolean namesNodes,
+      BrokerNames brokerNames,
       boolean ignoresIds,
       Scope scope) {
     this.scope = scope;
     this.selection = selection;
     this.namesNodes = namesNodes;
+    this.brokerNames = brokerNames;
     this.ignoresIds = ignoresIds;
     Intake intake = Intake.of(given);
     directories = intake.brokers();
@@ -108,6 +113,10 @@ public final class RequestResolver {
    */
   public Map<Path, String> logDirs() {
     return Collections.unmodifiableMap(logDirs);
+  }
+
+  public BrokerNames brokerNames() {
+    return brokerNames;
   }
 
   public Scope scope() {
@@ -233,7 +242,7 @@ public final class RequestResolver {
   }
 
   private List<Broker> readBrokers() {
-    List<String> names = DirectoryNames.ofBrokers(directories, namesNodes);
+    List<String> names = DirectoryNames.ofBrokers(directories, namesNodes, brokerNames);
     BrokerReader reader = new BrokerReader(notes, failures);
     List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
@@ -379,8 +388,7 @@ public final class RequestResolver {
       LogDir logDir,
       Path directory,
       PartitionDirectoryName name) {
-    if (SlimCopies.isOnlyWitness(directory, name.partition())
-        || logDir.isOnlyWitness(name.partition())) {
+    if (logDir.isSlimCopyWithout(name.partition()) || logDir.isOnlyWitness(name.partition())) {
       return;
     }
     if (name.state() != PartitionDirectoryName.State.CURRENT) {
@@ -492,11 +500,7 @@ public final class RequestResolver {
     Predicate<TopicPartition> isWanted = wanted();
     List<Path> partial =
         logDirs.keySet().stream()
-            .filter(
-                logDir ->
-                    SlimCopies.holding(logDir)
-                        .filter(copy -> !copy.manifest().selection().takesAll())
-                        .isPresent())
+            .filter(logDir -> SlimCopies.holding(logDir).filter(SlimCopy::isPartial).isPresent())
             .toList();
     leftOut
         .keySet()
@@ -509,7 +513,8 @@ public final class RequestResolver {
           }
           Optional<Path> without =
               partial.stream()
-                  .filter(logDir -> SlimCopies.isOnlyWitness(logDir, partition))
+                  .filter(
+                      logDir -> SlimCopies.holding(logDir).orElseThrow().isOnlyWitness(partition))
                   .findFirst();
           if (without.isPresent()) {
             notes.add(

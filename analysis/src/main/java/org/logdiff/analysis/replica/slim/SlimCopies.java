@@ -1,7 +1,6 @@
 package org.logdiff.analysis.replica.slim;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,23 +9,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
- * The slim copies among the evidence. Holds for the whole process, as {@code StandIns} does. Asked
- * about any other path, each method answers with what is there.
+ * The slim copies that the current run has verified ({@link EvidenceView}). A {@code LogDir} and a
+ * {@code Replica} know their own slim copy; this class is for code that has only a path. Asked
+ * about a path outside the slim copies, each method answers with what is there.
  */
 public final class SlimCopies {
   /** A file in a partition directory, that directory, the log dir. */
   private static final int LEVELS = 3;
 
-  private static final Map<Path, SlimCopy> BY_ROOT = new ConcurrentHashMap<>();
+  private final Map<Path, SlimCopy> byRoot = new ConcurrentHashMap<>();
 
   private SlimCopies() {}
+
+  private static Map<Path, SlimCopy> ofRun() {
+    return EvidenceView.current().attachment(SlimCopies.class, SlimCopies::new).byRoot;
+  }
 
   /**
    * Verifies the slim copy that a path is or lies in; empty if there is none.
@@ -34,16 +38,17 @@ public final class SlimCopies {
    * @throws IOException if it is not as it was collected
    */
   public static Optional<SlimCopy> admit(Path path) throws IOException {
+    Map<Path, SlimCopy> byRoot = ofRun();
     Path at = path.toAbsolutePath().normalize();
     for (int level = 0; level < LEVELS && at != null; level++, at = at.getParent()) {
       if (isOne(at)) {
         // What was unpacked lies where nobody else can change it.
-        if (StandIns.real(at).equals(at) || !BY_ROOT.containsKey(at)) {
-          BY_ROOT.put(at, SlimCopy.verified(at));
+        if (StandIns.real(at).equals(at) || !byRoot.containsKey(at)) {
+          byRoot.put(at, SlimCopy.verified(at));
         }
-        return Optional.of(BY_ROOT.get(at));
+        return Optional.of(byRoot.get(at));
       }
-      BY_ROOT.remove(at);
+      byRoot.remove(at);
     }
     return Optional.empty();
   }
@@ -57,17 +62,13 @@ public final class SlimCopies {
     }
   }
 
-  /** Forgets those in or below a directory. */
-  public static void forget(Path directory) {
-    BY_ROOT.keySet().removeIf(root -> root.startsWith(directory.toAbsolutePath().normalize()));
-  }
-
   /** The one that a path is or lies in. */
   public static Optional<SlimCopy> holding(Path path) {
-    for (Path at = BY_ROOT.isEmpty() ? null : path.toAbsolutePath().normalize();
+    Map<Path, SlimCopy> byRoot = ofRun();
+    for (Path at = byRoot.isEmpty() ? null : path.toAbsolutePath().normalize();
         at != null;
         at = at.getParent()) {
-      SlimCopy copy = BY_ROOT.get(at);
+      SlimCopy copy = byRoot.get(at);
       if (copy != null) {
         return Optional.of(copy);
       }
@@ -75,15 +76,8 @@ public final class SlimCopies {
     return Optional.empty();
   }
 
-  /** Whether a partition was not asked for, and may be cut down to what others need of it. */
-  public static boolean isOnlyWitness(Path logDir, TopicPartition partition) {
-    return holding(logDir)
-        .filter(copy -> !copy.manifest().selection().takes(partition))
-        .isPresent();
-  }
-
   public static boolean isRedacted(Path path) {
-    return holding(path).filter(copy -> copy.manifest().secretCheck() != null).isPresent();
+    return holding(path).filter(SlimCopy::isRedacted).isPresent();
   }
 
   /** The path for advice: nobody must take a slim copy for what is to be saved. */
@@ -100,21 +94,12 @@ public final class SlimCopies {
 
   /** Empty if it is no segment of a slim copy, or its positions are not known. */
   public static Optional<Long> originalPosition(Path log, long position) {
-    Optional<SlimCopy> copy = holding(log);
-    try {
-      return copy.isEmpty()
-          ? Optional.empty()
-          : copy.get().spansOf(log).map(spans -> spans.toOriginal(position));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e); // it was verified a moment ago
-    }
+    return holding(log).flatMap(copy -> copy.originalPosition(log, position));
   }
 
   /** The bytes that a stretch of a log has in the original. */
   public static long originalLength(Path log, long position, long length) {
-    return originalPosition(log, position)
-        .map(from -> originalPosition(log, position + length).orElseThrow() - from)
-        .orElse(length);
+    return holding(log).map(copy -> copy.originalLength(log, position, length)).orElse(length);
   }
 
   /** Why some directories cannot be compared: each record of one would differ from the other's. */
@@ -158,7 +143,7 @@ public final class SlimCopies {
 
   /** The bytes that the batch of a cursor has in the original. */
   public static long originalLength(SegmentCursor batch) {
-    return BY_ROOT.isEmpty()
+    return ofRun().isEmpty()
         ? batch.length()
         : originalLength(batch.file().path(), batch.position(), batch.length());
   }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica.slim;
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
@@ -119,6 +121,37 @@ public final class SlimCopy {
     return manifest;
   }
 
+  /** Whether only some of the broker's partitions were collected. */
+  public boolean isPartial() {
+    return !manifest.selection().takesAll();
+  }
+
+  /** Whether a partition was not asked for, and may be cut down to what others need of it. */
+  public boolean isOnlyWitness(TopicPartition partition) {
+    return !manifest.selection().takes(partition);
+  }
+
+  /** Whether the keys are hashed with a secret. */
+  public boolean isRedacted() {
+    return manifest.secretCheck() != null;
+  }
+
+  /** Where a position of one of its logs is in the original; empty if that is not known. */
+  public Optional<Long> originalPosition(Path log, long position) {
+    try {
+      return spansOf(log).map(spans -> spans.toOriginal(position));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e); // it was verified a moment ago
+    }
+  }
+
+  /** The bytes that a stretch of one of its logs has in the original. */
+  public long originalLength(Path log, long position, long length) {
+    return originalPosition(log, position)
+        .map(from -> originalPosition(log, position + length).orElseThrow() - from)
+        .orElse(length);
+  }
+
   /** What every report says of it. */
   public String remark() {
     return "a slim copy of "
@@ -142,7 +175,7 @@ public final class SlimCopy {
   }
 
   /** Empty for a file whose positions are not known, as of a witness that was cut down. */
-  Optional<SpanMap> spansOf(Path log) throws IOException {
+  private Optional<SpanMap> spansOf(Path log) throws IOException {
     String name = DIRECTORY + "/" + nameOf(log) + SPANS_SUFFIX;
     return manifest.files().containsKey(name)
         ? Optional.of(load(name, name, SpanMap.class, SpanMap::new))

@@ -134,7 +134,7 @@ public final class Siblings {
   }
 
   /** Of log dirs that go by their own names. */
-  public static Siblings in(List<Path> logDirs) {
+  public static Siblings in(List<Path> logDirs, BrokerNames names) {
     return new Siblings(
         logDirs.stream()
             .distinct()
@@ -142,7 +142,8 @@ public final class Siblings {
                 Collectors.toMap(
                     path -> path,
                     path ->
-                        BrokerNames.holding(path)
+                        names
+                            .holding(path)
                             .orElse(
                                 String.valueOf(path.toAbsolutePath().normalize().getFileName())))));
   }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.health.Abort;
@@ -43,9 +44,10 @@ public final class Outlooks {
       List<Path> logDirs,
       Set<Long> open,
       ClusterMetadataLog metadata,
-      OptionalInt statePartitions) {
+      OptionalInt statePartitions,
+      BrokerNames names) {
     coordinator = TransactionCoordinatorLog.read(logDirs, open::contains, digest);
-    siblings = Siblings.in(logDirs);
+    siblings = Siblings.in(logDirs, names);
     wholeTopicAsOfMs =
         coordinator.wholeTopicAsOfMs(
             statePartitions.orElse(

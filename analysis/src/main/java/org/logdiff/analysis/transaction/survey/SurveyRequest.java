@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.survey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 
@@ -20,7 +21,8 @@ public record SurveyRequest(
     TransactionFilter filter,
     int listed,
     int threads,
-    OptionalInt statePartitions) {
+    OptionalInt statePartitions,
+    BrokerNames brokerNames) {
 
   /** Whether only the open transactions are asked for. */
   public boolean isOnlyOpen() {

@@ -96,7 +96,8 @@ public final class TransactionSurvey {
 
   /** Reads the selected replicas in some directories, which may be deleted afterwards. */
   public void read(List<List<Path>> directories, Progress progress) {
-    resolver = new RequestResolver(directories, request.selection(), false, false);
+    resolver =
+        new RequestResolver(directories, request.selection(), false, request.brokerNames(), false);
     List<Job> part = jobs();
     Set<String> topics = new HashSet<>(Set.of(TransactionCoordinatorLog.TOPIC));
     part.forEach(job -> topics.add(job.partition.topic()));
@@ -137,7 +138,8 @@ public final class TransactionSurvey {
             needsCoordinator ? List.copyOf(resolver.logDirs().keySet()) : List.of(),
             open,
             metadata,
-            request.statePartitions()));
+            request.statePartitions(),
+            request.brokerNames()));
   }
 
   private List<Job> jobs() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
  * Properties files and directories with up to two mistakes, against the start-up code of each
@@ -45,7 +46,8 @@ class NodeStartOracleTest {
                         List.of(),
                         GivenConfig.of(List.of(), List.of(node.file())),
                         0,
-                        release(version)))
+                        release(version),
+                        BrokerNames.STORED))
                 .replay();
         answers.add(report.answer());
         String truth = (String) call(version, "run", node.file());

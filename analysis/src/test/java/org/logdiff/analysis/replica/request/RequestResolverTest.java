@@ -402,6 +402,7 @@ class RequestResolverTest {
         request.directories(),
         new PartitionSelection(request.partitions(), request.topicGlobs()),
         false,
+        BrokerNames.STORED,
         false);
   }
 }

@@ -24,6 +24,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.samples.Effort;
@@ -117,7 +118,9 @@ class ReplicaTransactionsTest {
       List<NotExamined> notes = new ArrayList<>();
       List<String> failures = new ArrayList<>();
       ReplicaChoice choice =
-          ReplicaChoice.of(List.of(logDir), Optional.of("foo-0"), notes, failures).orElseThrow();
+          ReplicaChoice.of(
+                  List.of(logDir), Optional.of("foo-0"), BrokerNames.STORED, notes, failures)
+              .orElseThrow();
       try (Replica opened = ReplicaOpener.open(choice.source(), notes, failures).orElseThrow()) {
         ReplicaTransactions found =
             ReplicaTransactions.of(opened, filter, listed, bytes -> {}, notes);

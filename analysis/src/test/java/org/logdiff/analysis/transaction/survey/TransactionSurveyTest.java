@@ -31,6 +31,7 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
@@ -67,7 +68,13 @@ class TransactionSurveyTest {
     SurveyReport report =
         TransactionSurvey.run(
             new SurveyRequest(
-                write(brokers), PartitionSelection.ALL, filter, 100, 1, OptionalInt.empty()),
+                write(brokers),
+                PartitionSelection.ALL,
+                filter,
+                100,
+                1,
+                OptionalInt.empty(),
+                BrokerNames.STORED),
             Progress.NONE::advanced);
     assertEquals(List.of(), report.failures());
     return report;

@@ -28,7 +28,7 @@ final class ExhibitItem {
     html.begin("li");
     html.element("p", exhibit.shows(), "class", "shows");
     html.begin("p", "class", "place");
-    String place = FindingWords.place(exhibit);
+    String place = FindingWords.place(exhibit, html.brokerNames());
     html.text(place.isEmpty() ? "" : place + ", in ");
     html.element("code", exhibit.file().toString()).end();
     ExhibitContent content = exhibit.content();

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
@@ -39,17 +40,19 @@ public final class HtmlReport {
   private final ToolJson tool;
   private final RunJson run;
   private final KeyDisclosure keys;
+  private final BrokerNames brokerNames;
 
-  public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys) {
+  public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
     this.tool = tool;
     this.run = run;
     this.keys = keys;
+    this.brokerNames = brokerNames;
   }
 
   /** Writes the page. */
   public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
     ComparisonReport report = result.report();
-    HtmlWriter html = new HtmlWriter(out);
+    HtmlWriter html = new HtmlWriter(out, brokerNames);
     html.doctype();
     html.begin("html", "lang", "en");
     PageHead.write(

@@ -2,6 +2,7 @@ package org.logdiff.cli.compare.json;
 
 import java.util.List;
 import org.logdiff.analysis.report.Coverage;
+import org.logdiff.cli.output.json.BrokerName;
 
 /** How much of a partition was there to be compared. */
 record CoverageJson(
@@ -12,7 +13,8 @@ record CoverageJson(
     List<UnknownJson> unknownEvidence) {
   record MissingJson(int nodeId, boolean inIsr, boolean wasOutOfIsr) {}
 
-  record UnknownJson(String kind, List<String> replicas, String words, boolean mayHideFault) {}
+  record UnknownJson(
+      String kind, @BrokerName List<String> replicas, String words, boolean mayHideFault) {}
 
   static CoverageJson of(Coverage coverage) {
     return new CoverageJson(

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Impact;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** What a replica's losses do to a coordinator, to Kafka Streams or to Kafka Connect. */
 record ImpactJson(
     String kind,
-    String replica,
+    @BrokerName String replica,
     @JsonProperty("isLeader") boolean isLeader,
     String statement,
     List<NameJson> names,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Optional;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RunJson;
@@ -17,17 +18,24 @@ public final class JsonRenderer {
   private final RunJson run;
   private final RequestJson request;
   private final KeyDisclosure keys;
+  private final BrokerNames brokerNames;
 
   /** For a report that does not say what was requested. */
-  public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys) {
-    this(tool, run, null, keys);
+  public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
+    this(tool, run, null, keys, brokerNames);
   }
 
-  public JsonRenderer(ToolJson tool, RunJson run, RequestJson request, KeyDisclosure keys) {
+  public JsonRenderer(
+      ToolJson tool,
+      RunJson run,
+      RequestJson request,
+      KeyDisclosure keys,
+      BrokerNames brokerNames) {
     this.request = request;
     this.tool = tool;
     this.run = run;
     this.keys = keys;
+    this.brokerNames = brokerNames;
   }
 
   public void render(Result<ComparisonReport> result, Writer out) throws IOException {
@@ -39,12 +47,14 @@ public final class JsonRenderer {
       throws IOException {
     StateSummaryJson summary =
         state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
-    JsonDocument.write(EvidenceJson.of(result, tool, run, request, keys, null, summary), out);
+    JsonDocument.write(
+        EvidenceJson.of(result, tool, run, request, keys, null, summary), brokerNames, out);
   }
 
   /** With what somebody has seen and noted in a shell. */
   public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
       throws IOException {
-    JsonDocument.write(EvidenceJson.of(result, tool, run, request, keys, session, null), out);
+    JsonDocument.write(
+        EvidenceJson.of(result, tool, run, request, keys, session, null), brokerNames, out);
   }
 }

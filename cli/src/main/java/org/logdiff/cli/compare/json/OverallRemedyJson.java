@@ -2,9 +2,11 @@ package org.logdiff.cli.compare.json;
 
 import java.util.List;
 import org.logdiff.analysis.report.OverallRemedy;
+import org.logdiff.cli.output.json.BrokerName;
 
 /** What to do about a partition as a whole. */
-record OverallRemedyJson(List<String> truthful, String truth, List<ActionJson> actions) {
+record OverallRemedyJson(
+    @BrokerName List<String> truthful, String truth, List<ActionJson> actions) {
   /** Null if nothing has to be healed. */
   static OverallRemedyJson of(OverallRemedy remedy) {
     return remedy == null

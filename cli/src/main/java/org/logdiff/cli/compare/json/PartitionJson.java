@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -41,8 +42,8 @@ record PartitionJson(
     String clusterId,
     String topic,
     int partitionNumber,
-    List<String> wrong,
-    List<String> right,
+    @BrokerName List<String> wrong,
+    @BrokerName List<String> right,
     Long sinceMs,
     String since,
     String now,
@@ -71,7 +72,7 @@ record PartitionJson(
    */
   record GroupJson(
       String findingId,
-      String replica,
+      @BrokerName String replica,
       String summary,
       String groupFingerprint,
       List<String> fingerprints) {

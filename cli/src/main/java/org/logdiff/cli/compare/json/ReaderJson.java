@@ -2,6 +2,7 @@ package org.logdiff.cli.compare.json;
 
 import java.util.List;
 import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.ExhibitJson;
 import org.logdiff.cli.output.json.Names;
 
@@ -10,7 +11,7 @@ record ReaderJson(
     String group,
     String groupType,
     String standing,
-    String replica,
+    @BrokerName String replica,
     List<String> fingerprints,
     long position,
     Long lagToLastStableOffset,

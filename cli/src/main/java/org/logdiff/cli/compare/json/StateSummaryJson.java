@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
@@ -31,7 +32,7 @@ public record StateSummaryJson(
       String partition,
       String id,
       String severity,
-      String replica,
+      @BrokerName String replica,
       int count,
       String groupFingerprint,
       long foundAtMs) {

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.logdiff.analysis.report.TouchedTransaction;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 
 /** A transaction that has written to a partition. */
@@ -10,12 +11,12 @@ record TouchedTransactionJson(
     long producerId,
     int producerEpoch,
     List<Long> data,
-    List<String> dataOn,
+    @BrokerName List<String> dataOn,
     String outcome,
     String proof,
     @JsonProperty("isCertainlyOne") boolean isCertainlyOne,
     EndJson end,
-    List<String> endLostOn) {
+    @BrokerName List<String> endLostOn) {
   static TouchedTransactionJson of(TouchedTransaction transaction) {
     return new TouchedTransactionJson(
         transaction.producerId(),
@@ -31,7 +32,11 @@ record TouchedTransactionJson(
 
   /** Its end marker, or what is left of it. */
   record EndJson(
-      long offset, String kind, Long timestampMs, List<String> fullOn, List<String> emptiedOn) {
+      long offset,
+      String kind,
+      Long timestampMs,
+      @BrokerName List<String> fullOn,
+      @BrokerName List<String> emptiedOn) {
     static EndJson of(TouchedTransaction.End end) {
       return new EndJson(
           end.offset(),

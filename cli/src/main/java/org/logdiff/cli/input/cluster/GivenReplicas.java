@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
 
@@ -15,7 +16,7 @@ final class GivenReplicas {
 
   /** What is wrong with the directories is reported by the command that reads them. */
   GivenReplicas(List<List<Path>> directories) {
-    new RequestResolver(directories)
+    new RequestResolver(directories, BrokerNames.STORED)
         .held()
         .forEach(
             (partition, sources) -> {

@@ -45,7 +45,8 @@ public final class DisputedKeys {
    * @param gaps is told why the list may be incomplete
    * @return how many keys were written
    */
-  public static long write(Result<ComparisonReport> result, Appendable out, Collection<String> gaps)
+  public static long write(
+      Result<ComparisonReport> result, BrokerNames names, Appendable out, Collection<String> gaps)
       throws IOException {
     ComparisonReport report = result.report();
     Set<String> undecided =
@@ -62,13 +63,14 @@ public final class DisputedKeys {
     long count = 0;
     for (PartitionReport partition : report.partitions()) {
       if (undecided.contains(partition.partition())) {
-        count += write(partition, out, gaps);
+        count += write(partition, names, out, gaps);
       }
     }
     return count;
   }
 
-  private static long write(PartitionReport partition, Appendable out, Collection<String> gaps)
+  private static long write(
+      PartitionReport partition, BrokerNames names, Appendable out, Collection<String> gaps)
       throws IOException {
     List<ReplicaSummary> replicas = partition.replicas();
     if (replicas.stream().anyMatch(each -> SlimCopies.holding(each.directory()).isPresent())) {
@@ -88,7 +90,7 @@ public final class DisputedKeys {
       // A tombstone is as good as no record.
       if (versions.stream().map(own -> own.flatMap(KeyHistory.Version::value)).distinct().count()
           > 1) {
-        out.append(line(partition, key, versions).toString()).append('\n');
+        out.append(line(partition, names, key, versions).toString()).append('\n');
         count++;
       }
     }
@@ -123,7 +125,10 @@ public final class DisputedKeys {
   }
 
   private static ObjectNode line(
-      PartitionReport partition, Bytes key, List<Optional<KeyHistory.Version>> versions) {
+      PartitionReport partition,
+      BrokerNames names,
+      Bytes key,
+      List<Optional<KeyHistory.Version>> versions) {
     ObjectNode line = JsonNodeFactory.instance.objectNode();
     line.put("topic", partition.topic()).put("partition", partition.number());
     line.set("key", bytes(key));
@@ -132,7 +137,7 @@ public final class DisputedKeys {
       Optional<KeyHistory.Version> version = versions.get(i);
       replicas
           .addObject()
-          .put("replica", BrokerNames.stored(partition.replicas().get(i).name()))
+          .put("replica", names.stored(partition.replicas().get(i).name()))
           .put("offset", version.map(KeyHistory.Version::offset).orElse(null))
           .put("timestampMs", version.map(KeyHistory.Version::timestampMs).orElse(null))
           .set(

@@ -26,6 +26,7 @@ import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.replica.SegmentOpener;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.file.OutputFile;
@@ -52,8 +53,12 @@ public record KeySearch(
    * @param limit how many of a key's latest records are kept for each replica
    */
   public static KeySearch run(
-      List<List<Path>> brokers, PartitionSelection selection, KeyFilter key, int limit) {
-    HeldReplicas held = HeldReplicas.of(brokers);
+      List<List<Path>> brokers,
+      PartitionSelection selection,
+      KeyFilter key,
+      int limit,
+      BrokerNames names) {
+    HeldReplicas held = HeldReplicas.of(brokers, names);
     List<String> failures = new ArrayList<>(held.failures());
     Stream.concat(
             selection.partitions().stream()
@@ -68,8 +73,12 @@ public record KeySearch(
 
   /** The same for some partitions, which need not be there. */
   public static KeySearch runOn(
-      List<List<Path>> brokers, Predicate<TopicPartition> isWanted, KeyFilter key, int limit) {
-    HeldReplicas held = HeldReplicas.of(brokers);
+      List<List<Path>> brokers,
+      Predicate<TopicPartition> isWanted,
+      KeyFilter key,
+      int limit,
+      BrokerNames names) {
+    HeldReplicas held = HeldReplicas.of(brokers, names);
     return of(held, isWanted, key, limit, held.failures());
   }
 

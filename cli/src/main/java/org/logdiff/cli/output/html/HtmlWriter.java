@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.BrokerMentions;
 
@@ -24,11 +25,18 @@ public final class HtmlWriter {
 
   private final Appendable out;
   private final Printable printable = new Printable(true);
-  private final BrokerMentions brokers = new BrokerMentions();
+  private final BrokerMentions brokers;
+  private final BrokerNames names;
   private final Deque<String> open = new ArrayDeque<>();
 
-  public HtmlWriter(Appendable out) {
+  public HtmlWriter(Appendable out, BrokerNames names) {
     this.out = out;
+    this.names = names;
+    brokers = new BrokerMentions(names);
+  }
+
+  public BrokerNames brokerNames() {
+    return names;
   }
 
   /** The line before all elements. */

@@ -14,7 +14,7 @@ import org.logdiff.analysis.report.ExhibitContent;
  * @param bytes base64, if values are shown; else left out
  */
 public record ExhibitJson(
-    String replica,
+    @BrokerName String replica,
     String file,
     long position,
     long length,

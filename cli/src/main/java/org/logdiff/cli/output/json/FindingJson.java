@@ -17,7 +17,7 @@ public record FindingJson(
     String fingerprint,
     String severity,
     String confidence,
-    String replica,
+    @BrokerName String replica,
     Long offset,
     List<List<Long>> candidateOffsets,
     KeyJson key,
@@ -82,7 +82,8 @@ public record FindingJson(
   }
 
   /** One of several ways to read the evidence. */
-  record ReadingJson(String id, String replica, List<String> assumptions, List<FaultJson> faults) {
+  record ReadingJson(
+      String id, @BrokerName String replica, List<String> assumptions, List<FaultJson> faults) {
     static ReadingJson of(Reading reading) {
       return new ReadingJson(
           reading.kind().id(),
@@ -94,10 +95,10 @@ public record FindingJson(
 
   /** What consumers see. */
   record EffectJson(
-      String replica,
+      @BrokerName String replica,
       String isolationLevel,
       String statement,
-      List<String> replicas,
+      @BrokerName List<String> replicas,
       SeenJson seen) {
     static EffectJson of(Effect effect) {
       return new EffectJson(
@@ -122,7 +123,7 @@ public record FindingJson(
   }
 
   /** Who has what around the finding. */
-  record PictureJson(List<String> replicas, List<RowJson> rows) {
+  record PictureJson(@BrokerName List<String> replicas, List<RowJson> rows) {
     static PictureJson of(Picture picture) {
       return picture == null
           ? null

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.ReplicaSummary;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
 public final class JsonDocument {
@@ -18,10 +20,11 @@ public final class JsonDocument {
 
   private JsonDocument() {}
 
-  public static void write(Object document, Writer out) throws IOException {
-    try (JsonGenerator generator = new StoredBrokerNames(WRITER.createGenerator(out))) {
-      WRITER.writeValue(generator, document);
-    }
+  /**
+   * @param names gives the stored names for the fields that are marked with {@link BrokerName}
+   */
+  public static void write(Object document, BrokerNames names, Writer out) throws IOException {
+    WRITER.withAttribute(BrokerNames.class, names).writeValue(out, document);
     out.write('\n');
   }
 
@@ -29,11 +32,18 @@ public final class JsonDocument {
     JsonMapper mapper =
         JsonMapper.builder()
             .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
+            .addMixIn(ReplicaSummary.class, NamedReplica.class)
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .build();
     mapper.getFactory().setCharacterEscapes(new EscapeDelete());
     return mapper.writer(
         new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
+  }
+
+  /** Marks the name in a record of the analysis, which knows nothing of JSON. */
+  private interface NamedReplica {
+    @BrokerName
+    String name();
   }
 }

@@ -5,8 +5,8 @@ import org.logdiff.analysis.report.NotExamined;
 
 /** Something that was not examined. */
 public record NotExaminedJson(
-    String replica,
-    String what,
+    @BrokerName String replica,
+    @BrokerName String what,
     String why,
     boolean leavesVerdictOpen,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean remark) {

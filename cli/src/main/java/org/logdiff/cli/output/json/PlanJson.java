@@ -76,14 +76,14 @@ public record PlanJson(
     }
   }
 
-  record StateJson(String replica, Integer nodeId, String state) {}
+  record StateJson(@BrokerName String replica, Integer nodeId, String state) {}
 
   record StepJson(String title, List<ActionJson> actions, List<ActionJson> alternatives) {}
 
   record ActionJson(
       String type,
       String effect,
-      String broker,
+      @BrokerName String broker,
       Integer nodeId,
       List<TargetJson> targets,
       List<PreconditionJson> preconditions,
@@ -120,7 +120,7 @@ public record PlanJson(
 
   record TargetJson(
       String partition,
-      List<String> sources,
+      @BrokerName List<String> sources,
       List<Integer> replicas,
       List<String> files,
       List<KeyJson> keys,

@@ -29,7 +29,7 @@ public final class JUnitReport {
    */
   public record Case(String topic, String name, String result, List<String> lines) {}
 
-  public static void write(RunSummary summary, Writer out) throws IOException {
+  public static void write(RunSummary summary, BrokerNames names, Writer out) throws IOException {
     List<Case> cases = new ArrayList<>();
     for (RunSummary.Subject subject : summary.subjects()) {
       String result =
@@ -38,8 +38,7 @@ public final class JUnitReport {
             case FAILED -> "failure";
             case UNDETERMINED -> "error";
           };
-      cases.add(
-          new Case(BrokerNames.stored(subject.group()), subject.name(), result, subject.lines()));
+      cases.add(new Case(names.stored(subject.group()), subject.name(), result, subject.lines()));
     }
     cases.add(
         new Case(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.BrokerMentions;
@@ -16,8 +17,9 @@ public final class MarkdownSummary {
 
   private MarkdownSummary() {}
 
-  public static void write(Summary summary, Plan plan, Appendable out) throws IOException {
-    BrokerMentions brokers = new BrokerMentions();
+  public static void write(Summary summary, Plan plan, BrokerNames names, Appendable out)
+      throws IOException {
+    BrokerMentions brokers = new BrokerMentions(names);
     String verdict = brokers.inProse(summary.verdict().replaceFirst("^Verdict: ", ""));
     out.append("**logdiff: " + text(verdict) + "**\n");
     for (String line : summary.coverage()) {

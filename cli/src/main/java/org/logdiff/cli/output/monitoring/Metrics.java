@@ -40,7 +40,13 @@ public final class Metrics {
 
   /** Each command has names of its own, so that a rule on one does not fire for another. */
   public static void write(
-      RunSummary summary, Gauges more, String run, int exitStatus, Instant finished, Appendable out)
+      RunSummary summary,
+      Gauges more,
+      BrokerNames names,
+      String run,
+      int exitStatus,
+      Instant finished,
+      Appendable out)
       throws IOException {
     Metrics metrics = new Metrics(out, "logdiff_" + summary.command() + "_", label("run", run));
     Map<String, Long> results = new TreeMap<>();
@@ -51,7 +57,7 @@ public final class Metrics {
           summary.subjects().stream().filter(subject -> subject.result() == result).count());
     }
     for (RunSummary.Subject subject : summary.subjects()) {
-      String group = label("group", BrokerNames.stored(subject.group())) + ",";
+      String group = label("group", names.stored(subject.group())) + ",";
       subject
           .findings()
           .forEach((id, count) -> findings.merge(group + label("id", id), count, Long::sum));
@@ -68,6 +74,7 @@ public final class Metrics {
   public static void write(
       ComparisonReport report,
       Optional<ShownState> state,
+      BrokerNames names,
       String run,
       int exitStatus,
       Instant finished,
@@ -102,12 +109,15 @@ public final class Metrics {
       for (Finding finding : partition.findings()) {
         findings.merge(
             findingLabels(
-                partition.topic(), finding.replica(), finding.kind().id(), finding.severity()),
+                partition.topic(),
+                names.stored(finding.replica()),
+                finding.kind().id(),
+                finding.severity()),
             1L,
             Long::sum);
       }
     }
-    state.ifPresent(earlier -> addEarlierFindings(earlier, findings));
+    state.ifPresent(earlier -> addEarlierFindings(earlier, names, findings));
     metrics.ending(exitStatus, finished);
     metrics.failures(report.failures().size());
     metrics.gauge("partitions", "Partitions compared.", partitions);
@@ -129,18 +139,19 @@ public final class Metrics {
     return String.join(
         ",",
         label("topic", topic),
-        label("replica", BrokerNames.stored(Objects.requireNonNullElse(replica, ""))),
+        label("replica", Objects.requireNonNullElse(replica, "")),
         label("id", id),
         label("severity", Phrases.name(severity)));
   }
 
   /** An alert on a finding must not end because a run has not compared its partition. */
-  private static void addEarlierFindings(ShownState state, Map<String, Long> findings) {
+  private static void addEarlierFindings(
+      ShownState state, BrokerNames names, Map<String, Long> findings) {
     for (StateSummary.Remembered each : state.summary().findings()) {
       findings.merge(
           findingLabels(
               state.showsNames() ? each.partition().topic() : "",
-              state.showsNames() ? each.stored().replica() : null,
+              state.showsNames() ? names.stored(each.stored().replica()) : null,
               each.stored().id(),
               each.stored().severity()),
           (long) each.count(),

@@ -52,6 +52,7 @@ public final class HiddenNames {
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
 
   private final Salt salt;
+  private final BrokerNames brokerNames;
   private final Map<Pattern, String> directories = new LinkedHashMap<>();
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> globs = new LinkedHashMap<>();
@@ -59,7 +60,8 @@ public final class HiddenNames {
   private final boolean hidesTopics;
   private Pattern foreign;
 
-  private HiddenNames(Salt salt, boolean hidesTopics) {
+  private HiddenNames(Salt salt, boolean hidesTopics, BrokerNames brokerNames) {
+    this.brokerNames = brokerNames;
     this.salt = salt;
     this.hidesTopics = hidesTopics;
   }
@@ -70,8 +72,12 @@ public final class HiddenNames {
    * @param hidesTopics whether the names of topics are among them; those of Kafka's own never are
    */
   public static HiddenNames of(
-      List<List<Path>> directories, PartitionSelection selection, Salt salt, boolean hidesTopics) {
-    HiddenNames names = new HiddenNames(salt, hidesTopics);
+      List<List<Path>> directories,
+      PartitionSelection selection,
+      Salt salt,
+      boolean hidesTopics,
+      BrokerNames brokerNames) {
+    HiddenNames names = new HiddenNames(salt, hidesTopics, brokerNames);
     Set<Path> all = new LinkedHashSet<>();
     directories.forEach(all::addAll);
     Intake intake = Intake.of(directories);
@@ -111,7 +117,7 @@ public final class HiddenNames {
    * @param further names that the report has for brokers, as for that of a partition directory
    */
   public HiddenNames withBrokers(List<List<Path>> directories, Stream<String> further) {
-    RequestResolver resolver = new RequestResolver(directories);
+    RequestResolver resolver = new RequestResolver(directories, brokerNames);
     Map<String, String> names = new TreeMap<>(Comparator.reverseOrder()); // the longer one first
     resolver.held();
     // A partition directory that is given by itself stands for its broker, but is hidden as a
@@ -126,7 +132,7 @@ public final class HiddenNames {
                             .noneMatch(path -> path.endsWith(name) && !logDir(path).equals(path))))
         .forEach(name -> names.put(name, "broker-" + salt.digest(name).substring(0, NAME_DIGITS)));
     resolver.namesByNodeId().forEach((id, name) -> names.put(name, "node-" + id));
-    names.keySet().removeIf(BrokerNames::isByNodeId);
+    names.keySet().removeIf(brokerNames::isByNodeId);
     names.forEach(
         (name, hidden) ->
             brokers.put(
@@ -293,7 +299,7 @@ public final class HiddenNames {
     }
     List<String> left = new ArrayList<>();
     if (replica != null) {
-      left.add(BrokerNames.stored(replica));
+      left.add(brokerNames.stored(replica));
     }
     Path parent = path.getParent() == null ? null : path.getParent().getFileName();
     if (parent != null && PartitionDirectoryName.parse(parent.toString()).isPresent()) {
@@ -314,7 +320,7 @@ public final class HiddenNames {
 
   /** Puts the topics of some directories back into a text. */
   public static UnaryOperator<String> revealing(List<Path> directories, Salt salt) {
-    HiddenNames names = new HiddenNames(salt, true);
+    HiddenNames names = new HiddenNames(salt, true, BrokerNames.STORED);
     directories.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
     Map<String, String> plain = new HashMap<>();
     names.topics.forEach((topic, hidden) -> plain.put(hidden, topic));

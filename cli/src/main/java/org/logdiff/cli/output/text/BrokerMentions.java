@@ -12,6 +12,11 @@ import org.logdiff.analysis.replica.request.BrokerNames;
  */
 public final class BrokerMentions {
   private final Set<String> introduced = new HashSet<>();
+  private final BrokerNames names;
+
+  public BrokerMentions(BrokerNames names) {
+    this.names = names;
+  }
 
   /** The text with its names completed. */
   public String inProse(String text) {
@@ -27,9 +32,7 @@ public final class BrokerMentions {
     }
     // A broker that only the metadata log names has the stored name "node 2".
     String plain =
-        BrokerNames.isByNodeId(name.group())
-            ? name.group()
-            : name.group().replace("node", "broker");
+        names.isByNodeId(name.group()) ? name.group() : name.group().replace("node", "broker");
     String shown =
         before.isEmpty() || before.endsWith(". ")
             ? Character.toUpperCase(plain.charAt(0)) + plain.substring(1)
@@ -39,7 +42,7 @@ public final class BrokerMentions {
             && !text.startsWith(" (", name.end())
             && before.lastIndexOf('(') <= before.lastIndexOf(')');
     return hasRoom && introduced.add(name.group())
-        ? shown + BrokerNames.directories(name.group()).map(" (%s)"::formatted).orElse("")
+        ? shown + names.directories(name.group()).map(" (%s)"::formatted).orElse("")
         : shown;
   }
 }

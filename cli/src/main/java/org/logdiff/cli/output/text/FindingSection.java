@@ -157,7 +157,7 @@ public final class FindingSection {
     }
     for (Exhibit exhibit : exhibits) {
       page.path(4, "- ", exhibit.file().toString());
-      String place = FindingWords.place(exhibit);
+      String place = FindingWords.place(exhibit, page.brokerNames());
       page.paragraph(6, (place.isEmpty() ? "" : place + ": ") + exhibit.shows());
     }
   }

@@ -60,9 +60,9 @@ public final class FindingWords {
   }
 
   /** Where in its file a piece of evidence is; no position if it is the file as a whole. */
-  public static String place(Exhibit evidence) {
+  public static String place(Exhibit evidence, BrokerNames names) {
     return Stream.of(
-            BrokerNames.holding(evidence.file()).orElse(evidence.replica()),
+            names.holding(evidence.file()).orElse(evidence.replica()),
             evidence.offset() == null ? null : "offset " + evidence.offset(),
             evidence.position() == 0 && evidence.length() == 0
                 ? null

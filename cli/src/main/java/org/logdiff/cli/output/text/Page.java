@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -22,7 +23,7 @@ public final class Page {
   private final Appendable out;
   private final Paint paint;
   private final Printable printable;
-  private final BrokerMentions brokers = new BrokerMentions();
+  private final BrokerMentions brokers;
   private int linesOnTerminal;
   private boolean begun;
   private boolean blankDue;
@@ -31,6 +32,11 @@ public final class Page {
     this.out = out;
     this.paint = paint;
     this.printable = printable;
+    brokers = new BrokerMentions(printable.brokerNames());
+  }
+
+  public BrokerNames brokerNames() {
+    return printable.brokerNames();
   }
 
   /** As it will be shown, for those who must know its width. */

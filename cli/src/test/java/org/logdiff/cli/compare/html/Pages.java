@@ -14,6 +14,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -52,7 +53,8 @@ final class Pages {
             ToolJson.of("1.0", null, List.of("a", "b c")),
             new RunJson(
                 "2026-11-30T21:00:00Z", "2026-11-30T21:00:01Z", "support", null, "17", "Linux"),
-            KeyDisclosure.of(showsKeys))
+            KeyDisclosure.of(showsKeys),
+            BrokerNames.STORED)
         .render(Comparison.resultOf(report), page);
     return page.toString();
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
@@ -242,7 +243,11 @@ class JsonRendererTest {
 
   private static String render(ComparisonReport report, boolean showKeys) throws IOException {
     StringWriter out = new StringWriter();
-    new JsonRenderer(ToolJson.of("1.0", null, List.of("a", "b")), RUN, KeyDisclosure.of(showKeys))
+    new JsonRenderer(
+            ToolJson.of("1.0", null, List.of("a", "b")),
+            RUN,
+            KeyDisclosure.of(showKeys),
+            BrokerNames.STORED)
         .render(Comparison.resultOf(report), out);
     return out.toString();
   }

@@ -12,10 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
 
 class HtmlWriterTest {
   private final StringBuilder out = new StringBuilder();
-  private final HtmlWriter html = new HtmlWriter(out);
+  private final HtmlWriter html = new HtmlWriter(out, BrokerNames.STORED);
 
   static Stream<Arguments> texts() {
     return Stream.of(

@@ -1,0 +1,42 @@
+package org.logdiff.cli.output.json;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Collection;
+import org.logdiff.analysis.replica.request.BrokerNames;
+
+/**
+ * Marks a field that holds a broker's name, or a list of such names. {@link JsonDocument} writes
+ * the stored name, such as {@code kafka2}, on which users' scripts rely. Sentences keep the name
+ * that the text report has, such as {@code broker 2}.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@JacksonAnnotationsInside
+@JsonSerialize(using = BrokerName.AsStored.class)
+public @interface BrokerName {
+  /** Writes a name, or each name of a list, as the stored name. */
+  final class AsStored extends JsonSerializer<Object> {
+    @Override
+    public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      if (value instanceof Collection<?> several) {
+        out.writeStartArray();
+        for (Object each : several) {
+          serialize(each, out, provider);
+        }
+        out.writeEndArray();
+      } else {
+        // A document that is turned into a tree, and not written, has no names.
+        Object names = provider.getAttribute(BrokerNames.class);
+        out.writeString(
+            names instanceof BrokerNames known ? known.stored((String) value) : (String) value);
+      }
+    }
+  }
+}
