@@ -18,6 +18,12 @@
       <artifactId>logdiff-samples</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.logdiff</groupId>
+      <artifactId>logdiff-oracle-kafka-4.4</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
       <scope>provided</scope>

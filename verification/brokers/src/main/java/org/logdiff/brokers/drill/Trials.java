@@ -2,6 +2,7 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.brokers.capture.AccidentTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
 import org.logdiff.brokers.capture.ManyPartitionsTrial;
@@ -49,6 +50,11 @@ final class Trials {
               "",
               "holds the predictions of start against three brokers",
               WholeStarts::main),
+          new Trial(
+              "accidents",
+              "[COUNT [FIRST_SEED]]",
+              "counts the wrong green answers and false alarms of start, salvage and export",
+              AccidentTrial::main),
           new Trial(
               "quorums",
               "[RELEASE[/SCENARIO]...]",
