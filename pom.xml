@@ -35,6 +35,9 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Tests run much code a few times: the JVM's second compiler would cost more than it gives. -->
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
+    <!-- The JUnit tags that are left out, and those that are run. Effort, in samples, explains them. -->
+    <test.excluded>long,external</test.excluded>
+    <test.included/>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
@@ -267,6 +270,8 @@
           <version>3.6.1</version>
           <configuration>
             <useModulePath>false</useModulePath>
+            <groups>${test.included}</groups>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <!-- The program sees to its locale itself, where it starts. -->
             <argLine>-Duser.language=en -Duser.country=US ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -285,6 +290,8 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <groups>${test.included}</groups>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -384,6 +391,43 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The quick tier: see CONTRIBUTING.md. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>logdiff.quick</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>slow,long,external</test.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the tests that the ordinary build leaves out: see .ci/run. -->
+      <id>remaining</id>
+      <activation>
+        <property>
+          <name>logdiff.remaining</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded/>
+        <test.included>long,external</test.included>
+      </properties>
+    </profile>
+    <profile>
+      <!-- All tests, with all their cases: see bin/nightly. -->
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>logdiff.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded/>
+      </properties>
+    </profile>
     <profile>
       <!-- Only the program, as bin/logdiff builds it: no tests and no checks. Its classes lie apart, or
            verify would take them as checked. -->

@@ -230,8 +230,6 @@ build=${commit}
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <workingDirectory>${project.basedir}/..</workingDirectory>
-          <!-- A real terminal on a busy machine may miss a key; the report names what passed late. -->
-          <rerunFailingTestsCount>2</rerunFailingTestsCount>
           <systemPropertyVariables>
             <logdiff.distribution>${project.build.directory}/logdiff-${project.version}.tar.gz</logdiff.distribution>
           </systemPropertyVariables>

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,12 +19,14 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /**
  * The shapes that speed is measured on, small: the planted loss is found, nothing else, and the
  * answer is the same whatever the threads, the chunks, the memory and the order of directories.
  */
+@Tag(Effort.SLOW)
 class GeneratedShapesTest {
   private static final int RECORDS = 4_000;
   private static final long AMPLE_BYTES = 64L << 20;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +23,7 @@ import org.logdiff.samples.Effort;
  * histories than the build runs: {@code -Dlogdiff.histories=N}, from {@code -Dlogdiff.seed=N} on.
  */
 class HistoryPropertyTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(120, 300));
+  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(64, 300));
   private static final int ENOUGH_TO_PLANT = 50;
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
@@ -41,6 +42,7 @@ class HistoryPropertyTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void saysTheSameOfMessagesOfMagic0And1AlsoWhereTheyWereRewrittenAsMagic2() {
     int[] writtenOfMagic = new int[3];
     for (HistoryOptions options :

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.Histories;
@@ -12,11 +13,13 @@ import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.samples.Effort;
 
 /**
  * Takes each middle segment of each replica of healthy histories away in turn. What is missing then
  * looks much like what a cleaner has removed by tombstones that the others never received.
  */
+@Tag(Effort.LONG)
 class LostSegmentTest {
   private static final HistoryOptions HEALTHY = HistoryOptions.small().withoutLoss();
 

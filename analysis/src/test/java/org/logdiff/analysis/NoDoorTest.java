@@ -22,15 +22,18 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 
 /**
  * Judgement has no door of its own to the file system, a process, the network or the console: what
  * it reads, it reads through {@code ReadOnlyFile}.
  */
+@Tag(Effort.SLOW)
 class NoDoorTest {
   private static final Set<String> FORBIDDEN_CLASSES =
       Set.of(

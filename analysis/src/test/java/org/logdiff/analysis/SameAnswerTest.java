@@ -191,7 +191,7 @@ class SameAnswerTest {
   }
 
   private static Stream<DynamicTest> ofSamples(int turn, Check check) {
-    return Effort.oneIn(3, turn, Samples.all()).stream()
+    return Effort.oneIn(5, turn, Samples.all()).stream()
         .map(sample -> DynamicTest.dynamicTest(sample.name(), () -> check.of(sample)));
   }
 

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 
 /** The shortest of {@link SmallWorlds}. */
+@Tag(Effort.LONG)
 class SmallWorldsTest {
   @Test
   void noLifeOfFourEventsGetsAHarmfulAnswer() {

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.DirectoryFingerprint;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 import org.xerial.snappy.Snappy;
@@ -31,6 +33,7 @@ import org.xerial.snappy.Snappy;
  * A comparison by a user to whom permission bits mean something, which to root they do not: it
  * needs to read and nothing else, and it says what it may not read.
  */
+@Tag(Effort.SLOW)
 class UnprivilegedUserTest {
   private static final String NOBODY = "65534";
   private static final List<String> AS_NOBODY =

@@ -15,10 +15,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -26,6 +28,7 @@ import org.logdiff.samples.Samples;
  * Groups and sibling partitions, held against what the consumers and the producer of a capture
  * wrote down.
  */
+@Tag(Effort.SLOW)
 class AcrossPartitionsTest {
   private static final String SAMPLE = "lost-abort-marker-read-tv2-killed";
   private static final String FIRST_ABORTED_OFFSET = "3";

@@ -34,6 +34,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,9 +46,11 @@ import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** What a slim copy must not hold, and what must not be done with one. */
+@Tag(Effort.SLOW)
 class CollectCommandTest {
   private static final String FIRST = "foo-0/00000000000000000000.log";
   private static final String PRIVATE = "not-for-strangers";

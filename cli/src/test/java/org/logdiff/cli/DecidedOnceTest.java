@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.samples.Effort;
 
 /** A new kind of finding or type of control record cannot get an answer by default. */
+@Tag(Effort.SLOW)
 class DecidedOnceTest {
   @Test
   void onlyTheTwoTablesSwitchOnTheKindOfAFinding() {

@@ -6,12 +6,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.brokers.drill.Drills;
+import org.logdiff.samples.Effort;
 
 /** Two of the drills of {@code bin/drill}, on copies of one real broker. */
+@Tag(Effort.EXTERNAL)
 class DrillIT {
   @Test
   void noRecordIsLostByFollowingTheAdvice(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)

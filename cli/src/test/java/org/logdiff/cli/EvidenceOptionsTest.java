@@ -13,15 +13,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.verify.PublishedSchema;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** What evidence holds, and what is kept out of it. */
+@Tag(Effort.SLOW)
 class EvidenceOptionsTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String KEY = "user-17";

@@ -16,18 +16,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 import org.logdiff.samples.generate.GenerateFleet;
 
 /** A row for each partition, the same however the work is cut. */
+@Tag(Effort.SLOW)
 class FleetCommandTest {
   @TempDir Path folder;
   private Path fleet;
@@ -40,6 +43,7 @@ class FleetCommandTest {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void findsThePlantedFaultsAloneAndInShards() throws IOException {
     List<String> planted = GenerateFleet.generate(fleet, 2, 1010, 7);
     assertEquals(1, run("fleet", fleet, "--out", out).status());

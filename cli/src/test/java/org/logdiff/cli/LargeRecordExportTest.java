@@ -14,10 +14,13 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 
 /** The heap that docs/export.md promises. */
+@Tag(Effort.LONG)
 class LargeRecordExportTest {
   private static final int VALUE_BYTES = 60_000_000;
 

@@ -8,12 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** The programs of docs/library.md compile and run by themselves. */
+@Tag(Effort.SLOW)
 class LibraryPageTest {
   @ParameterizedTest
   @CsvSource({

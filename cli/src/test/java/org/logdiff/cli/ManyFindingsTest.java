@@ -20,13 +20,16 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.w3c.dom.Element;
 
 /** From thousands of keys to hundreds of partitions, in all forms. */
+@Tag(Effort.SLOW)
 class ManyFindingsTest {
   private static final long WRITTEN_MS = 1_790_000_000_000L;
 
@@ -34,6 +37,7 @@ class ManyFindingsTest {
   @TempDir Path results;
 
   @Test
+  @Tag(Effort.LONG)
   void everyKeyIsFoundAndHealedAndToldOnce() throws IOException {
     write(cluster, "foo-0", 3000);
     String text =

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** How much is printed by default, and with --plan, --verbose and --quiet. */
@@ -37,6 +39,7 @@ class OneScreenTest {
   /** On a terminal of 80 columns. */
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void theComparisonFitsAScreen(String sample) throws IOException {
     Path json = folder.resolve("report.json");
     String text = run(TestConsole.screen(), "", sample, "--json", json.toString());

@@ -28,10 +28,12 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -48,6 +50,7 @@ class RescueCommandsTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void exportsWhatRealConsumersGot(Sample sample) throws IOException {
     try (Stream<Path> files = Files.list(sample.directory())) {
       for (Path file : files.toList()) {

@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** What several commands take means the same in each. */
+@Tag(Effort.SLOW)
 class SharedOptionsTest {
   private static final String SAMPLE = "samples/captured/lost-tombstone/";
   private static final String BROKERS = "%skafka1 %<skafka2 %<skafka3".formatted(SAMPLE);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,15 +68,16 @@ class SlimCopyLawTest {
   }
 
   private static List<Path> part(int turn) throws IOException {
-    return Effort.oneIn(System.getProperty("logdiff.evidence") == null ? 3 : 1, turn, cases());
+    return Effort.oneIn(System.getProperty("logdiff.evidence") == null ? 5 : 1, turn, cases());
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("logdiff.slim.seeds", Effort.of(12, 30)));
+    return IntStream.range(0, Integer.getInteger("logdiff.slim.seeds", Effort.of(8, 30)));
   }
 
   @ParameterizedTest
   @MethodSource("someCases")
+  @Tag(Effort.SLOW)
   void ofAllPartitions(Path sample) throws IOException {
     List<Path> brokers = directories(sample, "kafka.*");
     List<Path> slim = collect(brokers, folder);

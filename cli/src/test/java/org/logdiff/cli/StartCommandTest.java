@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -39,6 +41,7 @@ class StartCommandTest {
 
   @ParameterizedTest
   @MethodSource("org.logdiff.samples.Samples#all")
+  @Tag(Effort.SLOW)
   void capturedBrokersAreSafeToStartByThemselves(Sample sample) throws IOException {
     for (Path broker : sample.brokers()) {
       assertEquals("safe", JsonRun.of("start", broker).path("answer").asText(), broker::toString);

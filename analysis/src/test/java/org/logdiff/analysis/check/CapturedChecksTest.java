@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.config.GivenConfig;
@@ -20,6 +21,7 @@ import org.logdiff.samples.Samples;
  * Every broker of every captured sample, all of its partitions and at every level: what one replica
  * shows of the sample's truth by itself, and nothing else.
  */
+@Tag(Effort.SLOW)
 class CapturedChecksTest {
   static List<Sample> someSamples() {
     return Effort.oneIn(3, 1, Samples.all());

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Mutation.AppendZeros;
 import org.logdiff.samples.Mutation.Copy;
@@ -27,6 +29,7 @@ import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** Named damage done to a healthy replica: each gives exactly its findings. */
+@Tag(Effort.SLOW)
 class MutatedReplicaTest {
   private static final String CLOSED = "foo-0/00000000000000000148";
   private static final String NEXT = "foo-0/00000000000000000227";

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.storage.internals.log.OffsetIndex;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -20,6 +22,7 @@ import org.logdiff.samples.Samples;
  * Every bit of an offset index is flipped in turn. Where the check is silent, Kafka's own lookup
  * still leads each fetch to the right batch; where it does not any more, the check speaks.
  */
+@Tag(Effort.SLOW)
 class OffsetIndexOracleTest {
   private static final long BASE = 148;
   private static final long NEXT_BASE = 227;

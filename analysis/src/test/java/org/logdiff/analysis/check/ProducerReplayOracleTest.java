@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -40,6 +42,7 @@ import org.logdiff.samples.Samples;
  * epoch, last sequence, offset and size of the last data, time, coordinator epoch, and where the
  * open transaction begins.
  */
+@Tag(Effort.SLOW)
 class ProducerReplayOracleTest {
   private static final String PARTITION = "foo-0";
   private static final int HISTORIES = Integer.getInteger("logdiff.histories", 300) / 3;

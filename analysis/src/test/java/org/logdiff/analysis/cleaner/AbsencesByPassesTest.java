@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +56,7 @@ class AbsencesByPassesTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void ofCaptures(String name) throws IOException {
     try (RamDirectory directory = new RamDirectory()) {
       Sample copy = Samples.named(name).copyTo(directory.path());

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.model.RamDirectory;
@@ -25,6 +26,7 @@ import org.logdiff.samples.Samples;
  * what was the active segment is cleaned too. In the ordinary build each sample goes to one
  * version.
  */
+@Tag(Effort.SLOW)
 class CapturedLogsOracleTest {
   private static final String METADATA = "__cluster_metadata";
   private static final long RETENTION_MS = 1500;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.UpgradedFormats;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 
 /**
  * The replay against the cleaners of four versions of Kafka, over random logs: keys, tombstones,
@@ -26,6 +28,7 @@ import org.logdiff.format.TopicPartition;
  * old message formats; three passes each. Every version meets every row of the cleaner's tables.
  * With {@code -Dlogdiff.cleaner.logs=N} there are N logs, and every version cleans them all.
  */
+@Tag(Effort.LONG)
 class GeneratedLogsOracleTest {
   private static final String LOGS_PROPERTY = "logdiff.cleaner.logs";
   private static final int LOGS = Integer.getInteger(LOGS_PROPERTY, 1020);

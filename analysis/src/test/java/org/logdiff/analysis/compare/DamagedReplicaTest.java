@@ -193,7 +193,7 @@ class DamagedReplicaTest {
   void aDamagedIndexIsNoDamagedLog(String suffix) throws IOException {
     Path index = directory.resolve(MIDDLE.replace("log", suffix));
     byte[] whole = Files.readAllBytes(index);
-    for (int bit = 0; bit < 8 * whole.length; bit += Effort.of(19, 5)) {
+    for (int bit = 0; bit < 8 * whole.length; bit += Effort.step(19, 5)) {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
       Files.write(index, flipped);

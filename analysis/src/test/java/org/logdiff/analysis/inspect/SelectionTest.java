@@ -18,12 +18,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 
 /**
  * Whatever is selected, by whichever way the indexes lead: it is what a look at every record gives.
  */
+@Tag(Effort.SLOW)
 class SelectionTest {
   private static final int ROUNDS = 120;
 

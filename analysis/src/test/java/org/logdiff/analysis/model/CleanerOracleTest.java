@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 
 /**
  * The model's cleaner against Kafka 4.4.0's own: the same logs, the same clock, the same settings,
  * and after every pass the same bytes in the same segments. For more histories per case than a
  * build has time for: {@code -Doracle.histories=1000}.
  */
+@Tag(Effort.SLOW)
 class CleanerOracleTest {
 
   private static final HistoryOptions OPTIONS = HistoryOptions.small().withTransactions();

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.cleaner.BrokerVersion;
@@ -46,6 +47,7 @@ import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -56,6 +58,7 @@ import org.logdiff.samples.Samples;
  * -Dlogdiff.salvages=N} damages each sample N times, from {@code -Dlogdiff.seed=N} on, and has all
  * four versions serve each result.
  */
+@Tag(Effort.SLOW)
 class SalvageOracleTest {
   private static final String PROPERTY = "logdiff.salvages";
   private static final boolean IS_CAMPAIGN = System.getProperty(PROPERTY) != null;

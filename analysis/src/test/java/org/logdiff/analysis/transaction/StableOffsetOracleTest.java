@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -46,6 +48,7 @@ import org.logdiff.samples.Samples;
  * The last stable offset and the open transactions of a replica are those of Kafka's own log, which
  * opens a copy of the directory as its broker would.
  */
+@Tag(Effort.SLOW)
 class StableOffsetOracleTest {
   private static final int RUNS = 60;
 

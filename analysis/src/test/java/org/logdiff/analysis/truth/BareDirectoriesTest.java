@@ -13,11 +13,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Reading;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -26,6 +28,7 @@ import org.logdiff.samples.Samples;
  * cluster metadata, no checkpoints beside them. Less can be said then, but never nothing of a
  * broken replica, and nothing of a healthy one.
  */
+@Tag(Effort.SLOW)
 class BareDirectoriesTest {
   private static final String PARTITION = "foo-0";
 

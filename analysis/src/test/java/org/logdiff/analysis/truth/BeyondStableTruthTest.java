@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -23,6 +25,7 @@ import org.logdiff.samples.Samples;
  * What waits behind the last stable offset, counted from what Kafka's own dump tool printed of the
  * same files at capture time.
  */
+@Tag(Effort.SLOW)
 class BeyondStableTruthTest {
   private static final Pattern BATCH =
       Pattern.compile("baseOffset: \\d+ lastOffset: (\\d+) count: (\\d+) .* isControl: (\\w+) .*");

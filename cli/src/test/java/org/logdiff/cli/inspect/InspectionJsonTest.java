@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import org.logdiff.samples.Effort;
+import org.junit.jupiter.api.Tag;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +34,7 @@ import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.samples.Samples;
 
 /** Batches that are taken whole and put into words by several threads, against item by item. */
+@Tag(Effort.SLOW)
 class InspectionJsonTest {
   private static final long AT_MS = 1_700_000_000_000L;
 

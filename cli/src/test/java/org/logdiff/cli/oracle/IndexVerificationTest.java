@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.storage.internals.log.CorruptIndexException;
 import org.apache.kafka.tools.DumpLogSegments;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -36,6 +37,7 @@ import org.logdiff.format.batch.SegmentScanner;
 import org.logdiff.format.batch.Span;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -44,6 +46,7 @@ import org.logdiff.samples.Samples;
  * --index-sanity-check}, {@code check} says too; but for what the pages of the findings tell and
  * explain, the {@link Disagreement}s.
  */
+@Tag(Effort.SLOW)
 class IndexVerificationTest {
   private static final String CLOSED = "foo-0/00000000000000000148.";
   private static final Pattern OFFSET_MISMATCH =

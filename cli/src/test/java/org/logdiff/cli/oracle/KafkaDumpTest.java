@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -27,6 +28,7 @@ import org.logdiff.samples.Effort;
  * tool, is what that tool prints, line by line; and so are the records of internal topics with its
  * decoders. {@code -Dlogdiff.unpacked=DIR} names a directory of further cases.
  */
+@Tag(Effort.SLOW)
 class KafkaDumpTest {
   private static final Path CAPTURED = Path.of("samples/captured");
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Hazard;
@@ -20,11 +21,13 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.samples.Effort;
 
 /**
  * The replay against the raft layer of each version, on changed nodes. More of them: {@code
  * -Dlogdiff.starts=N}, from {@code -Dlogdiff.seed=N} on.
  */
+@Tag(Effort.SLOW)
 class RaftStartOracleTest {
   private static final int COUNT = Integer.getInteger("logdiff.starts", 40);
   private static final long SEED = Long.getLong("logdiff.seed", 0);

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Hazard;
@@ -30,12 +31,14 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
  * The replay against the LogManager of each version, on changed log dirs. More of them: {@code
  * -Dlogdiff.starts=N}, from {@code -Dlogdiff.seed=N} on.
  */
+@Tag(Effort.SLOW)
 class StartOracleTest {
   private static final int COUNT = Integer.getInteger("logdiff.starts", 120);
   private static final long SEED = Long.getLong("logdiff.seed", 0);

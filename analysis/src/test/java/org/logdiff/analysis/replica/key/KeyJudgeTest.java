@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.samples.Effort;
 
 /**
  * Table 5.1 over all combinations: final states, log starts, log ends, lineages that part and
@@ -94,6 +96,7 @@ class KeyJudgeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"vtvt", "vvvt"})
+  @Tag(Effort.SLOW)
   void threeReplicas(String history) {
     List<View> views = views(history);
     for (View p : views) {

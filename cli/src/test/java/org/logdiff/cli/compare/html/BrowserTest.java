@@ -13,18 +13,21 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.samples.Effort;
 
 /**
  * Pages in a real browser, where there is one: at the widths of a desktop and a phone, and on
  * paper. With -Dlogdiff.screenshots=DIRECTORY what it shows is kept there, to be looked at.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Effort.EXTERNAL)
 class BrowserTest {
   private static final String SCREENSHOTS = System.getProperty("logdiff.screenshots");
 

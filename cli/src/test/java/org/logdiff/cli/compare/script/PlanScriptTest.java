@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +39,10 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.samples.Effort;
 
 /** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
+@Tag(Effort.SLOW)
 class PlanScriptTest {
   private static final String MIN_LAG = CompactionPause.MIN_LAG;
   private static final String MAX_LAG = CompactionPause.MAX_LAG;

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +29,10 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 /** The script that writes tombstones, against a model cluster with Kafka's own formatter. */
+@Tag(Effort.SLOW)
 class RemedyScriptTest {
   private static final String CONSUMER = "kafka-console-consumer";
   private static final long COMPARED = 3;

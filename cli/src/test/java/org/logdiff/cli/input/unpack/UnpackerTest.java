@@ -35,15 +35,18 @@ import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.StandIns.Unpacked;
+import org.logdiff.samples.Effort;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
 /** Archives as people make them, whole and damaged. */
+@Tag(Effort.SLOW)
 class UnpackerTest {
   private static final Map<String, String> SMALL =
       new TreeMap<>(Map.of("foo-0/a.log", "first", "foo-0/b.log", "second", "meta", "third"));
@@ -115,6 +118,7 @@ class UnpackerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "gz", "zst", "bz2", "xz", "lz4"})
+  @Tag(Effort.LONG)
   void tarArchives(String how) throws IOException {
     Unpacked unpacked = unpack(tar(how));
     assertEquals(List.of(), unpacked.trouble());
