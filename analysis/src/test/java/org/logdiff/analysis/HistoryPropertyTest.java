@@ -25,6 +25,7 @@ import org.logdiff.samples.Effort;
 class HistoryPropertyTest {
   private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(64, 300));
   private static final int ENOUGH_TO_PLANT = 50;
+  private static final int ENOUGH_FOR_ALL_MAGICS = 120;
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   /**
@@ -44,6 +45,7 @@ class HistoryPropertyTest {
   @Test
   @Tag(Effort.SLOW)
   void saysTheSameOfMessagesOfMagic0And1AlsoWhereTheyWereRewrittenAsMagic2() {
+    int count = Math.max(COUNT, ENOUGH_FOR_ALL_MAGICS);
     int[] writtenOfMagic = new int[3];
     for (HistoryOptions options :
         List.of(
@@ -51,10 +53,10 @@ class HistoryPropertyTest {
             HistoryOptions.small().withTransactions(),
             HistoryOptions.small().withoutLoss())) {
       Histories.forEach(
-          options, SEED, COUNT / 2, history -> checkUpgraded(history, writtenOfMagic));
+          options, SEED, count / 2, history -> checkUpgraded(history, writtenOfMagic));
     }
     for (int written : writtenOfMagic) {
-      assertTrue(written > COUNT, () -> "by magic: " + Arrays.toString(writtenOfMagic));
+      assertTrue(written > count, () -> "by magic: " + Arrays.toString(writtenOfMagic));
     }
   }
 

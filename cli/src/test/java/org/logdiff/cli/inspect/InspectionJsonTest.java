@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import org.logdiff.samples.Effort;
-import org.junit.jupiter.api.Tag;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +18,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.inspect.Detail;
@@ -31,6 +30,7 @@ import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** Batches that are taken whole and put into words by several threads, against item by item. */
