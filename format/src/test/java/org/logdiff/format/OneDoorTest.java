@@ -25,12 +25,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Scanner;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 
 /** Nothing in this module reaches the file system, or a process, or the console, by itself. */
+@Tag(Effort.SLOW)
 class OneDoorTest {
   private static final Set<String> FORBIDDEN_CLASSES =
       Set.of(

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.samples.Effort;
 
 /** Every case of the corpus: exactly the findings of its truth. */
+@Tag(Effort.SLOW)
 class CorpusTruthTest {
   @TempDir static Path temporary;
 

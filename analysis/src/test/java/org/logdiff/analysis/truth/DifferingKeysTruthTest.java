@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,10 +25,12 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.transaction.IsolationLevel;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** The keys that differ are those on which real consumers, one for each leader, disagreed. */
+@Tag(Effort.SLOW)
 class DifferingKeysTruthTest {
   private static final String NULL = "\\N";
 

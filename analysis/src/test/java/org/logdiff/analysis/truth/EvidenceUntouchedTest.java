@@ -6,15 +6,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.DirectoryFingerprint;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** A comparison changes no byte, no name and no modification time of what it reads. */
+@Tag(Effort.SLOW)
 class EvidenceUntouchedTest {
   private static final String SEGMENT = "kafka2/foo-0/00000000000000000000.log";
 

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -38,6 +40,7 @@ import org.logdiff.samples.Samples;
  * The view of each replica is, record by record, what a real consumer got from it as leader, with
  * the same high watermark and last stable offset.
  */
+@Tag(Effort.SLOW)
 class ReplicaViewTruthTest {
   private static final String NULL_IN_SAMPLES = "\\N";
   private static final String NULL_IN_CORPUS = "null";

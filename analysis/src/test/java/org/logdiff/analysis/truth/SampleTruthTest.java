@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -42,6 +43,7 @@ class SampleTruthTest {
 
   @ParameterizedTest
   @MethodSource("someSamples")
+  @Tag(Effort.SLOW)
   void theOrderOfTheReplicasDoesNotMatter(Sample sample) {
     CapturedCase captured = new CapturedCase(sample.directory());
     ComparisonReport expected = captured.compare();
@@ -56,6 +58,7 @@ class SampleTruthTest {
   /** What the report says of each replica is what its broker told clients while it led. */
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void lastStableOffsetsAreThoseOfTheBrokers(Sample sample) throws IOException {
     Map<String, Long> reported = new TreeMap<>();
     for (PartitionReport partition : new CapturedCase(sample.directory()).compare().partitions()) {

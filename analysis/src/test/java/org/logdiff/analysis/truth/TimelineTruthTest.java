@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,10 +24,12 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** When things happened, as findings tell it, against what Kafka's dump tool printed. */
+@Tag(Effort.SLOW)
 class TimelineTruthTest {
   private static final Pattern WRITTEN =
       Pattern.compile("the .* at offset (\\d+) was written at (\\S+), by its timestamp");

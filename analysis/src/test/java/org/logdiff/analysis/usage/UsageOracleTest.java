@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.cleaner.BrokerVersion;
@@ -40,6 +41,7 @@ import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -49,6 +51,7 @@ import org.logdiff.samples.Samples;
  * -Dlogdiff.usages=N} for each version, from {@code -Dlogdiff.seed=N} on; then every version also
  * takes every broker of every sample.
  */
+@Tag(Effort.SLOW)
 class UsageOracleTest {
   private static final String PROPERTY = "logdiff.usages";
   private static final int LOGS = Integer.getInteger(PROPERTY, 25);

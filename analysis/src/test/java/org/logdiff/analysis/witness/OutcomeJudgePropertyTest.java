@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 
 /**
  * Random histories of a producer, cleaned at random on brokers that are away at random: the judge
  * may be silent, but what it says is true.
  */
+@Tag(Effort.SLOW)
 class OutcomeJudgePropertyTest {
   private static final int HISTORIES = 25_000;
   private static final List<String> PARTITIONS = List.of("foo-0", "foo-1", "bar-0");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.logdiff.format.disk.StandIns;
 import org.logdiff.live.state.ClusterState;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StoredVerdict;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -208,6 +210,7 @@ class ReleasedTest {
 
   @ParameterizedTest
   @MethodSource("samplesOfReleases")
+  @Tag(Effort.LONG)
   void knownFindingsStayKnown(Path release, String name) {
     Sample sample = Samples.named(name);
     succeeding(

@@ -12,12 +12,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.DamageKind;
+import org.logdiff.samples.Effort;
 
 /**
  * Whatever happens to a log, its spans partition it ({@link ScratchLog#scan} asserts that), and
@@ -29,6 +31,7 @@ class SpanLawsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag(Effort.SLOW)
   void ofEveryTruncationTheWholeBatchesAreRead() throws IOException {
     truncate(BASE_OFFSET, SmallLogs.magic2());
     truncate(BASE_OFFSET, SmallLogs.legacy());

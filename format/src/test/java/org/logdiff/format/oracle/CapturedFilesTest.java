@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -18,11 +19,13 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.samples.Effort;
 
 /**
  * Every index, snapshot and checkpoint that a real broker left is read as Kafka reads it, is intact
  * and has a name that is recognised.
  */
+@Tag(Effort.SLOW)
 class CapturedFilesTest {
   @TempDir Path temporary;
 

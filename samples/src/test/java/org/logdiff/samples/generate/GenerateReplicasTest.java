@@ -18,12 +18,15 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.samples.Effort;
 
 /** What is generated is what the shape says, by Kafka's own reading of it. */
+@Tag(Effort.SLOW)
 class GenerateReplicasTest {
   private static final int RECORDS = 20_000;
 
