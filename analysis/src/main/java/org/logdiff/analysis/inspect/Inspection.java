@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
@@ -38,6 +39,16 @@ public final class Inspection {
         inspection.given(given);
       }
     }
+  }
+
+  /**
+   * The paths that one of a request's paths stands for.
+   *
+   * @throws IOException if a directory on the way cannot be listed
+   */
+  @Internal
+  public static List<Path> expand(String given) throws IOException {
+    return PathPattern.expand(given);
   }
 
   private void given(String given) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.replica.key.DecodedKey;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Internal;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.Internal;
 
 /**

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.replica.select.Glob;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.ReadOnlyFile;
 
@@ -14,8 +13,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * A path in which {@code *} and {@code ?} stand for any characters of a name but a slash. One that
  * exists as it is given is no pattern.
  */
-@Internal
-public final class PathPattern {
+final class PathPattern {
   private PathPattern() {}
 
   /**
@@ -24,7 +22,7 @@ public final class PathPattern {
    *
    * @throws IOException if a directory on the way cannot be listed
    */
-  public static List<Path> expand(String given) throws IOException {
+  static List<Path> expand(String given) throws IOException {
     Path path = Path.of(given);
     if (!isWild(given) || ReadOnlyFile.describe(path) != null) {
       return List.of(path);

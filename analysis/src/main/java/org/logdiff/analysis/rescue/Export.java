@@ -228,6 +228,7 @@ public final class Export implements Closeable {
   /** The records that are asked for, that consumers get, and that pass a test. */
   private final class Selection implements ExportPass.Choice {
     private final RecordTest test;
+    private final String topic = partition().map(TopicPartition::topic).orElse("");
     private long aborted;
     private long heldBack;
 
@@ -264,7 +265,7 @@ public final class Export implements Closeable {
         return false;
       }
       for (int i = 0; i < request.keys().size(); i++) {
-        if (request.keys().get(i).matches(record.array(), record.keyAt(), record.keyLength())) {
+        if (request.keys().get(i).matches(topic, record)) {
           return true;
         }
       }

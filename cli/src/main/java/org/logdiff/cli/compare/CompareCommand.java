@@ -44,6 +44,7 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.RunJson;
@@ -144,6 +145,8 @@ public final class CompareCommand extends ConsoleCommand {
 
   @Mixin private OutputOptions output;
 
+  @Mixin private SchemaOptions schemas;
+
   @Mixin private PageOptions pages;
 
   @Mixin private MonitoringOptions monitoring;
@@ -196,7 +199,10 @@ public final class CompareCommand extends ConsoleCommand {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
-    KeyDisclosure keys = evidence.keys(output.showsKeys(), privacy.salt());
+    KeyDisclosure keys =
+        evidence
+            .keys(output.showsKeys(), privacy.salt())
+            .decodedBy(schemas.decoder(console, request.directories()));
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
@@ -342,6 +348,7 @@ public final class CompareCommand extends ConsoleCommand {
                 console,
                 page ->
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
+                        .provingAll(showsAll || !chosenFindings.isEmpty())
                         .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run).render(shown, script),
                 script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))

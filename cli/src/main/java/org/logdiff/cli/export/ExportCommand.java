@@ -35,8 +35,10 @@ import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.PartitionNames;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.option.TimeSpan;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RescueJson;
 import org.logdiff.cli.output.key.KeyArgument;
@@ -169,6 +171,14 @@ public final class ExportCommand extends ConsoleCommand {
   private RecordFormat format;
 
   @Option(
+      names = "--decode",
+      description =
+          "Decode keys and values that have a schema. JSON gets decodedKey and decodedValue beside the bytes; --format prints the decoded text, and --key matches it too. --schemas implies it.")
+  private boolean decodes;
+
+  @Mixin private SchemaOptions schemas;
+
+  @Option(
       names = "--out",
       paramLabel = "FILE",
       defaultValue = "-",
@@ -183,6 +193,7 @@ public final class ExportCommand extends ConsoleCommand {
 
   private final List<String> failures = new ArrayList<>();
   private ExportTarget target;
+  private RecordDecoder decoder = RecordDecoder.NONE;
 
   public ExportCommand(Console console) {
     super(console);
@@ -195,6 +206,10 @@ public final class ExportCommand extends ConsoleCommand {
         directories.size() == 1
             && selection.topicGlobs().isEmpty()
             && selection.partitions().size() <= 1;
+    decodes |= schemas.isGiven();
+    if (decodes) {
+      decoder = schemas.decoder(console, brokers(directories));
+    }
     ExportRequest request = request(selection, isOne);
     List<List<Path>> all = new ArrayList<>(request.notOn());
     all.addAll(brokers(directories));
@@ -328,11 +343,12 @@ public final class ExportCommand extends ConsoleCommand {
       return switch (Objects.requireNonNullElse(form, JSON)) {
         case CONSOLE_PRODUCER -> new ConsoleProducerForm();
         case KCAT -> new KcatForm();
-        default -> new JsonForm(named);
+        default -> new JsonForm(named, decoder);
       };
     }
     RecordFormat safe =
-        !hasFile() && console.outIsTerminal() ? format.escapedBy(console.printable()) : format;
+        (!hasFile() && console.outIsTerminal() ? format.escapedBy(console.printable()) : format)
+            .decodedBy(decoder);
     String topic = named.map(TopicPartition::topic).orElse("");
     int number = named.map(TopicPartition::partition).orElse(-1);
     return (batch, record, line) -> {
@@ -347,6 +363,12 @@ public final class ExportCommand extends ConsoleCommand {
     }
     if (!isOne && isForProducer() && !hasFile()) {
       throw problem("--as " + form + " writes a file for each partition; add --out DIR/");
+    }
+    if (decodes && isForProducer()) {
+      throw problem(
+          "--as "
+              + form
+              + " writes the exact bytes, to produce them again; leave out --decode and --schemas");
     }
     if (form != null && format != null) {
       throw problem("--as and --format exclude each other");
@@ -383,7 +405,7 @@ public final class ExportCommand extends ConsoleCommand {
 
   private KeyFilter keyFilter(String key) {
     try {
-      return KeyArgument.parse(key, Optional.empty());
+      return KeyArgument.parse(key, Optional.empty(), decoder);
     } catch (IllegalArgumentException e) {
       throw problem("--key: " + e.getMessage());
     }

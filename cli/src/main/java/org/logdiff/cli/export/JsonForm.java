@@ -3,10 +3,15 @@ package org.logdiff.cli.export;
 import static org.logdiff.cli.output.record.ByteBuilder.ascii;
 
 import java.util.Optional;
+import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.JsonOutput;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.decode.RecordDecoder.Part;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.RecordHeader;
@@ -20,7 +25,7 @@ public final class JsonForm implements RecordForm {
   private static final byte[] KEY = ascii("{\"key\":");
   private static final byte[] VALUE = ascii(",\"value\":");
   private static final byte[] HEADERS = ascii(",\"headers\":[");
-  private static final byte[] END = ascii("]}\n");
+  private static final byte[] END = ascii("}\n");
   private static final byte[] NULL = ascii("null");
   private static final byte[] BASE64 = ascii("{\"base64\":\"");
   private static final byte[] HEX = ascii("0123456789abcdef");
@@ -28,7 +33,12 @@ public final class JsonForm implements RecordForm {
   private final WellFormedText.Test utf8 = new WellFormedText.Test();
   private final byte[] start;
 
-  public JsonForm(Optional<TopicPartition> partition) {
+  private final String topic;
+  private final RecordDecoder decoder;
+
+  public JsonForm(Optional<TopicPartition> partition, RecordDecoder decoder) {
+    this.decoder = decoder;
+    topic = partition.map(TopicPartition::topic).orElse("");
     ByteBuilder text = new ByteBuilder().add(ascii("{\"topic\":"));
     bytes(partition.map(named -> Bytes.ofUtf8(named.topic())), text);
     String number = partition.map(named -> Integer.toString(named.partition())).orElse("null");
@@ -51,8 +61,30 @@ public final class JsonForm implements RecordForm {
         isFirst = false;
       }
     }
+    out.add(']');
+    if (decoder != RecordDecoder.NONE) {
+      Record whole = record.record();
+      whole
+          .key()
+          .ifPresent(
+              key -> decoded("Key", decoder.decode(Part.KEY, topic, key, whole.headers()), out));
+      whole
+          .value()
+          .ifPresent(
+              value ->
+                  decoded("Value", decoder.decode(Part.VALUE, topic, value, whole.headers()), out));
+    }
     out.add(END);
     return null;
+  }
+
+  private void decoded(String part, Decoded decoded, ByteBuilder out) {
+    decoded
+        .json()
+        .ifPresent(json -> out.add(ascii(",\"decoded" + part + "\":" + JsonOutput.ascii(json))));
+    if (decoded.note().isPresent()) {
+      bytes(decoded.note().map(Bytes::ofUtf8), out.add(ascii(",\"decoded" + part + "Note\":")));
+    }
   }
 
   private void bytes(Optional<Bytes> bytes, ByteBuilder out) {

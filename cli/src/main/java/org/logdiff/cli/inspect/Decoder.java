@@ -2,14 +2,16 @@ package org.logdiff.cli.inspect;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.logdiff.analysis.inspect.RecordValueDecoder;
 import org.logdiff.analysis.inspect.ValueDecoder;
+import org.logdiff.analysis.inspect.search.RecordValueDecoder;
 import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
 
 /** The decoders that are built in. */
 public enum Decoder implements ValueDecoder {
@@ -89,12 +91,22 @@ public enum Decoder implements ValueDecoder {
 
   /** The text that a search matches: the JSON of a value with a schema, or the value's own text. */
   public static ValueDecoder auto(RecordDecoder schemas) {
-    return (RecordValueDecoder)
-        (topic, value, headers) ->
-            schemas
-                .translate(RecordDecoder.Part.VALUE, topic, value, headers)
-                .json()
-                .or(() -> AUTO.decode(value));
+    return new WithSchemas(schemas);
+  }
+
+  private record WithSchemas(RecordDecoder schemas) implements ValueDecoder, RecordValueDecoder {
+    @Override
+    public Optional<String> decode(Bytes value) {
+      return decode("", value, List.of());
+    }
+
+    @Override
+    public Optional<String> decode(String topic, Bytes value, List<RecordHeader> headers) {
+      return schemas
+          .translate(RecordDecoder.Part.VALUE, topic, value, headers)
+          .json()
+          .or(() -> AUTO.decode(value));
+    }
   }
 
   private static boolean isControl(int c) {

@@ -17,7 +17,6 @@ import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
-import org.logdiff.analysis.inspect.PathPattern;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
@@ -258,7 +257,7 @@ public final class InspectCommand extends ConsoleCommand {
     List<List<Path>> found = new ArrayList<>();
     for (String given : givenPaths) {
       try {
-        found.add(PathPattern.expand(given));
+        found.add(Inspection.expand(given));
       } catch (IOException e) {
         // The inspection reports it.
       }

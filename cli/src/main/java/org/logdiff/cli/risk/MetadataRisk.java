@@ -30,6 +30,9 @@ final class MetadataRisk {
           "--cannot-answer",
           "--bootstrap-controller",
           "--estimate",
+          "--schemas",
+          "--key-message",
+          "--value-message",
           "--show-keys");
 
   private MetadataRisk() {}

@@ -34,8 +34,10 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -123,6 +125,10 @@ public final class RiskCommand extends ConsoleCommand {
 
   @Mixin private OutputOptions output;
 
+  @Mixin private SchemaOptions schemas;
+
+  private RecordDecoder decoder = RecordDecoder.NONE;
+
   @Mixin private MonitoringOptions monitoring;
 
   @Mixin private KnownOption known;
@@ -158,6 +164,7 @@ public final class RiskCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     Optional<StateFile> stateFile =
         state.given(spec.commandLine(), cluster, request.comparison().directories());
+    decoder = schemas.decoder(console, request.comparison().directories());
     if (!cluster.isGiven(spec.commandLine())) {
       return assess(request, privacy, detail);
     }
@@ -269,7 +276,8 @@ public final class RiskCommand extends ConsoleCommand {
             request.known());
     Redaction redaction =
         privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
-    KeyDisclosure keys = new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt());
+    KeyDisclosure keys =
+        new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
         Results.revised(
             result,

@@ -22,6 +22,7 @@ import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
+import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import picocli.CommandLine.Command;
@@ -93,6 +94,8 @@ public final class UsageCommand extends ConsoleCommand {
   @Mixin private DetailOptions detail;
   @Mixin private OutputOptions output;
 
+  @Mixin private SchemaOptions schemas;
+
   @Option(
       names = "--report",
       paramLabel = "FILE",
@@ -131,6 +134,12 @@ public final class UsageCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
+    KeyDisclosure keys =
+        KeyDisclosure.of(output.showsKeys())
+            .decodedBy(
+                schemas.decoder(
+                    console,
+                    Stream.concat(request.broker().stream(), request.beside().stream()).toList()));
     UsageReport report;
     try (ProgressLine progress = console.progress()) {
       report = Usage.of(request, progress::advanced);
@@ -142,7 +151,6 @@ public final class UsageCommand extends ConsoleCommand {
             : report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen)
                 ? ExitStatus.UNDETERMINED
                 : ExitStatus.CLEAN;
-    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys());
     boolean isWritten =
         FormOptions.writeTo(
             page, console, out -> new UsagePage(report, keys, console.brokerNames(), out).render());

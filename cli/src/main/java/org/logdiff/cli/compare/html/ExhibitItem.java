@@ -3,15 +3,24 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.decode.ExhibitRecords;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.json.DumpCommand;
+import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.FindingWords;
+import org.logdiff.cli.output.text.ShownBytes;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.message.InternalTopic;
 
 /** A place in the evidence, with what lies there. */
 final class ExhibitItem {
@@ -20,7 +29,10 @@ final class ExhibitItem {
 
   private final HtmlWriter html;
 
-  ExhibitItem(HtmlWriter html) {
+  private final KeyDisclosure keys;
+
+  ExhibitItem(HtmlWriter html, KeyDisclosure keys) {
+    this.keys = keys;
     this.html = html;
   }
 
@@ -38,6 +50,9 @@ final class ExhibitItem {
       if (content.header().isPresent()) {
         header(content.header().get());
       }
+      if (content.bytes().isPresent()) { // they are read only with --show-values
+        record(exhibit);
+      }
       bytes(content, exhibit.position());
     }
     Optional<String> command = DumpCommand.of(exhibit.file());
@@ -45,6 +60,37 @@ final class ExhibitItem {
       html.element("pre", command.get(), "class", "command");
     }
     html.endLine();
+  }
+
+  /** The record that the exhibit is about, or the first one after its offset. */
+  private void record(Exhibit exhibit) throws IOException {
+    long offset = Objects.requireNonNullElse(exhibit.offset(), 0L);
+    Record record = ExhibitRecords.first(exhibit, each -> each.offset() >= offset).orElse(null);
+    String topic = RecordFilter.topicOf(exhibit.file());
+    if (record == null || InternalTopic.of(topic).isPresent()) {
+      return;
+    }
+    html.begin("dl", "class", "facts");
+    Optional<Bytes> key = record.key().filter(keys::shows);
+    if (key.isPresent()) {
+      field("key at " + record.offset(), shown(RecordDecoder.Part.KEY, topic, key.get(), record));
+    }
+    field(
+        "value at " + record.offset(),
+        record
+            .value()
+            .map(value -> shown(RecordDecoder.Part.VALUE, topic, value, record))
+            .orElse("null"));
+    html.end();
+  }
+
+  private String shown(RecordDecoder.Part part, String topic, Bytes data, Record record) {
+    return new ShownBytes(new Printable(true), MOST_BYTES)
+        .shownWithSource(data, keys.decoder().decode(part, topic, data, record.headers()));
+  }
+
+  private void field(String name, String value) throws IOException {
+    html.begin("div").element("dt", name).element("dd", value).end();
   }
 
   private void header(RecordBatchHeader header) throws IOException {
@@ -64,7 +110,7 @@ final class ExhibitItem {
     fields.put("recordsCount", Integer.toString(header.recordsCount()));
     html.begin("dl", "class", "header");
     for (Map.Entry<String, String> field : fields.entrySet()) {
-      html.begin("div").element("dt", field.getKey()).element("dd", field.getValue()).end();
+      field(field.getKey(), field.getValue());
     }
     html.end();
   }

@@ -18,6 +18,7 @@ import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.FindingWords;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlacedFinding;
 
 /** All about one finding. */
 final class FindingArticle {
@@ -41,14 +42,18 @@ final class FindingArticle {
    *
    * @param number on the page
    */
-  void write(Finding finding, int number) throws IOException {
+  void write(PlacedFinding placed, int number) throws IOException {
+    Finding finding = placed.finding();
     String severity = Phrases.name(finding.severity());
     html.begin("article", "class", "finding " + severity, "id", id(number));
     html.begin("h4");
     html.element("span", "#" + number, "class", "number").text(" ");
     html.element("span", severity, "class", "badge " + severity).text(" ");
-    html.text(finding.kind().id() + where(finding)).endLine();
+    html.text(finding.kind().id() + " in " + placed.partition() + where(finding)).endLine();
     html.element("p", finding.summary(), "class", "summary");
+    if (finding.key() != null) {
+      html.element("p", "Key: " + keys.of(finding), "class", "key");
+    }
     list("What consumers see", "ul", EffectLines.of(finding));
     html.begin("details").element("summary", "Evidence and reasoning");
     facts(finding);
@@ -83,7 +88,7 @@ final class FindingArticle {
     return "finding-" + number;
   }
 
-  static String where(Finding finding) {
+  private static String where(Finding finding) {
     String on = finding.replica() == null ? "" : " on " + finding.replica();
     return finding.hasAssumedPlace() ? on : on + place(finding);
   }
@@ -99,9 +104,6 @@ final class FindingArticle {
 
   private void facts(Finding finding) throws IOException {
     html.begin("dl", "class", "facts");
-    if (finding.key() != null) {
-      fact("key", keys.of(finding));
-    }
     if (finding.producerId() != null) {
       fact("producer id", Long.toString(finding.producerId()));
     }

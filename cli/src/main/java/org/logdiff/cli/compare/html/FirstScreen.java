@@ -26,7 +26,8 @@ final class FirstScreen {
    *
    * @param pictured the first partition of the page; null for no picture
    */
-  void write(Summary summary, PartitionSummary pictured, Plan plan) throws IOException {
+  void write(Summary summary, PartitionSummary pictured, FindingsByCause findings, Plan plan)
+      throws IOException {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
     List<Summary.Paragraph> paragraphs = summary.paragraphs();
@@ -38,7 +39,7 @@ final class FirstScreen {
     paragraphs(paragraphs.subList(0, above));
     if (pictured != null && pictured.report().outline() != null) {
       html.element("h2", "The replicas of " + pictured.name());
-      new OutlineFigure(html, pictured.report(), NumberedFindings.of(pictured, 1)).draw();
+      new OutlineFigure(html, pictured.report(), findings.of(pictured)).draw();
     }
     html.endLine();
     if (!plan.steps().isEmpty()) {

@@ -35,11 +35,11 @@ public final class HtmlReport {
   private static final int MOST_SECTIONS = 100;
   private static final int MOST_PARTITIONS_LISTED = 1000;
   private static final int MOST_TOPICS_LISTED = 200;
-  private static final int MOST_FINDINGS = 200;
 
   private final ToolJson tool;
   private final RunJson run;
   private final KeyDisclosure keys;
+  private boolean provesAll;
   private final BrokerNames brokerNames;
 
   public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -47,6 +47,12 @@ public final class HtmlReport {
     this.run = run;
     this.keys = keys;
     this.brokerNames = brokerNames;
+  }
+
+  /** Gives each finding its proof, and not only the first of those that are alike. */
+  public HtmlReport provingAll(boolean all) {
+    provesAll = all;
+    return this;
   }
 
   /** Writes the page. */
@@ -70,13 +76,18 @@ public final class HtmlReport {
         Stream.concat(unwell.stream(), comparison.healthy().stream()).toList();
     int sections =
         ordered.size() <= FEW_PARTITIONS ? ordered.size() : Math.min(MOST_SECTIONS, unwell.size());
+    FindingsByCause findings =
+        new FindingsByCause(comparison.causes(), ordered.subList(0, sections), provesAll);
     failures(html, report.failures());
-    new FirstScreen(html).write(summary, sections == 0 ? null : ordered.get(0), result.plan());
+    new FirstScreen(html)
+        .write(summary, sections == 0 ? null : ordered.get(0), findings, result.plan());
     if (unwell.size() > 1) {
       FleetSection.write(html, reports(unwell));
     }
+    FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
+    findings.write(html, article, keyLine);
+    sections(html, ordered.subList(0, sections), article, findings);
     overview(html, reports(ordered), sections);
-    sections(html, ordered.subList(0, sections), keyLine);
     html.begin("section");
     if (ordered.size() != 1 || !report.notExamined().isEmpty()) {
       new NotExaminedList(html).write("h2", report.notExamined());
@@ -196,16 +207,19 @@ public final class HtmlReport {
     html.endLine();
   }
 
-  private static void sections(HtmlWriter html, List<PartitionSummary> partitions, KeyLine keyLine)
+  private static void sections(
+      HtmlWriter html,
+      List<PartitionSummary> partitions,
+      FindingArticle article,
+      FindingsByCause findings)
       throws IOException {
-    PartitionHtml section =
-        new PartitionHtml(html, new FindingArticle(html, keyLine, new ExhibitItem(html)));
-    int next = 1;
+    boolean areFolded = partitions.size() > FEW_PARTITIONS;
+    if (areFolded) {
+      html.element("h2", "Each partition");
+    }
+    PartitionHtml section = new PartitionHtml(html, article);
     for (int i = 0; i < partitions.size(); i++) {
-      NumberedFindings shown = NumberedFindings.of(partitions.get(i), next);
-      int proven = Math.max(0, Math.min(shown.count(), MOST_FINDINGS - next + 1));
-      section.write(partitions.get(i), i + 1, shown, proven);
-      next += shown.count();
+      section.write(partitions.get(i), i + 1, findings.of(partitions.get(i)), areFolded);
     }
   }
 

@@ -3,22 +3,16 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.report.Effect;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.ReaderLines;
 import org.logdiff.cli.output.html.HtmlWriter;
-import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
 
-/** Writes the summary of one partition as a section of the page, with its picture and proofs. */
+/** Writes the summary of one partition as a section of the page, with its picture and timeline. */
 final class PartitionHtml {
-  private static final int MOST_SUMMARIES = 10;
-
   private final HtmlWriter html;
   private final FindingArticle article;
 
@@ -31,44 +25,26 @@ final class PartitionHtml {
    * Writes the section.
    *
    * @param number of the partition on the page
-   * @param proven how many of the findings get their proof
+   * @param isFolded whether only its name and verdict are shown until it is opened
    */
-  void write(PartitionSummary summary, int number, NumberedFindings shown, int proven)
+  void write(PartitionSummary summary, int number, NumberedFindings shown, boolean isFolded)
       throws IOException {
     PartitionReport partition = summary.report();
-    html.begin("section", "class", "partition", "id", id(number));
-    html.begin("h2").text(summary.name() + " ");
+    html.begin(isFolded ? "details" : "section", "class", "partition", "id", id(number));
+    html.begin(isFolded ? "summary" : "h2").text(summary.name() + " ");
     VerdictBadge.write(html, partition);
-    html.endLine();
+    html.text(isFolded ? " " + Phrases.tally(partition.findings()) : "").endLine();
     facts(summary);
     if (number > 1 && partition.outline() != null) { // the first is on the first screen
       new OutlineFigure(html, partition, shown).draw();
     }
     article.impacts(summary);
-    for (FindingGroup group : summary.groups()) {
-      if (group.isMany()) {
-        html.prose(
-            "p",
-            Times.readableIn(group.summary())
-                + ". The first "
-                + FindingGroup.FEW
-                + " are shown; the JSON has all.",
-            "class",
-            "summary");
-      }
-    }
     html.element(
         "p", Phrases.capital(String.join(", ", summary.particulars())) + ".", "class", "extent");
-    findingList(summary, shown, proven);
+    findingLinks(summary, shown);
     new TimelineSection(html).write(partition, shown);
     if (summary.readers().isPresent()) {
       readers(summary.readers().get());
-    }
-    if (proven > 0) {
-      html.element("h3", "Findings");
-    }
-    for (int i = 0; i < proven; i++) {
-      article.write(shown.findings().get(i), shown.numbers().get(i));
     }
     new NotExaminedList(html).write("h3", partition.notExamined());
     new PartitionAppendix(html).write(summary);
@@ -94,10 +70,8 @@ final class PartitionHtml {
     }
   }
 
-  /** Lists each finding in one line, with a link to its proof if the page has that. */
-  private void findingList(PartitionSummary summary, NumberedFindings shown, int proven)
-      throws IOException {
-    if (shown.count() == 0) {
+  private void findingLinks(PartitionSummary summary, NumberedFindings shown) throws IOException {
+    if (shown.findings().isEmpty()) {
       int known = summary.report().findingsKnown();
       html.element(
           "p",
@@ -106,45 +80,14 @@ final class PartitionHtml {
               : "No findings except " + Phrases.count(known, "known one", "known ones") + ".");
       return;
     }
-    boolean isMany = shown.count() > MOST_SUMMARIES;
-    html.element("h3", "What was found");
-    html.begin("ul", "class", isMany ? "found many" : "found");
-    for (int i = 0; i < shown.count(); i++) {
-      Finding finding = shown.findings().get(i);
-      int number = shown.numbers().get(i);
-      String severity = Phrases.name(finding.severity());
-      html.begin("li");
-      if (i < proven) {
-        html.element("a", "#" + number, "href", "#" + FindingArticle.id(number));
-      } else {
-        html.text("#" + number);
-      }
-      html.text(" ").element("span", severity, "class", "badge " + severity);
-      html.text(" " + finding.kind().id() + FindingArticle.where(finding));
-      if (!isMany) {
-        html.element("div", finding.summary(), "class", "what");
-        harm(finding);
-      }
-      html.end();
+    html.begin("p").text("Findings:");
+    for (int number : shown.numbers().stream().sorted().toList()) {
+      html.text(" ").element("a", "#" + number, "href", "#" + FindingArticle.id(number));
     }
-    html.endLine();
-    if (proven < shown.count()) {
-      html.note("Those without a link have no proof on this page; the JSON has it.");
-    }
+    int others = summary.report().findings().size() - shown.findings().size();
+    html.text(others > 0 ? " and " + others + " more like them" : "").endLine();
     for (String sentence : summary.findingsLeftOut()) {
       html.note(sentence);
-    }
-  }
-
-  /** The first thing that consumers see of the replica at fault. */
-  private void harm(Finding finding) throws IOException {
-    Optional<Effect> first =
-        finding.effects().stream()
-            .filter(effect -> effect.replica() != null)
-            .filter(effect -> effect.replica().equals(finding.replica()))
-            .findFirst();
-    if (first.isPresent()) {
-      html.element("div", EffectLines.of(finding, first.get()), "class", "harm");
     }
   }
 

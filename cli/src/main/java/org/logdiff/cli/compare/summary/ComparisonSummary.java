@@ -75,6 +75,11 @@ public final class ComparisonSummary {
     return gravestFirst;
   }
 
+  /** The findings of all partitions. */
+  public Causes causes() {
+    return causes;
+  }
+
   /** The other partitions, in the order of the report. */
   public List<PartitionSummary> healthy() {
     return summaries.stream().filter(PartitionSummary::isHealthy).toList();

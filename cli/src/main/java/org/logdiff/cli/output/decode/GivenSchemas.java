@@ -65,7 +65,7 @@ final class GivenSchemas {
     }
     List<Path> partitions = DESCRIPTORS.matcher(name).matches() ? List.of() : partitions(path);
     if (!partitions.isEmpty()) {
-      partitions.forEach(partition -> SchemaTopic.read(partition, catalog, warnings));
+      SchemaTopic.read(partitions, catalog, warnings);
       if (catalog.isEmpty()) {
         throw new IOException("no record in it is a schema");
       }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.logdiff.analysis.inspect.Item;
-import org.logdiff.analysis.inspect.RecordFilter;
+import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
@@ -85,7 +85,7 @@ public final class RecordDecoder {
 
   /** The replicas of {@code _schemas} in the evidence. */
   public List<Path> schemaReplicas() {
-    return schemas == null ? List.of() : schemas.replicas();
+    return schemas == null ? List.of() : schemas.survey().schemaReplicas();
   }
 
   public Decoded key(Item.LogRecord item) {
@@ -142,6 +142,9 @@ public final class RecordDecoder {
     Optional<Envelope> envelope = Envelope.of(data, headers, part.header);
     Optional<String> typeName = types.of(part);
     if (envelope.isEmpty() && typeName.isEmpty()) {
+      return Decoded.NOTHING;
+    }
+    if (part == Part.KEY ? schemas.survey().hasHashedKeys() : schemas.survey().hasHashedValues()) {
       return Decoded.NOTHING;
     }
     if (data.length() > DecodingLimits.RECORD_BYTES) {

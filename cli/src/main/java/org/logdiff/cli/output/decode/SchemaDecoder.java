@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Chooses the schema of a key or value that has a schema id. The evidence is read when the first id
@@ -21,7 +22,11 @@ final class SchemaDecoder {
   private final Supplier<List<List<Path>>> evidence;
   private final Consumer<String> warnings;
   private final AtomicBoolean hasAdvised = new AtomicBoolean();
-  private List<Path> replicas;
+
+  /** A record may be decoded by a thread that has not entered the run's view. */
+  private final EvidenceView view = EvidenceView.current();
+
+  private EvidenceSurvey survey;
   private SchemaCatalog inEvidence;
   private AvroSchemas avro;
   private ProtobufDecoder protobuf;
@@ -161,25 +166,26 @@ final class SchemaDecoder {
   private void advise() {
     if (!hasAdvised.getAndSet(true)) {
       warnings.accept(
-          (replicas().isEmpty() && given.catalog().isEmpty()
+          (survey().schemaReplicas().isEmpty() && given.catalog().isEmpty()
                   ? "some records have a schema id, but the directories have no partition of _schemas"
                   : "some records have an unknown schema id")
               + "; give the registry's _schemas partition or schema files with --schemas PATH");
     }
   }
 
-  synchronized List<Path> replicas() {
-    if (replicas == null) {
-      replicas = SchemaTopic.replicasIn(evidence.get());
+  synchronized EvidenceSurvey survey() {
+    if (survey == null) {
+      survey = view.enter(() -> EvidenceSurvey.of(evidence.get()));
     }
-    return replicas;
+    return survey;
   }
 
   /** Reads every replica, because one may be behind or damaged. */
   private synchronized SchemaCatalog inEvidence() {
     if (inEvidence == null) {
-      inEvidence = new SchemaCatalog();
-      replicas().forEach(replica -> SchemaTopic.read(replica, inEvidence, warnings));
+      inEvidence =
+          view.enter(
+              () -> SchemaTopic.read(survey().schemaReplicas(), new SchemaCatalog(), warnings));
       warnIfFull(inEvidence);
     }
     return inEvidence;

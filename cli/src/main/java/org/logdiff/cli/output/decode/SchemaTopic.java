@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
@@ -18,9 +16,6 @@ import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Reads the topic in which a Schema Registry stores its schemas. */
 final class SchemaTopic implements InspectionListener {
@@ -36,51 +31,12 @@ final class SchemaTopic implements InspectionListener {
     this.catalog = catalog;
   }
 
-  /**
-   * The topic's replicas in the given log dirs, folders and archives, and next to the given
-   * partition directories and segments.
-   */
-  static List<Path> replicasIn(List<List<Path>> evidence) {
-    Set<Path> found = new LinkedHashSet<>();
-    // One at a time, because the directories of a command need not belong to one cluster.
-    for (Path path : evidence.stream().flatMap(List::stream).toList()) {
-      Path absolute = path.toAbsolutePath().normalize();
-      Optional<Path> partition =
-          Stream.of(absolute, absolute.getParent()).filter(SchemaTopic::isPartition).findFirst();
-      if (partition.isPresent()) {
-        Path beside = partition.get().resolveSibling(NAME + "-0");
-        if (isDirectory(beside)) {
-          found.add(beside);
-          continue;
-        }
-      }
-      HeldReplicas.of(List.of(List.of(path))).replicas().stream()
-          .filter(replica -> replica.partition().topic().equals(NAME))
-          .forEach(replica -> found.add(replica.directory()));
-    }
-    return List.copyOf(found);
-  }
-
-  private static boolean isPartition(Path path) {
-    return path != null
-        && PartitionDirectoryName.parse(String.valueOf(path.getFileName())).isPresent();
-  }
-
-  private static boolean isDirectory(Path path) {
-    try {
-      DirectoryEntry entry = ReadOnlyFile.describe(path);
-      return entry != null && entry.isDirectory();
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /** Adds the schemas of a partition directory or a segment, and reports what it cannot read. */
-  static void read(Path place, SchemaCatalog catalog, Consumer<String> warnings) {
+  /** Adds the schemas of partition directories or segments, and reports what it cannot read. */
+  static SchemaCatalog read(List<Path> places, SchemaCatalog catalog, Consumer<String> warnings) {
     SchemaTopic topic = new SchemaTopic(catalog);
     Inspection.run(
         new InspectionRequest(
-            List.of(place.toString()),
+            places.stream().map(Path::toString).toList(),
             Selection.ALL,
             Detail.RECORDS,
             Optional.empty(),
@@ -93,6 +49,7 @@ final class SchemaTopic implements InspectionListener {
     topic.problems.stream()
         .findFirst()
         .ifPresent(problem -> warnings.accept("some schemas may be missing: " + problem));
+    return catalog;
   }
 
   @Override

@@ -73,6 +73,11 @@ public final class Causes {
         .count();
   }
 
+  /** The findings of each cause, the most urgent cause first. */
+  public List<List<PlacedFinding>> findingsByCause() {
+    return causes.stream().map(Cause::findings).toList();
+  }
+
   /** The finding that is told first. */
   public Optional<PlacedFinding> gravest() {
     return causes.stream().findFirst().map(cause -> cause.findings().get(0));

@@ -40,7 +40,7 @@ public final class FindingSection {
       page.item(2, "Offset: ", "probably" + where(finding) + ", if the assumptions below hold");
     }
     if (finding.key() != null) {
-      page.item(2, "Key: ", keys.of(finding.key()) + keys.howToShow(finding.key().bytes()));
+      page.item(2, "Key: ", keys.of(finding) + keys.howToShow(finding.key().bytes()));
     }
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());
@@ -64,9 +64,7 @@ public final class FindingSection {
     page.paragraph(2, group.summary());
     for (Finding finding : group.findings().subList(0, FindingGroup.FEW)) {
       page.item(
-          2,
-          "- ",
-          finding.summary() + (finding.key() == null ? "" : "; key: " + keys.of(finding.key())));
+          2, "- ", finding.summary() + (finding.key() == null ? "" : "; key: " + keys.of(finding)));
     }
     page.item(
         2,

@@ -2,7 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.inspect.RecordFilter;
+import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;

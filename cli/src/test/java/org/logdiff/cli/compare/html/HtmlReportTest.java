@@ -14,8 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.plan.Action;
@@ -23,7 +25,6 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.Times;
@@ -207,16 +208,39 @@ class HtmlReportTest {
     assertTrue(text.contains("19000 more partitions are not listed."));
     assertTrue(text.contains("2300 more topics are not listed."));
     assertTrue(text.contains("Those without a link have no section on this page."));
-    assertEquals(100, page.getElementsByTagName("article").getLength());
+    assertEquals(1, page.getElementsByTagName("article").getLength());
+    assertTrue(text.contains("lost-tombstone on kafka2: 200 errors in 200 partitions"));
   }
 
   @Test
   void manyFindingsAreBoundedAndSaySo() throws Exception {
     Document page = Pages.parsed(Pages.of(Pages.findings(500), false));
     assertSelfContained(page);
-    assertEquals(2 * FindingGroup.FEW, page.getElementsByTagName("article").getLength());
+    assertEquals(2, page.getElementsByTagName("article").getLength());
     String text = page.getDocumentElement().getTextContent();
-    assertTrue(text.contains("The first 3 are shown; the JSON has all."));
+    assertTrue(text.contains("428 similar findings"));
+    assertTrue(text.contains("229 more findings are not listed; the JSON has all."));
+  }
+
+  /** Folding loses no finding: each has its fingerprint on the page, with or without its proof. */
+  @ParameterizedTest
+  @CsvSource({"10, false, 10", "50, false, 2", "50, true, 50"})
+  void similarFindingsAreFoldedAway(int findings, boolean provesAll, int proofs) throws Exception {
+    ComparisonReport report = Pages.findings(findings);
+    Document page = Pages.parsed(Pages.of(report, true, provesAll));
+    assertSelfContained(page);
+    NodeList articles = page.getElementsByTagName("article");
+    assertEquals(proofs, articles.getLength());
+    assertEquals(
+        2,
+        IntStream.range(0, proofs)
+            .filter(i -> !articles.item(i).getParentNode().getNodeName().equals("details"))
+            .count());
+    String text = page.getDocumentElement().getTextContent();
+    for (int i = 0; i < findings; i++) {
+      assertTrue(text.contains(report.partitions().get(0).findings().get(i).fingerprint()));
+      assertTrue(text.contains("\"key-" + i + "\""));
+    }
   }
 
   /** The picture and the timeline of a sample, element by element. */

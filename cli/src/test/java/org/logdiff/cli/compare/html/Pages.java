@@ -48,6 +48,11 @@ final class Pages {
   private Pages() {}
 
   static String of(ComparisonReport report, boolean showsKeys) throws IOException {
+    return of(report, showsKeys, false);
+  }
+
+  static String of(ComparisonReport report, boolean showsKeys, boolean provesAll)
+      throws IOException {
     StringWriter page = new StringWriter();
     new HtmlReport(
             ToolJson.of("1.0", null, List.of("a", "b c")),
@@ -55,6 +60,7 @@ final class Pages {
                 "2026-11-30T21:00:00Z", "2026-11-30T21:00:01Z", "support", null, "17", "Linux"),
             KeyDisclosure.of(showsKeys),
             BrokerNames.STORED)
+        .provingAll(provesAll)
         .render(Comparison.resultOf(report), page);
     return page.toString();
   }

@@ -1,13 +1,11 @@
-package org.logdiff.analysis.inspect;
+package org.logdiff.analysis.inspect.search;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** A condition on a whole record, headers included. */
-@Internal
 @FunctionalInterface
 public interface RecordFilter {
   /**
