@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +21,14 @@ import java.util.stream.Stream;
 public record ClientSettings(
     List<String> addresses, Map<String, String> properties, List<Path> classPath) {
 
+  /**
+   * A plug-in's threads and security providers keep its class loader alive, so a loader for each
+   * connection would fill the memory of {@code watch}, which logs in every minute.
+   */
+  private static final Map<String, ClassLoader> LOADERS = new ConcurrentHashMap<>();
+
   /** Finds the plug-ins, and gives them our kafka-clients. */
-  URLClassLoader plugins() throws IOException {
+  ClassLoader plugins() throws IOException {
     List<URL> urls = new ArrayList<>();
     for (Path entry : classPath) {
       boolean isWildcard = entry.endsWith("*");
@@ -37,7 +44,9 @@ public record ClientSettings(
         }
       }
     }
-    return new URLClassLoader(urls.toArray(URL[]::new), ClientSettings.class.getClassLoader());
+    return LOADERS.computeIfAbsent(
+        urls.toString(),
+        any -> new URLClassLoader(urls.toArray(URL[]::new), ClientSettings.class.getClassLoader()));
   }
 
   /** Without the properties, which hold secrets. */

@@ -1,8 +1,6 @@
 package org.logdiff.live;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -111,7 +109,7 @@ final class KafkaWire implements Brokers {
           Errors.FENCED_LEADER_EPOCH,
           Errors.UNKNOWN_LEADER_EPOCH);
 
-  private final URLClassLoader plugins;
+  private final ClassLoader plugins;
   private final AdminClientConfig config;
   private final Secrets secrets;
   private final int timeoutMs;
@@ -171,9 +169,6 @@ final class KafkaWire implements Brokers {
       config = parse(properties);
       secrets = new Secrets(config.originals());
       login = logIn(config, secrets);
-    } catch (IOException e) {
-      plugins.close();
-      throw e;
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
@@ -953,10 +948,5 @@ final class KafkaWire implements Brokers {
   public void close() {
     peers.values().forEach(peer -> peer.idle.forEach(Connection::close));
     login.close();
-    try {
-      plugins.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,7 @@ import org.logdiff.live.ClusterStream;
 import org.logdiff.live.Confirmation;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ScratchSpace;
+import org.logdiff.live.file.DurableFiles;
 import picocli.CommandLine;
 
 /** Keeps what is fetched from a running cluster. The directory appears only when it is complete. */
@@ -80,7 +80,7 @@ public final class ClusterCollection {
   }
 
   private Path place() throws IOException {
-    Path place = Files.exists(target) ? target.toRealPath() : target.toAbsolutePath().normalize();
+    Path place = DurableFiles.target(target).normalize();
     String objection = EvidenceGuard.of(List.of()).objection(place);
     if (objection != null) {
       throw new IOException(objection);
@@ -92,7 +92,7 @@ public final class ClusterCollection {
         }
       }
     }
-    Files.createDirectories(place.getParent());
+    DurableFiles.createDirectories(place.getParent());
     return place;
   }
 
@@ -110,7 +110,8 @@ public final class ClusterCollection {
           return null;
         });
     tellOfTieredOffsets(evidence.fetch());
-    Files.move(evidence.root(), place, StandardCopyOption.ATOMIC_MOVE);
+    // A rebuild deletes a replica as soon as this backup is reported.
+    DurableFiles.publish(evidence.root(), place, true);
   }
 
   /** Each part is compared before it is copied, so that the copy has only confirmed findings. */
@@ -137,7 +138,7 @@ public final class ClusterCollection {
             }
             return null;
           });
-      Files.move(slim, place, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.publish(slim, place, true);
     } finally {
       TemporaryFiles.remove(slim);
     }
