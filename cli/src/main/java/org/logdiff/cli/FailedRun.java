@@ -1,14 +1,19 @@
 package org.logdiff.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jline.utils.Signals;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Console;
@@ -17,11 +22,17 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.InputOptions;
+import org.logdiff.cli.option.KnownFindings;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.output.monitoring.JUnitReport;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.Metrics;
 import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.monitoring.ShownState;
+import org.logdiff.live.Scope;
+import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateSchedule;
+import org.logdiff.live.state.StateSummary;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -108,6 +119,7 @@ final class FailedRun {
         out ->
             Metrics.writeFailure(
                 summary,
+                name.equals(RunSummary.COMPARISON) ? state() : Optional.empty(),
                 Objects.requireNonNullElse(
                     value("--run-name"), MonitoringOptions.runNameOf(metrics)),
                 STATUS,
@@ -116,6 +128,39 @@ final class FailedRun {
     write("--markdown", out -> MarkdownSummary.write(summary, out));
     write("--junit", out -> JUnitReport.write(summary, console.brokerNames(), out));
     console.log().monitored(STATUS);
+  }
+
+  /** A failure must not end the alerts on the findings of earlier runs. */
+  private Optional<ShownState> state() {
+    String file = value("--state");
+    if (file == null) {
+      return Optional.empty();
+    }
+    Scope scope = new Scope(PartitionSelection.ALL, values("--exclude-topic"));
+    long maxAgeMs =
+        Objects.requireNonNullElse(
+            command.<Long>matchedOptionValue("--max-age", null),
+            StateSchedule.Limits.DEFAULT_MAX_AGE_MS);
+    try {
+      return new StateFile(Path.of(file))
+          .read()
+          .map(
+              state -> StateSummary.of(state, scope, maxAgeMs, known(), System.currentTimeMillis()))
+          .map(whole -> new ShownState(whole, whole, Path.of(file), value("--redact") == null));
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty(); // the run has said so, or has failed earlier
+    }
+  }
+
+  private Set<String> known() {
+    String file = value("--known");
+    try {
+      return file != null && Files.isRegularFile(Path.of(file))
+          ? KnownFindings.read(Path.of(file))
+          : Set.of();
+    } catch (IOException e) {
+      return Set.of(); // a file that cannot be read mutes nothing
+    }
   }
 
   private void write(String option, FormOptions.Rendering rendering) {
@@ -147,9 +192,13 @@ final class FailedRun {
 
   /** The last value of an option as it was typed; null if it was not given. */
   private String value(String option) {
-    OptionSpec given = command.matchedOption(option);
-    List<String> values = given == null ? List.of() : given.originalStringValues();
+    List<String> values = values(option);
     return values.isEmpty() ? null : values.get(values.size() - 1);
+  }
+
+  private List<String> values(String option) {
+    OptionSpec given = command.matchedOption(option);
+    return given == null ? List.of() : given.originalStringValues();
   }
 
   private List<List<Path>> evidence() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.WatchedCluster.expect;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,14 +36,6 @@ class ComparisonWithStateTest {
     cluster.close();
   }
 
-  private static Run expect(int status, Run run, String... sentences) {
-    assertEquals(status, run.status(), run.out() + run.err());
-    for (String sentence : sentences) {
-      assertTrue((run.text() + run.err()).contains(sentence), run.out() + run.err());
-    }
-    return run;
-  }
-
   private static List<String> compared(Run run) {
     return run.json()
         .path("partitions")
@@ -67,10 +60,10 @@ class ComparisonWithStateTest {
   @Test
   void aLossIsFoundInTheFirstRunAfterTheOutageAndStaysUntilItIsRepaired() throws IOException {
     ProtocolMock.Partition log = cluster.orders.partitions().get(4);
-    cluster.orders.settings().put("delete.retention.ms", "1");
     expect(0, cluster.compare());
     log.setIsr(1, 3);
     cluster.watch();
+    cluster.idleFor(ofHours(25));
     cluster.loseTombstone(4);
     cluster.brokers.startAll();
     expect(3, cluster.watch(), "no run has compared");
@@ -78,7 +71,7 @@ class ComparisonWithStateTest {
     Run found = expect(1, cluster.compare("--budget=4000"), "missed a tombstone");
     assertEquals(List.of("orders-4"), compared(found));
     assertFalse(Files.readString(cluster.state).contains("secret"));
-    expect(0, cluster.watch());
+    expect(1, cluster.watch(), "no comparison has proven a repair");
 
     Run next =
         expect(
@@ -99,7 +92,7 @@ class ComparisonWithStateTest {
     assertFalse(all.replace("borders", "").contains("orders"), all);
 
     cluster.brokers.stop(2);
-    expect(1, cluster.compare("--partition=orders-4"), "not compared clean since");
+    expect(1, cluster.compare("--partition=orders-4"), "not proven to be repaired");
     cluster.brokers.startAll();
     log.remove(2, 1);
     expect(0, cluster.compare("--partition=orders-4"));

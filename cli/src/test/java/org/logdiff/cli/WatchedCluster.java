@@ -1,14 +1,20 @@
 package org.logdiff.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.brokers.capture.ProtocolMock;
@@ -22,6 +28,9 @@ public final class WatchedCluster implements AutoCloseable {
   /** Of the three replicas of one partition of orders, a little rounded up. */
   static final int PARTITION_BYTES = 3300;
 
+  /** Milliseconds since 1970 have 13 digits. */
+  private static final Pattern TIME = Pattern.compile("(?<=[\\[,:])\\d{13}(?=[\\],}])");
+
   public final ProtocolMock brokers;
   public final ProtocolMock.Topic orders;
   final Path state;
@@ -33,6 +42,23 @@ public final class WatchedCluster implements AutoCloseable {
     String text() {
       return out.replaceAll("\\s+", " ");
     }
+
+    /** The sum of the series whose name and labels match a regular expression. */
+    long gauge(String series) {
+      return metrics
+          .lines()
+          .filter(line -> line.matches(series + ".* \\d+"))
+          .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+          .sum();
+    }
+  }
+
+  static Run expect(int status, Run run, String... sentences) {
+    assertEquals(status, run.status(), run.out() + run.err());
+    for (String sentence : sentences) {
+      assertTrue((run.text() + run.err()).contains(sentence), run.out() + run.err());
+    }
+    return run;
   }
 
   public WatchedCluster(Path folder, int partitions) throws IOException {
@@ -59,6 +85,20 @@ public final class WatchedCluster implements AutoCloseable {
             now.settings(),
             now.unmatched());
     new StateFile(state).update(now.clusterId(), content -> content.add(then));
+  }
+
+  /** Moves every time in the state file into the past, as if no run had been made for so long. */
+  public void idleFor(Duration time) throws IOException {
+    if (Files.notExists(state)) {
+      return;
+    }
+    String text = Files.readString(state);
+    String content =
+        TIME.matcher(text.substring(0, text.lastIndexOf("\n,\"crc32c\"")))
+            .replaceAll(found -> Long.toString(Long.parseLong(found.group()) - time.toMillis()));
+    CRC32C checksum = new CRC32C();
+    checksum.update(content.getBytes(StandardCharsets.UTF_8));
+    Files.writeString(state, content + "\n,\"crc32c\":\"%08x\"}\n".formatted(checksum.getValue()));
   }
 
   /** Broker 2 was last seen in the ISR that long ago, and has been down since. */

@@ -3,6 +3,7 @@ package org.logdiff.live;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
@@ -22,6 +23,13 @@ interface BulkQuestions extends AutoCloseable {
 
   /** As one broker knows it. */
   Brokers.Cluster describeAllOn(int node) throws Refusal;
+
+  /**
+   * The topics that a broker says do not exist. It does not say so of a topic that an ACL hides.
+   *
+   * @param idsByName an id is null before Kafka 2.8
+   */
+  Set<String> unknownTopics(int node, Map<String, String> idsByName) throws Refusal;
 
   /** Only the named settings, and without the topics whose settings may not be read. */
   Map<String, FetchManifest.Settings> settings(

@@ -115,7 +115,9 @@ public final class ClusterFetch implements AutoCloseable {
    * @throws IOException if the cluster is not described, or has no such partition
    */
   ScratchPlan list(FetchSchedule schedule) throws IOException {
-    listing = new PartitionLister(brokers, plan, omissions).list(window.equals(OffsetWindow.ALL));
+    listing =
+        new PartitionLister(brokers, plan, omissions)
+            .list(window.equals(OffsetWindow.ALL), schedule::insistsOn);
     try {
       features = brokers.features();
     } catch (Refusal e) {
@@ -333,11 +335,21 @@ public final class ClusterFetch implements AutoCloseable {
 
   /** Fetches one selected partition, and takes it into work. */
   void fetch(ListedPartition partition, boolean isFirstRead) throws IOException {
+    fetch(partition, isFirstRead, Long.MAX_VALUE);
+  }
+
+  /**
+   * @throws ReplicaCopies.OverBudgetException if all replicas together are larger than allowed
+   */
+  void fetch(ListedPartition partition, boolean isFirstRead, long allowedBytes) throws IOException {
     TopicPartition name = partition.name();
     asked.remove(name);
     inWork.remove(name);
     boolean isCounted = isFirstRead || !window.equals(OffsetWindow.ALL);
-    copy(partition, new ReplicaCopies.Request(plan.replicas(), window, Long.MAX_VALUE, isCounted))
+    copy(
+            partition,
+            new ReplicaCopies.Request(
+                plan.replicas(), window, Long.MAX_VALUE, isCounted, allowedBytes))
         .ifPresent(
             result -> {
               asked.put(name, result);

@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.ObservedPeriod;
@@ -54,11 +57,18 @@ public final class ClusterObserver implements AutoCloseable {
     }
   }
 
+  public Observation observe(PartitionSelection selection, GivenConfig given) throws IOException {
+    return observe(new Scope(selection, List.of()), Set.of(), given);
+  }
+
   /**
+   * @param further topics to observe as well, although they are not selected
    * @param given counts for the topics whose settings may not be read
    * @throws IOException if no broker describes the cluster
    */
-  public Observation observe(PartitionSelection selection, GivenConfig given) throws IOException {
+  public Observation observe(Scope scope, Set<String> further, GivenConfig given)
+      throws IOException {
+    PartitionSelection selection = scope.selection();
     Brokers.Cluster first;
     try {
       first = brokers.describeAll();
@@ -71,20 +81,23 @@ public final class ClusterObserver implements AutoCloseable {
     first.partitions().forEach(each -> described.put(each.name(), each));
     addFurtherViews(first, described, running);
     List<String> unmatched = ClusterTransactions.unmatched(selection, described.values());
-    described.keySet().removeIf(name -> !selection.takes(name));
     Map<String, Observation.TopicSettings> settings =
         new TopicSettingsReader(brokers, running.keySet(), given)
             .read(
-                described.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
-    if (selection.takesAll()) {
-      settings.values().removeIf(topic -> !topic.mayBeCompacted());
-      described.keySet().removeIf(name -> !settings.containsKey(name.topic()));
-    }
-    Map<TopicPartition, Long> highWatermarks = highWatermarks(described);
-    return new Observation(
-        first.id(),
-        atMs,
-        running,
+                described.keySet().stream()
+                    .filter(name -> selection.takes(name) || further.contains(name.topic()))
+                    .map(TopicPartition::topic)
+                    .collect(Collectors.toSet()));
+    Predicate<TopicPartition> isCompacted =
+        name -> settings.containsKey(name.topic()) && settings.get(name.topic()).mayBeCompacted();
+    Predicate<TopicPartition> isSelected =
+        name -> scope.names(name) || (scope.takes(name) && isCompacted.test(name));
+    Map<TopicPartition, Long> highWatermarks =
+        highWatermarks(
+            described.values().stream()
+                .filter(each -> isSelected.or(isCompacted).test(each.name()))
+                .toList());
+    Map<Boolean, List<Observation.Partition>> bySelection =
         described.values().stream()
             .sorted(Comparator.comparing(Brokers.Partition::name))
             .map(
@@ -97,9 +110,39 @@ public final class ClusterObserver implements AutoCloseable {
                         List.copyOf(each.replicas()),
                         List.copyOf(each.isr()),
                         highWatermarks.getOrDefault(each.name(), ObservedPeriod.UNKNOWN)))
-            .toList(),
+            .collect(Collectors.partitioningBy(each -> isSelected.test(each.name())));
+    return new Observation(
+        first.id(),
+        atMs,
+        running,
+        selection,
+        bySelection.get(true),
+        bySelection.get(false),
         settings,
         unmatched);
+  }
+
+  /**
+   * Which of some topics that the brokers no longer list are deleted. The others are hidden by an
+   * ACL, or nobody has answered. Every broker that answers must agree.
+   *
+   * @param idsByName an id is null before Kafka 2.8
+   */
+  public Set<String> deletedAmong(Map<String, String> idsByName, Observation observation) {
+    Set<String> deleted = new HashSet<>(idsByName.keySet());
+    int answers = 0;
+    for (int node : observation.runningBrokers()) {
+      if (deleted.isEmpty() || answers > FURTHER_VIEWS) {
+        break;
+      }
+      try {
+        deleted.retainAll(brokers.unknownTopics(node, idsByName));
+        answers++;
+      } catch (Refusal e) {
+        continue; // it is named when it is asked for its transactions
+      }
+    }
+    return answers == 0 ? Set.of() : deleted;
   }
 
   /** The brokers are chosen at random, so that no single one decides run after run. */
@@ -144,12 +187,15 @@ public final class ClusterObserver implements AutoCloseable {
             one.isr().stream().filter(other.isr()::contains).toList());
   }
 
-  private Map<TopicPartition, Long> highWatermarks(Map<TopicPartition, Brokers.Partition> described)
+  private Map<TopicPartition, Long> highWatermarks(List<Brokers.Partition> described)
       throws IOException {
     Map<Integer, List<TopicPartition>> byLeader =
-        described.keySet().stream()
-            .filter(name -> described.get(name).leader() >= 0)
-            .collect(Collectors.groupingBy(name -> described.get(name).leader()));
+        described.stream()
+            .filter(each -> each.leader() >= 0)
+            .collect(
+                Collectors.groupingBy(
+                    Brokers.Partition::leader,
+                    Collectors.mapping(Brokers.Partition::name, Collectors.toList())));
     Map<TopicPartition, Long> offsets = new ConcurrentHashMap<>();
     Parallel.forEach(
         byLeader.keySet(),

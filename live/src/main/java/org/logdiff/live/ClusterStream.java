@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -167,6 +168,10 @@ public final class ClusterStream {
     }
   }
 
+  private OptionalLong budgetLeft() {
+    return schedule.leftBytes(fetch.copies().fetchedBytes());
+  }
+
   private void release() throws IOException {
     for (TopicPartition partition : fetch.part()) {
       if (!kept.contains(partition)) {
@@ -227,7 +232,10 @@ public final class ClusterStream {
     }
 
     void fill() throws IOException {
-      Parallel.drain(this::take, ClusterFetch.PARTITIONS_AT_ONCE, this::fetchOne);
+      // Partitions that share the rest of a budget could all be given up, although one fits.
+      int atOnce =
+          !waiting.isEmpty() && budgetLeft().isPresent() ? 1 : ClusterFetch.PARTITIONS_AT_ONCE;
+      Parallel.drain(this::take, atOnce, this::fetchOne);
       for (ListedPartition partition : overflowed) {
         if (taken.size() == 1) {
           fetch.refuse(
@@ -245,7 +253,7 @@ public final class ClusterStream {
       while (!waiting.isEmpty() && overflowed.isEmpty()) {
         ListedPartition next = waiting.peek();
         boolean isDue = repeated.contains(next.name()) || alone.contains(next.name());
-        isStopped |= !isDue && !schedule.wantsMore(fetch.copies().fetchedBytes());
+        isStopped |= !isDue && budgetLeft().orElse(1) <= 0;
         long bytes = plan.neededFor(next);
         if (isStopped && !isDue) {
           waiting.poll();
@@ -289,8 +297,18 @@ public final class ClusterStream {
     }
 
     private void fetchOne(ListedPartition partition) throws IOException {
+      boolean isFirstRead = !repeated.contains(partition.name());
+      boolean isDue = !isFirstRead || alone.contains(partition.name());
+      long earlierBytes = fetch.copies().fetchedBytes();
       try {
-        fetch.fetch(partition, !repeated.contains(partition.name()));
+        fetch.fetch(
+            partition, isFirstRead, isDue ? Long.MAX_VALUE : budgetLeft().orElse(Long.MAX_VALUE));
+      } catch (ReplicaCopies.OverBudgetException e) {
+        synchronized (this) {
+          isStopped = true;
+          taken.remove(partition);
+        }
+        schedule.outgrew(partition.name(), fetch.copies().fetchedBytes() - earlierBytes);
       } catch (ScratchSpace.FullException e) {
         synchronized (this) {
           overflowed.add(partition);

@@ -3,19 +3,28 @@ package org.logdiff.live;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
@@ -42,6 +51,58 @@ final class KafkaBulkWire implements BulkQuestions {
   @Override
   public Brokers.Cluster describeAllOn(int node) throws Refusal {
     return wire.describeAllOn(node);
+  }
+
+  /**
+   * Asked by name, a broker refuses a client without the Describe permission whether or not the
+   * topic exists. Asked by id, which takes version 12, it says first that the id is unknown ({@code
+   * KafkaApis.handleTopicMetadataRequest}, Kafka 4.4.0). So only the id proves that a topic was
+   * deleted together with its ACLs.
+   */
+  @Override
+  public Set<String> unknownTopics(int node, Map<String, String> idsByName) throws Refusal {
+    Map<Uuid, String> namesById = new HashMap<>();
+    idsByName.forEach(
+        (name, id) ->
+            Optional.ofNullable(id).ifPresent(any -> namesById.put(Uuid.fromString(id), name)));
+    Set<String> unknown = new HashSet<>();
+    Set<String> byName = new HashSet<>(idsByName.keySet());
+    try {
+      List<MetadataRequestTopic> ids =
+          namesById.keySet().stream()
+              .map(id -> new MetadataRequestTopic().setName(null).setTopicId(id))
+              .toList();
+      for (MetadataResponseTopic each : refused(node, ids, 12, Errors.UNKNOWN_TOPIC_ID)) {
+        Optional.ofNullable(namesById.get(each.topicId())).ifPresent(unknown::add);
+      }
+      byName.removeAll(Set.copyOf(namesById.values()));
+    } catch (Refusal e) {
+      if (e.kind() != Refusal.Kind.UNSUPPORTED) {
+        throw e;
+      }
+    }
+    List<MetadataRequestTopic> names =
+        byName.stream().map(name -> new MetadataRequestTopic().setName(name)).toList();
+    refused(node, names, 7, Errors.UNKNOWN_TOPIC_OR_PARTITION)
+        .forEach(each -> unknown.add(each.name()));
+    return unknown;
+  }
+
+  private List<MetadataResponseTopic> refused(
+      int node, List<MetadataRequestTopic> topics, int oldestVersion, Errors error) throws Refusal {
+    if (topics.isEmpty()) {
+      return List.of();
+    }
+    MetadataRequestData request =
+        new MetadataRequestData().setTopics(topics).setAllowAutoTopicCreation(false);
+    MetadataResponseData response =
+        (MetadataResponseData)
+            wire.send(
+                node, ApiKeys.METADATA, oldestVersion, 12, v -> new MetadataRequest(request, v));
+    // A broker on ZooKeeper knows no broker and no topic until the controller has told it.
+    return response.brokers().isEmpty()
+        ? List.of()
+        : response.topics().stream().filter(each -> each.errorCode() == error.code()).toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -11,17 +12,41 @@ import org.logdiff.format.TopicPartition;
  *
  * @param clusterId null if the brokers report none
  * @param addresses by node id, of the brokers that are running
+ * @param selection of the run
  * @param partitions the selected ones, in order; without a selection, those that may be compacted
- * @param settings by topic, for each topic of these partitions
+ * @param others all further partitions that the brokers show to this client
+ * @param settings by topic, for the selected partitions and for those of the others that were
+ *     observed too
  * @param unmatched the selected names and globs that match no partition
  */
 public record Observation(
     String clusterId,
     long atMs,
     Map<Integer, String> addresses,
+    PartitionSelection selection,
     List<Partition> partitions,
+    List<Partition> others,
     Map<String, TopicSettings> settings,
     List<String> unmatched) {
+
+  /** Of a cluster that has no other partitions. */
+  public Observation(
+      String clusterId,
+      long atMs,
+      Map<Integer, String> addresses,
+      List<Partition> partitions,
+      Map<String, TopicSettings> settings,
+      List<String> unmatched) {
+    this(
+        clusterId,
+        atMs,
+        addresses,
+        PartitionSelection.ALL,
+        partitions,
+        List.of(),
+        settings,
+        unmatched);
+  }
 
   /**
    * @param topicId null before Kafka 2.8
@@ -40,6 +65,8 @@ public record Observation(
   /**
    * @param wereRead whether a broker reported the settings; if not, the topic may be compacted
    * @param deleteRetentionMs the lowest on any broker, or {@link ObservedPeriod#UNKNOWN}
+   * @param compactionDelayMs for so long after its arrival no cleaner touches a record, whatever
+   *     timestamp its producer has given it
    * @param isPaused whether the compaction lag of logdiff's plans keeps the cleaners off the topic
    * @param lagsBeforePause by name, the compaction lags that the topic has when it is not paused
    */
@@ -47,6 +74,7 @@ public record Observation(
       boolean wereRead,
       boolean mayBeCompacted,
       long deleteRetentionMs,
+      long compactionDelayMs,
       boolean isPaused,
       Map<String, String> lagsBeforePause) {}
 

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -40,9 +41,11 @@ final class PartitionLister {
 
   /**
    * @param withSizes whether each broker is asked for the sizes of its replicas
+   * @param isInsistedOn whether a partition is selected even if its topic is not compacted
    * @throws IOException if the cluster is not described; the message says why
    */
-  ClusterListing list(boolean withSizes) throws IOException {
+  ClusterListing list(boolean withSizes, Predicate<TopicPartition> isInsistedOn)
+      throws IOException {
     try {
       cluster = describe();
     } catch (Refusal e) {
@@ -58,7 +61,12 @@ final class PartitionLister {
     Map<String, FetchManifest.Settings> settings =
         selection.takesAll() ? settingsOnAny(topicsOf(named)) : Map.of();
     List<Brokers.Partition> selected =
-        named.stream().filter(each -> mayBeCompacted(settings.get(each.name().topic()))).toList();
+        named.stream()
+            .filter(
+                each ->
+                    mayBeCompacted(settings.get(each.name().topic()))
+                        || isInsistedOn.test(each.name()))
+            .toList();
     List<Brokers.Partition> coordinators =
         sorted()
             .filter(each -> CoordinatorTopics.ALL.contains(each.name().topic()))

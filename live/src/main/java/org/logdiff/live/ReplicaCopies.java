@@ -13,6 +13,9 @@ import org.logdiff.format.TopicPartition;
 
 /** Puts copies of replicas on the disk and deletes them, and counts their bytes. */
 final class ReplicaCopies {
+  private static final int LEAST_RESPONSE_BYTES = 16 << 10;
+  private static final int RESPONSES_IN_BUDGET = 32;
+
   private final Brokers brokers;
   private final EvidenceDirectory evidence;
   private final ScratchSpace scratch;
@@ -30,9 +33,29 @@ final class ReplicaCopies {
    *
    * @param mostBytes a larger replica is left out
    * @param isPlanned whether this read counts for the progress
+   * @param allowedBytes for all replicas together
    */
   record Request(
-      FetchPlan.Replicas replicas, OffsetWindow window, long mostBytes, boolean isPlanned) {}
+      FetchPlan.Replicas replicas,
+      OffsetWindow window,
+      long mostBytes,
+      boolean isPlanned,
+      long allowedBytes) {
+    Request(FetchPlan.Replicas replicas, OffsetWindow window, long mostBytes, boolean isPlanned) {
+      this(replicas, window, mostBytes, isPlanned, Long.MAX_VALUE);
+    }
+
+    /** Each replica has a response under way when the allowed bytes are reached. */
+    int responseBytes() {
+      long shareBytes = Math.max(LEAST_RESPONSE_BYTES, allowedBytes / RESPONSES_IN_BUDGET);
+      return (int) Math.min(Math.min(Brokers.FETCH_BYTES / 2, mostBytes) * 2, shareBytes);
+    }
+  }
+
+  /** A partition has turned out to be larger than allowed. None of its copies is left. */
+  static final class OverBudgetException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
 
   ReplicaCopies(
       Brokers brokers,
@@ -58,7 +81,6 @@ final class ReplicaCopies {
     TopicPartition name = listed.name();
     delete(name);
     AtomicLong ownBytes = new AtomicLong();
-    int responseBytes = (int) Math.min(Brokers.FETCH_BYTES / 2, request.mostBytes()) * 2;
     PartitionFetch fetch =
         new PartitionFetch(
             brokers,
@@ -72,10 +94,13 @@ final class ReplicaCopies {
                     partition,
                     evidence.replica(node, name),
                     request.window(),
-                    responseBytes,
+                    request.responseBytes(),
                     (bytes, logBytes) -> {
                       ownBytes.addAndGet(bytes);
                       count(bytes, request);
+                      if (ownBytes.get() > request.allowedBytes()) {
+                        throw new OverBudgetException();
+                      }
                       if (logBytes > request.mostBytes()) {
                         throw new Refusal(
                             Refusal.Kind.OTHER, "has a larger replica than is wanted");

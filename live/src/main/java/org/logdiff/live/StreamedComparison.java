@@ -45,7 +45,10 @@ public final class StreamedComparison<R> {
         fetch
             .described(partition)
             .ifPresent(
-                described -> compared.add(new FetchSchedule.Compared(partition, described, own)));
+                described ->
+                    compared.add(
+                        new FetchSchedule.Compared(
+                            partition, described, own, fetch.replicasOf(partition))));
         if (own.filter(isKept).isPresent()) {
           stream.keep(partition);
         }

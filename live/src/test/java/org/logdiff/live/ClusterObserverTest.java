@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntToLongFunction;
@@ -45,6 +46,12 @@ class ClusterObserverTest implements BulkQuestions {
   void aBootstrapBrokerWithOutdatedMetadataDoesNotHideItsOwnOutage() throws IOException {
     trueIsr = List.of(1, 3);
     assertEquals(trueIsr, observe().partitions().get(0).isr());
+  }
+
+  @Test
+  void aTopicIsDeletedOnlyIfAllAnswersAgree() throws IOException {
+    assertEquals(
+        Set.of("deleted"), observer.deletedAmong(Map.of("deleted", "a", "new", "b"), observe()));
   }
 
   @Test
@@ -95,6 +102,12 @@ class ClusterObserverTest implements BulkQuestions {
         new FetchManifest.Settings(
             Map.of("cleanup.policy", "compact"),
             Map.of("delete.retention.ms", node == 3 ? "3000" : "86400000")));
+  }
+
+  /** Broker 2 has not heard of any topic yet. */
+  @Override
+  public Set<String> unknownTopics(int node, Map<String, String> idsByName) {
+    return node == 2 ? idsByName.keySet() : Set.of("deleted");
   }
 
   @Override

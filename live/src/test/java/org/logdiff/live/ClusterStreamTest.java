@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -423,8 +424,8 @@ class ClusterStreamTest {
           }
 
           @Override
-          public boolean wantsMore(long fetchedBytes) {
-            return told.size() < 2;
+          public OptionalLong leftBytes(long fetchedBytes) {
+            return OptionalLong.of(told.size() < 2 ? Long.MAX_VALUE : 0);
           }
 
           @Override

@@ -39,14 +39,19 @@ public record ObservedAbsence(
     return earliestMs.orElse(firstMs);
   }
 
-  /** Kafka's default if the setting is unknown. */
-  public long assumedRetentionMs() {
-    return deleteRetentionMs == ObservedPeriod.UNKNOWN ? DEFAULT_RETENTION_MS : deleteRetentionMs;
+  /** A value of {@code delete.retention.ms}, or Kafka's default if it is unknown. */
+  public static long assumed(long retentionMs) {
+    return retentionMs == ObservedPeriod.UNKNOWN ? DEFAULT_RETENTION_MS : retentionMs;
   }
 
   /** Whether a cleaner can have removed a tombstone or a marker that the replica did not have. */
   public boolean mayHaveOutlastedRetention() {
+    return mayHaveOutlasted(assumed(deleteRetentionMs));
+  }
+
+  /** Whether the replica can have been out of the ISR for so long while the cleaners ran. */
+  public boolean mayHaveOutlasted(long horizonMs) {
     return earliestMs.isEmpty()
-        || (compactedUntilMs > sinceMs() && compactedUntilMs - sinceMs() >= assumedRetentionMs());
+        || (compactedUntilMs > sinceMs() && compactedUntilMs - sinceMs() >= horizonMs);
   }
 }

@@ -53,9 +53,9 @@ import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
+import org.logdiff.live.Scope;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StateSchedule;
-import org.logdiff.live.state.StateSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -211,17 +211,17 @@ public final class CompareCommand extends ConsoleCommand {
       return tell(
           request, compare(request), Optional.empty(), fingerprints, privacy, keys, start, detail);
     }
+    Scope scope = new Scope(partitions.given(spec.commandLine()), state.excludedGlobs());
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.plan(
-                cluster, partitions.given(spec.commandLine()), request.directories()))) {
+            FetchedEvidence.plan(cluster, scope, request.directories()))) {
       StateRun run =
           StateRun.begin(
               stateFile,
-              limits,
+              new StateSchedule.Request(scope, limits, !request.directories().isEmpty()),
               () -> cluster.brokers(spec.commandLine()),
               request,
               cluster.wantsEstimate());
@@ -234,7 +234,7 @@ public final class CompareCommand extends ConsoleCommand {
       return tell(
           fetched.fetch().addedTo(request),
           result,
-          run.finish(result.report(), fingerprints),
+          run.finish(result.report(), fingerprints, !redact.redacts()),
           fingerprints,
           privacy,
           keys,
@@ -254,7 +254,7 @@ public final class CompareCommand extends ConsoleCommand {
   private int tell(
       ComparisonRequest request,
       Result<ComparisonReport> compared,
-      Optional<StateSummary> remembered,
+      Optional<ShownState> remembered,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
@@ -287,11 +287,11 @@ public final class CompareCommand extends ConsoleCommand {
     Result<ComparisonReport> shown = recipe.redacted(finished, redaction);
     if (remembered.isPresent()) {
       shown =
-          Results.revised(shown, remembered.get().appliedTo(shown.report()), Comparison::resultOf);
+          Results.revised(
+              shown, remembered.get().summary().appliedTo(shown.report()), Comparison::resultOf);
     }
-    Optional<ShownState> earlier = remembered.map(all -> new ShownState(all, !redact.redacts()));
     return ExitStatus.of(shown.report())
-        .and(write(recipe, redaction, shown, earlier, keys, start, detail))
+        .and(write(recipe, redaction, shown, remembered, keys, start, detail))
         .and(checkChosen(shown.report()))
         .code();
   }
@@ -343,6 +343,7 @@ public final class CompareCommand extends ConsoleCommand {
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
                     .render(shown, remembered, text));
+    Optional<Path> stateFile = remembered.filter(ShownState::showsNames).map(ShownState::file);
     boolean allWritten =
         pages.write(
                 console,
@@ -350,8 +351,9 @@ public final class CompareCommand extends ConsoleCommand {
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
                         .provingAll(showsAll || !chosenFindings.isEmpty())
                         .render(chosen, page),
-                script -> new RemedyScript(tool(redaction), run).render(shown, script),
-                script -> new PlanScript(tool(redaction), run).render(shown.plan(), script))
+                script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),
+                script ->
+                    new PlanScript(tool(redaction), run, stateFile).render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown);
     return monitoring.write(

@@ -45,7 +45,7 @@ final class ScheduleOptions {
     }
     return new StateSchedule.Limits(
         budgetBytes == null ? OptionalLong.empty() : OptionalLong.of(budgetBytes),
-        maxAgeMs == null ? 7 * DAY_MS : maxAgeMs);
+        maxAgeMs == null ? StateSchedule.Limits.DEFAULT_MAX_AGE_MS : maxAgeMs);
   }
 
   /** A number of bytes, as in {@code 200G}. */

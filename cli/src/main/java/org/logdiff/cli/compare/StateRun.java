@@ -5,23 +5,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.live.ClientSettings;
-import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.Observation;
-import org.logdiff.live.state.SharedState;
 import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateObserver;
 import org.logdiff.live.state.StateSchedule;
-import org.logdiff.live.state.StateSummary;
 
 /**
  * What {@code --state} changes in a comparison of a running cluster.
  *
  * @param request with the observations as evidence
  */
-record StateRun(ComparisonRequest request, FetchSchedule schedule) {
+record StateRun(ComparisonRequest request, FetchSchedule schedule, Optional<StateFile> file) {
   /**
    * Observes the cluster, and adds that to the state file.
    *
@@ -30,33 +28,43 @@ record StateRun(ComparisonRequest request, FetchSchedule schedule) {
    */
   static StateRun begin(
       Optional<StateFile> file,
-      StateSchedule.Limits limits,
+      StateSchedule.Request wanted,
       Supplier<ClientSettings> brokers,
       ComparisonRequest request,
       boolean isPreview)
       throws IOException {
     if (file.isEmpty()) {
-      return new StateRun(request, FetchSchedule.ALL);
+      return new StateRun(request, FetchSchedule.ALL, file);
     }
-    PartitionSelection selection =
-        new PartitionSelection(request.partitions(), request.topicGlobs());
-    Observation observation = ClusterObserver.once(brokers.get(), selection, request.config());
+    StateObserver observer = new StateObserver(brokers.get(), wanted.scope(), request.config());
     if (isPreview) {
+      Observation observation = observer.preview(file.get());
       return new StateRun(
           request,
-          StateSchedule.preview(
-              file.get().read(observation.clusterId()), observation, selection, limits));
+          StateSchedule.preview(file.get().read(observation.clusterId()), observation, wanted),
+          file);
     }
-    SharedState shared = SharedState.after(observation, file.get());
+    StateObserver.Observed observed = observer.addTo(file.get());
     return new StateRun(
-        request.with(request.config().with(shared), request.ignoresIds()),
-        new StateSchedule(shared, observation, selection, limits, System::currentTimeMillis));
+        request.with(request.config().with(observed.shared()), request.ignoresIds()),
+        new StateSchedule(
+            observed.shared(), observed.observation(), wanted, System::currentTimeMillis),
+        file);
   }
 
-  /** Empty without a state file. */
-  Optional<StateSummary> finish(ComparisonReport report, Set<String> known) throws IOException {
-    return schedule instanceof StateSchedule remembering
-        ? Optional.of(remembering.finish(report, known))
-        : Optional.empty();
+  /**
+   * Empty without a state file.
+   *
+   * @param showsNames false for a redacted report
+   */
+  Optional<ShownState> finish(ComparisonReport report, Set<String> known, boolean showsNames)
+      throws IOException {
+    if (!(schedule instanceof StateSchedule remembering)) {
+      return Optional.empty();
+    }
+    StateSchedule.Summaries summaries = remembering.finish(report, known);
+    return Optional.of(
+        new ShownState(
+            summaries.selected(), summaries.whole(), file.orElseThrow().path(), showsNames));
   }
 }

@@ -69,18 +69,29 @@ public final class MonitoringOptions {
   /** The same with further metrics. */
   public boolean write(
       Console console, Supplier<RunSummary> summary, Metrics.Gauges more, int exitStatus) {
+    return write(console, summary, exitStatus, () -> new Measured(summary.get(), more, exitStatus));
+  }
+
+  /** What the metrics of a run describe. */
+  public record Measured(RunSummary summary, Metrics.Gauges more, int exitStatus) {}
+
+  /** The same with metrics that describe more than the run has selected. */
+  public boolean write(
+      Console console, Supplier<RunSummary> summary, int exitStatus, Supplier<Measured> measured) {
     return write(
         console,
         exitStatus,
-        out ->
-            Metrics.write(
-                summary.get(),
-                more,
-                console.brokerNames(),
-                runName(),
-                exitStatus,
-                Instant.now(),
-                out),
+        out -> {
+          Measured all = measured.get();
+          Metrics.write(
+              all.summary(),
+              all.more(),
+              console.brokerNames(),
+              runName(),
+              all.exitStatus(),
+              Instant.now(),
+              out);
+        },
         out -> MarkdownSummary.write(summary.get(), out),
         out -> JUnitReport.write(summary.get(), console.brokerNames(), out));
   }

@@ -1,6 +1,7 @@
 package org.logdiff.cli.option;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The file in which runs on one cluster remember what they saw. */
+/** The file in which runs on one cluster remember what they saw, and the topics they leave out. */
 public final class StateOption {
   @Option(
       names = "--state",
@@ -20,12 +21,28 @@ public final class StateOption {
           "Remember the cluster's ISRs, leaders and verdicts in FILE, and use what earlier runs saw. Several runs may share it.")
   private Path file;
 
+  @Option(
+      names = "--exclude-topic",
+      paramLabel = "GLOB",
+      description =
+          "With --bootstrap-server: leave out this topic; * and ? are wildcards. May be repeated.")
+  private List<String> excludedGlobs = new ArrayList<>();
+
+  public List<String> excludedGlobs() {
+    return List.copyOf(excludedGlobs);
+  }
+
   /**
    * @param examined the directories that are given beside the cluster
    * @throws ParameterException without a cluster, or if the file must not be written
    */
   public Optional<StateFile> given(
       CommandLine command, ClusterOptions cluster, List<List<Path>> examined) {
+    if (!excludedGlobs.isEmpty() && !(cluster.isGiven(command) && examined.isEmpty())) {
+      throw new ParameterException(
+          command,
+          "--exclude-topic needs --bootstrap-server HOST:PORT, and takes no directories; select their topics with --topic");
+    }
     if (file == null) {
       return Optional.empty();
     }

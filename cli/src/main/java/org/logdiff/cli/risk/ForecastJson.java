@@ -4,6 +4,8 @@ import java.util.List;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.cli.output.json.EarlierFindingsJson;
+import org.logdiff.cli.output.json.GapJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -26,7 +28,12 @@ record ForecastJson(
     List<String> pausedTopics,
     List<String> pauseCommands,
     List<String> resumeCommands,
-    List<NotExaminedJson> notExamined) {
+    List<NotExaminedJson> notExamined,
+    List<GapJson> gaps,
+    List<String> hiddenPartitions,
+    List<String> topicsWithoutWarning,
+    List<EarlierFindingsJson> earlierFindings,
+    int known) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-outages/1";
 
@@ -38,7 +45,9 @@ record ForecastJson(
       long firstSeenOutMs,
       Long backMs,
       Long deleteRetentionMs,
-      Long secondsLeft) {
+      Long secondsLeft,
+      long horizonMs,
+      String fingerprint) {
     static OutageJson of(OutageForecast.Outage outage) {
       ObservedAbsence absence = outage.absence();
       return new OutageJson(
@@ -51,9 +60,14 @@ record ForecastJson(
           absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN
               ? null
               : absence.deleteRetentionMs(),
-          outage.stage().isCountingDown() ? outage.secondsLeft() : null);
+          outage.stage().isCountingDown() ? outage.secondsLeft() : null,
+          outage.horizonMs(),
+          outage.fingerprint());
     }
   }
+
+  /** An object, because {@code --known} reads the fields with this name. */
+  record MuteJson(String fingerprint) {}
 
   record TransactionJson(
       String partition,
@@ -61,15 +75,17 @@ record ForecastJson(
       long firstOffset,
       List<Integer> openOn,
       List<Integer> endedOn,
-      Long sinceMs) {
-    static TransactionJson of(Transaction open, Long sinceMs) {
+      Long sinceMs,
+      List<MuteJson> mutedBy) {
+    static TransactionJson of(Transaction open, Long sinceMs, List<String> fingerprints) {
       return new TransactionJson(
           open.partition().toString(),
           open.producerId(),
           open.firstOffset(),
           open.openOn(),
           open.endedOn(),
-          sinceMs);
+          sinceMs,
+          fingerprints.stream().map(MuteJson::new).toList());
     }
   }
 
@@ -84,13 +100,23 @@ record ForecastJson(
         forecast.compactedPartitions(),
         List.copyOf(forecast.observation().runningBrokers()),
         forecast.outages().stream().map(OutageJson::of).toList(),
-        forecast.stuck().stream().map(each -> TransactionJson.of(each, null)).toList(),
+        forecast.stuck().stream()
+            .map(each -> TransactionJson.of(each.transaction(), null, each.fingerprints()))
+            .toList(),
         forecast.longOpen().stream()
-            .map(each -> TransactionJson.of(each.transaction(), each.sinceMs()))
+            .map(
+                each ->
+                    TransactionJson.of(
+                        each.transaction(), each.sinceMs(), List.of(each.fingerprint())))
             .toList(),
         forecast.pausedTopics(),
         advice.pause().stream().map(Command::text).toList(),
         advice.resumeInForce().stream().map(Command::text).toList(),
-        forecast.notExamined().stream().map(NotExaminedJson::of).toList());
+        forecast.notExamined().stream().map(NotExaminedJson::of).toList(),
+        GapJson.of(forecast.gaps()),
+        forecast.hidden().stream().map(Object::toString).toList(),
+        forecast.shortTopics(),
+        forecast.errors().stream().map(each -> EarlierFindingsJson.of(each, true)).toList(),
+        forecast.known());
   }
 }

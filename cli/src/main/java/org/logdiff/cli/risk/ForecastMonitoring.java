@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.monitoring.Metrics;
 import org.logdiff.cli.output.monitoring.RunSummary;
+import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.Observation;
 import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.StateSummary;
 
 /** The result of {@code risk --metadata-only} for Prometheus, a chat or a pipeline. */
 final class ForecastMonitoring {
@@ -30,8 +33,33 @@ final class ForecastMonitoring {
       Line line = new Line(words.stage().answer(), words.text());
       words.outages().forEach(each -> add(lines, each.partition(), line));
     }
-    for (Transaction each : forecast.stuck()) {
-      add(lines, each.partition(), new Line(Answer.AT_RISK, ForecastRenderer.line(each)));
+    for (OutageForecast.Stuck each : forecast.stuck()) {
+      add(
+          lines,
+          each.transaction().partition(),
+          new Line(Answer.AT_RISK, ForecastRenderer.line(each)));
+    }
+    Map<TopicPartition, Map<String, Long>> findings = new HashMap<>();
+    for (StateSummary.Remembered each : forecast.errors()) {
+      add(lines, each.partition(), new Line(Answer.AT_RISK, RememberedText.line(each, true)));
+      findings
+          .computeIfAbsent(each.partition(), any -> new TreeMap<>())
+          .merge(each.stored().id(), (long) each.count(), Long::sum);
+    }
+    forecast
+        .gaps()
+        .forEach(
+            (name, gap) ->
+                add(
+                    lines,
+                    name,
+                    new Line(
+                        Answer.UNDETERMINED,
+                        "No run observed it "
+                            + RememberedText.unobserved(Map.of(name, gap))
+                            + ".")));
+    for (TopicPartition each : forecast.hidden()) {
+      add(lines, each, new Line(Answer.UNDETERMINED, "It is hidden from this client."));
     }
     for (OutageForecast.LongOpen each : forecast.longOpen()) {
       add(
@@ -40,18 +68,18 @@ final class ForecastMonitoring {
           new Line(Answer.UNDETERMINED, "Open on all replicas: " + ForecastRenderer.line(each)));
     }
     List<RunSummary.Subject> subjects = new ArrayList<>();
-    for (Observation.Partition partition : forecast.observation().partitions()) {
-      List<Line> own = lines.getOrDefault(partition.name(), List.of());
+    for (TopicPartition partition : forecast.partitions()) {
+      List<Line> own = lines.getOrDefault(partition, List.of());
       subjects.add(
           new RunSummary.Subject(
-              partition.name().topic(),
-              partition.name().toString(),
+              partition.topic(),
+              partition.toString(),
               has(own, Answer.AT_RISK)
                   ? RunSummary.Result.FAILED
                   : has(own, Answer.UNDETERMINED)
                       ? RunSummary.Result.UNDETERMINED
                       : RunSummary.Result.OK,
-              Map.of(),
+              findings.getOrDefault(partition, Map.of()),
               own.stream().map(Line::text).toList()));
     }
     return new RunSummary(
@@ -76,8 +104,15 @@ final class ForecastMonitoring {
     return lines.stream().anyMatch(line -> line.answer() == answer);
   }
 
+  static MonitoringOptions.Measured measured(OutageForecast forecast) {
+    return new MonitoringOptions.Measured(
+        summary(forecast),
+        metrics -> addGauges(forecast, metrics),
+        ExitStatus.of(forecast.answer()).code());
+  }
+
   /** The gauges beside those that every run of {@code risk} has. */
-  static void addGauges(OutageForecast forecast, Metrics metrics) throws IOException {
+  private static void addGauges(OutageForecast forecast, Metrics metrics) throws IOException {
     Map<String, Long> secondsLeft = new TreeMap<>();
     Map<String, Long> outages = new TreeMap<>();
     for (OutageWords words : OutageWords.of(forecast)) {
@@ -90,7 +125,8 @@ final class ForecastMonitoring {
       }
     }
     Map<String, Long> stuck = new TreeMap<>();
-    for (Transaction each : forecast.stuck()) {
+    for (Transaction each :
+        forecast.stuck().stream().map(OutageForecast.Stuck::transaction).toList()) {
       for (int node : each.openOn()) {
         stuck.merge(
             label("topic", each.partition().topic())
@@ -121,5 +157,17 @@ final class ForecastMonitoring {
         "paused_topics",
         "Topics whose compaction is paused.",
         Map.of("", forecast.pausedTopics().size()));
+    metrics.gauge(
+        "hidden_partitions",
+        "Partitions that the brokers no longer show to this client, and that are not deleted.",
+        Map.of("", forecast.hidden().size()));
+    metrics.gauge(
+        "unobserved_partitions",
+        "Partitions with a gap in their observations, which no comparison has read since.",
+        Map.of("", forecast.gaps().size()));
+    metrics.gauge(
+        "topics_without_warning",
+        "Topics whose delete.retention.ms is too short for a warning to come in time.",
+        Map.of("", forecast.shortTopics().size()));
   }
 }

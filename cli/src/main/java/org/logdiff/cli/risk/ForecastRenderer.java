@@ -14,6 +14,7 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.OpenTransactions.Transaction;
@@ -21,12 +22,16 @@ import org.logdiff.live.state.ForecastAdvice;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.OutageForecast.LongOpen;
 import org.logdiff.live.state.OutageForecast.Stage;
+import org.logdiff.live.state.OutageForecast.Stuck;
+import org.logdiff.live.state.StateSummary;
+import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /** The result of {@code risk --metadata-only} for people. */
 final class ForecastRenderer {
   private static final int MOST_PARAGRAPHS = 4;
   private static final int MOST_TRANSACTIONS = 3;
   private static final int MOST_SELECTED = 5;
+  private static final int MOST_FINGERPRINTS = 2;
 
   private final Page page;
   private final Detail detail;
@@ -55,7 +60,10 @@ final class ForecastRenderer {
     if (detail != Detail.QUIET) {
       outages(outages);
       transactions(forecast);
+      gaps(forecast);
+      new RememberedText(page, detail, true).findings(forecast.errors());
       advice(forecast, ForecastAdvice.of(forecast));
+      remarks(forecast);
       if (given.stateFile().isEmpty()) {
         page.blank();
         page.paragraph(
@@ -95,7 +103,22 @@ final class ForecastRenderer {
           + Phrases.count(forecast.stuck().size(), "transaction is", "transactions are")
           + " stuck: open on one replica, and ended on another.";
     }
+    if (!forecast.errors().isEmpty()) {
+      return "INCONSISTENT: an earlier run found errors in "
+          + Phrases.partitions(
+              forecast.errors().stream()
+                  .map(each -> each.partition().toString())
+                  .distinct()
+                  .toList())
+          + ", and no comparison has proven a repair.";
+    }
     if (forecast.answer() == Answer.NOT_AT_RISK) {
+      if (forecast.known() > 0) {
+        return "No new risk in " + all + ".";
+      }
+      if (outages.stream().anyMatch(each -> each.stage() == Stage.TOO_SHORT)) {
+        return "No warning is due in " + all + ".";
+      }
       return outages.isEmpty()
           ? "Nothing is at risk: all replicas of " + all + " are in the ISR."
           : "Nothing is at risk yet in " + all + ".";
@@ -104,6 +127,9 @@ final class ForecastRenderer {
       return "Undetermined: broker "
           + first.get().node()
           + " may have missed tombstones or transaction markers.";
+    }
+    if (!forecast.gaps().isEmpty()) {
+      return "Undetermined: a replica may have missed tombstones or transaction markers while no run observed the cluster.";
     }
     return forecast.longOpen().isEmpty()
         ? "Undetermined: not everything could be examined."
@@ -121,7 +147,10 @@ final class ForecastRenderer {
               + "."
               + (each.isMixed()
                   ? " The time is that of the most urgent one, " + each.first().partition() + "."
-                  : ""));
+                  : "")
+              + (each.stage().answer() == Answer.NOT_AT_RISK || given.stateFile().isEmpty()
+                  ? ""
+                  : fingerprints(each.fingerprints())));
       if (detail == Detail.VERBOSE && each.stage().isCountingDown()) {
         for (OutageForecast.Outage outage : each.outages()) {
           page.item(4, "- ", outage.partition() + ": " + Times.until(outage.leftMs(), 0));
@@ -137,7 +166,7 @@ final class ForecastRenderer {
       page.paragraph(
           2,
           "A replica with a stuck transaction has probably missed its marker. While that replica is the leader, read_committed consumers stop at the transaction. Do not abort it: it may have been committed.");
-      for (Transaction each : shown(forecast.stuck(), MOST_TRANSACTIONS)) {
+      for (Stuck each : shown(forecast.stuck(), MOST_TRANSACTIONS)) {
         page.item(2, "- ", line(each));
       }
       more(forecast.stuck(), MOST_TRANSACTIONS, "transactions");
@@ -154,17 +183,58 @@ final class ForecastRenderer {
     }
   }
 
-  static String line(Transaction stuck) {
+  private void gaps(OutageForecast forecast) throws IOException {
+    if (!forecast.gaps().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "No run observed "
+              + Phrases.partitions(forecast.gaps().keySet().stream().map(Object::toString).toList())
+              + " "
+              + RememberedText.unobserved(forecast.gaps())
+              + ". A replica can have left the ISR and returned in that time, and no run has compared the replicas since.");
+    }
+  }
+
+  private void remarks(OutageForecast forecast) throws IOException {
+    if (!forecast.shortTopics().isEmpty()) {
+      page.blank();
+      page.paragraph(
+          2,
+          "No warning can come in time for "
+              + Words.some(forecast.shortTopics(), 3)
+              + ", because delete.retention.ms is too short. Instead, the comparison with --state takes such a topic first after each outage.");
+    }
+    if (forecast.known() > 0) {
+      page.blank();
+      page.paragraph(
+          2, "--known leaves out " + Phrases.count(forecast.known(), "finding", "findings") + ".");
+    }
+  }
+
+  private static String fingerprints(List<String> all) {
+    return all.size() > MOST_FINGERPRINTS
+        ? " --json has the fingerprints."
+        : (all.size() == 1 ? " Fingerprint " : " Fingerprints ") + String.join(", ", all) + ".";
+  }
+
+  static String line(Stuck found) {
+    Transaction stuck = found.transaction();
     return name(stuck)
         + " is open on "
         + brokers(stuck.openOn())
         + ", but not on "
         + brokers(stuck.endedOn())
-        + ".";
+        + "."
+        + fingerprints(found.fingerprints());
   }
 
   static String line(LongOpen open) {
-    return name(open.transaction()) + ", since " + Times.readable(open.sinceMs()) + ".";
+    return name(open.transaction())
+        + ", since "
+        + Times.readable(open.sinceMs())
+        + "."
+        + fingerprints(List.of(open.fingerprint()));
   }
 
   private static String name(Transaction transaction) {
@@ -218,11 +288,16 @@ final class ForecastRenderer {
 
   private void comparison(OutageForecast forecast) throws IOException {
     List<TopicPartition> partitions =
-        Stream.concat(
-                forecast.stuck().stream().map(Transaction::partition),
+        Stream.of(
+                forecast.stuck().stream().map(each -> each.transaction().partition()),
+                forecast.gaps().keySet().stream(),
+                forecast.errors().stream()
+                    .filter(each -> each.stored().doubt() == Doubt.NONE)
+                    .map(StateSummary.Remembered::partition),
                 forecast.outages().stream()
                     .filter(each -> each.stage() == Stage.RETURNED)
                     .map(OutageForecast.Outage::partition))
+            .flatMap(each -> each)
             .distinct()
             .toList();
     if (partitions.isEmpty()) {

@@ -1,28 +1,17 @@
 package org.logdiff.cli.risk;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.select.PartitionSelection;
-import org.logdiff.live.ClientSettings;
-import org.logdiff.live.ClusterObserver;
-import org.logdiff.live.Observation;
-import org.logdiff.live.OpenTransactions;
-import org.logdiff.live.state.ClusterState;
-import org.logdiff.live.state.OutageForecast;
-import org.logdiff.live.state.StateFile;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** {@code risk --metadata-only}: observes a cluster, and adds that to the state file. */
+/** {@code risk --metadata-only}: the options that it refuses, and those that its advice repeats. */
 final class MetadataRisk {
   /** The options of {@code risk} that are about logs, or about findings in them. */
   private static final List<String> UNUSED =
       List.of(
           "--at",
           "--ignore-ids",
-          "--known",
           "--redact",
           "--redact-topics",
           "--away",
@@ -65,29 +54,5 @@ final class MetadataRisk {
   private static Optional<String> value(CommandLine command, String option) {
     return Optional.ofNullable(command.getParseResult().<Object>matchedOptionValue(option, null))
         .map(Object::toString);
-  }
-
-  static OutageForecast run(
-      ClientSettings brokers,
-      PartitionSelection selection,
-      GivenConfig config,
-      Optional<StateFile> file)
-      throws IOException {
-    Observation observation;
-    OpenTransactions open;
-    try (ClusterObserver observer = ClusterObserver.of(brokers)) {
-      observation = observer.observe(selection, config);
-      open = observer.openTransactions(observation);
-    }
-    ClusterState state = new ClusterState(observation.clusterId());
-    if (file.isPresent()) {
-      state =
-          file.get()
-              .update(
-                  observation.clusterId(), old -> OutageForecast.record(observation, open, old));
-    } else {
-      OutageForecast.record(observation, open, state);
-    }
-    return OutageForecast.of(observation, open, state);
   }
 }

@@ -57,7 +57,12 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
   String text() {
     ObservedAbsence absence = first().absence();
     String out = "Broker " + node + " has been out of the ISR of " + partitions();
-    String kept = "delete.retention.ms (" + amount(absence.assumedRetentionMs()) + ")";
+    String kept =
+        (first().horizonMs() > ObservedAbsence.assumed(absence.deleteRetentionMs())
+                ? "delete.retention.ms plus the compaction lag ("
+                : "delete.retention.ms (")
+            + amount(first().horizonMs())
+            + ")";
     return switch (stage) {
       case OVERDUE ->
           out
@@ -112,7 +117,17 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
               + " since "
               + Times.readable(absence.firstMs())
               + ". Compaction was paused in time, so it misses nothing.";
+      case TOO_SHORT ->
+          (outages.stream().allMatch(each -> each.absence().isOver())
+                  ? "Broker " + node + " was out of the ISR of " + partitions()
+                  : out)
+              + " for which no warning can come in time. It may have missed tombstones or transaction markers. The first comparison after its return takes these partitions first.";
     };
+  }
+
+  /** Those that mute all these outages. */
+  List<String> fingerprints() {
+    return outages.stream().map(Outage::fingerprint).distinct().toList();
   }
 
   String names() {
@@ -123,7 +138,7 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
   boolean isMixed() {
     return stage.isCountingDown()
         && outages.get(outages.size() - 1).leftMs() - first().leftMs()
-            >= unitMs(first().absence().assumedRetentionMs());
+            >= unitMs(first().horizonMs());
   }
 
   private String partitions() {
@@ -144,12 +159,12 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
     if (absence.earliestMs().isEmpty()) {
       return "at least ";
     }
-    return absence.firstMs() - absence.sinceMs() > absence.assumedRetentionMs() / 4 ? "up to " : "";
+    return absence.firstMs() - absence.sinceMs() > first().horizonMs() / 4 ? "up to " : "";
   }
 
   /** As in {@code 18 of 24 hours}. */
   private String share() {
-    long retentionMs = first().absence().assumedRetentionMs();
+    long retentionMs = first().horizonMs();
     long goneMs = retentionMs - first().leftMs();
     long unitMs = unitMs(retentionMs);
     return (goneMs < unitMs ? Times.span(goneMs) : Long.toString(goneMs / unitMs))

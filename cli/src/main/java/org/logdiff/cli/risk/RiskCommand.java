@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -44,13 +45,13 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.live.ClusterObserver;
-import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
-import org.logdiff.live.Observation;
+import org.logdiff.live.Scope;
 import org.logdiff.live.state.OutageForecast;
-import org.logdiff.live.state.SharedState;
 import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateObserver;
+import org.logdiff.live.state.StateSchedule;
+import org.logdiff.live.state.StateSummary;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,22 +170,20 @@ public final class RiskCommand extends ConsoleCommand {
       return assess(request, privacy, detail);
     }
     ComparisonRequest given = request.comparison();
+    Scope scope = new Scope(partitions.given(spec.commandLine()), state.excludedGlobs());
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.plan(
-                cluster, partitions.given(spec.commandLine()), given.directories()))) {
-      ClusterStream stream = fetched.stream(FetchSchedule.ALL);
+            FetchedEvidence.plan(cluster, scope, given.directories()))) {
       if (cluster.wantsEstimate()) {
-        return fetched.print(stream.estimate());
+        return fetched.print(fetched.stream(FetchSchedule.ALL).estimate());
       }
       Result<RiskReport> result =
-          fetched.assess(
-              stream,
-              withObservations(request, stateFile),
-              at == null ? System::currentTimeMillis : request::atMs);
+          stateFile.isEmpty()
+              ? assess(fetched, FetchSchedule.ALL, request)
+              : assess(fetched, stateFile.get(), scope, request);
       return tell(
           new RiskRequest(
               fetched.fetch().addedTo(given),
@@ -199,18 +198,33 @@ public final class RiskCommand extends ConsoleCommand {
     }
   }
 
-  /** Adds an observation to the state file, and the file's observations to the evidence. */
-  private RiskRequest withObservations(RiskRequest request, Optional<StateFile> file)
+  private Result<RiskReport> assess(
+      FetchedEvidence fetched, FetchSchedule schedule, RiskRequest request) throws IOException {
+    return fetched.assess(
+        fetched.stream(schedule), request, at == null ? System::currentTimeMillis : request::atMs);
+  }
+
+  /** The state file gets an observation and the errors, and its observations are evidence. */
+  private Result<RiskReport> assess(
+      FetchedEvidence fetched, StateFile file, Scope scope, RiskRequest request)
       throws IOException {
-    if (file.isEmpty()) {
-      return request;
-    }
-    CommandLine command = spec.commandLine();
-    Observation now =
-        ClusterObserver.once(cluster.brokers(command), partitions.given(command), request.config());
-    GivenConfig observed = request.config().with(SharedState.after(now, file.get()));
-    return new RiskRequest(
-        request.comparison().with(observed, ignoresIds), request.atMs(), observed, request.known());
+    StateObserver.Observed now =
+        new StateObserver(cluster.brokers(spec.commandLine()), scope, request.config()).addTo(file);
+    GivenConfig observed = request.config().with(now.shared());
+    Result<RiskReport> result =
+        assess(
+            fetched,
+            StateSchedule.storingErrors(now.shared(), now.observation()),
+            new RiskRequest(
+                request.comparison().with(observed, ignoresIds),
+                request.atMs(),
+                observed,
+                request.known()));
+    return Results.revised(
+        result,
+        StateSummary.appliedTo(result.report(), now.shared(), scope, request.known()),
+        result.ofStarts(),
+        RiskAssessment::resultOf);
   }
 
   private int forecast(Detail detail) {
@@ -220,17 +234,17 @@ public final class RiskCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    OutageForecast forecast;
+    Scope scope = new Scope(partitions.given(command), state.excludedGlobs());
+    Set<String> fingerprints = known.given(command, console::complain);
+    StateObserver.Watched watched;
     try {
-      forecast =
-          MetadataRisk.run(
-              cluster.brokers(command),
-              partitions.given(command),
-              config.given(command),
-              state.given(command, cluster, List.of()));
+      watched =
+          new StateObserver(cluster.brokers(command), scope, config.given(command))
+              .watch(state.given(command, cluster, List.of()));
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
+    OutageForecast forecast = OutageForecast.of(watched, scope, fingerprints);
     ExitStatus status = ExitStatus.of(forecast.answer());
     boolean written =
         output.write(
@@ -247,8 +261,12 @@ public final class RiskCommand extends ConsoleCommand {
         monitoring.write(
             console,
             () -> ForecastMonitoring.summary(forecast),
-            metrics -> ForecastMonitoring.addGauges(forecast, metrics),
-            status.code());
+            status.code(),
+            () ->
+                ForecastMonitoring.measured(
+                    scope.equals(Scope.ALL)
+                        ? forecast
+                        : OutageForecast.ofWholeState(watched, scope, fingerprints)));
     return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 

@@ -1,30 +1,42 @@
 package org.logdiff.live.state;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
+import org.logdiff.live.state.PartitionState.Presence;
 
 /** The content of a state file. For one thread at a time while it is changed. */
 public final class ClusterState {
-  /** A partition that no run has seen for so long is forgotten: its topic was probably deleted. */
+  /** A partition that no run has seen for so long is forgotten, unless it has an error. */
   private static final long FORGET_AFTER_MS = 90 * 86_400_000L;
 
   /** Up to this time, an observation that does not fit the history is taken for a late one. */
   private static final long MOST_DELAY_MS = 600_000;
+
+  /** After so long without {@code risk --metadata-only}, its schedule is taken to have ended. */
+  private static final long UNWATCHED_AFTER_MS = 7 * 86_400_000L;
 
   private final String clusterId;
   final SortedMap<TopicPartition, PartitionState> partitions = new TreeMap<>();
 
   /** By the selection of partitions, when a comparison began that has not ended. */
   final SortedMap<String, Long> unfinishedRuns = new TreeMap<>();
+
+  /** The times of the last runs of {@code risk --metadata-only}, in order. */
+  final List<Long> watchTimesMs = new ArrayList<>();
 
   /**
    * A state that remembers nothing.
@@ -37,6 +49,53 @@ public final class ClusterState {
 
   String clusterId() {
     return clusterId;
+  }
+
+  Cadence cadence() {
+    return Cadence.of(watchTimesMs);
+  }
+
+  /** Why the partition's verdict no longer counts; empty if it does, or if there is none. */
+  public Optional<Recheck> recheckOf(TopicPartition partition) {
+    return of(partition).flatMap(state -> Recheck.of(state, cadence()));
+  }
+
+  /** The topics that every run observes, whatever it selects. */
+  Set<String> topics() {
+    return partitions.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+  }
+
+  /** By name, the ids of the topics that an observation lacks; an id is null before Kafka 2.8. */
+  Map<String, String> missingTopics(Observation observation) {
+    Set<String> shown =
+        Stream.concat(observation.partitions().stream(), observation.others().stream())
+            .map(each -> each.name().topic())
+            .collect(Collectors.toSet());
+    Map<String, String> ids = new HashMap<>();
+    partitions.forEach(
+        (name, state) -> {
+          if (!shown.contains(name.topic()) && isMissed(state, observation.atMs())) {
+            ids.put(name.topic(), state.history().topicId());
+          }
+        });
+    return ids;
+  }
+
+  /** Their findings are kept, in case a broker with outdated metadata was wrong about a topic. */
+  void markDeleted(Set<String> topics, long atMs) {
+    partitions.replaceAll(
+        (name, state) ->
+            topics.contains(name.topic()) && isMissed(state, atMs)
+                ? state.with(Presence.DELETED)
+                : state);
+  }
+
+  void watchedAt(long atMs) {
+    watchTimesMs.removeIf(earlierMs -> earlierMs >= atMs);
+    watchTimesMs.add(atMs);
+    if (watchTimesMs.size() > Cadence.RUNS) {
+      watchTimesMs.remove(0);
+    }
   }
 
   public Optional<PartitionState> of(TopicPartition partition) {
@@ -52,32 +111,110 @@ public final class ClusterState {
     partitions.computeIfPresent(partition, (name, state) -> change.apply(state));
   }
 
-  /** Adds an observation to the history of each of its partitions. */
+  /** Adds an observation to the history of its selected partitions, and of all that are known. */
   public void add(Observation observation) {
+    forgetEndedWatching(observation.atMs());
     Map<Integer, Long> runningSince = runningSince(observation);
+    Cadence cadence = cadence();
+    Set<TopicPartition> shown = new HashSet<>();
     for (Observation.Partition seen : observation.partitions()) {
-      PartitionState before = of(seen.name(), seen.topicId()).orElse(null);
-      boolean hasEarlierLeaderRun =
-          before != null
-              && runningSince.getOrDefault(before.history().last().leader(), Long.MAX_VALUE)
-                  <= before.history().last().lastMs();
-      Observation.TopicSettings settings = observation.settingsOf(seen.name());
-      ObservedPeriod now =
-          ObservedPeriod.at(
-              observation.atMs(),
-              seen.leader(),
-              seen.leaderEpoch(),
-              seen.replicas(),
-              seen.isr(),
-              settings.deleteRetentionMs(),
-              settings.isPaused(),
-              seen.highWatermark(),
-              hasEarlierLeaderRun);
-      partitions.put(seen.name(), next(before, seen.topicId(), now));
+      shown.add(seen.name());
+      add(seen, observation, runningSince, cadence);
     }
+    // A run with a selection can have other credentials, as the repair script has. What it may not
+    // see of the other topics says nothing about them.
+    boolean takesAll = observation.selection().takesAll();
+    for (Observation.Partition seen : observation.others()) {
+      if (partitions.containsKey(seen.name())) {
+        shown.add(seen.name());
+        Observation.TopicSettings settings = observation.settingsOf(seen.name());
+        if (settings != null && (settings.wereRead() || takesAll)) {
+          add(seen, observation, runningSince, cadence);
+        }
+      }
+    }
+    partitions.replaceAll(
+        (name, state) ->
+            !shown.contains(name)
+                    && observation.selection().takes(name)
+                    && isMissed(state, observation.atMs())
+                ? state.with(Presence.HIDDEN)
+                : state);
     partitions
         .values()
-        .removeIf(state -> observation.atMs() - state.history().last().lastMs() > FORGET_AFTER_MS);
+        .removeIf(
+            state ->
+                observation.atMs() - state.history().last().lastMs() > FORGET_AFTER_MS
+                    && (state.presence() == Presence.DELETED
+                        || !state.verdict().hasErrors(Set.of())));
+  }
+
+  /** Whether it matters that an observation at some time lacks a partition. */
+  private static boolean isMissed(PartitionState state, long atMs) {
+    return state.history().last().lastMs() < atMs
+        && state.presence() != Presence.DELETED
+        && (state.presence() != Presence.UNCOMPACTED || !state.verdict().findings().isEmpty());
+  }
+
+  /** Otherwise one run by hand would make each later night a gap. */
+  private void forgetEndedWatching(long nowMs) {
+    if (watchTimesMs.isEmpty()) { // an earlier release does not store the times
+      partitions.values().stream()
+          .filter(state -> state.openTransactions().isPresent())
+          .mapToLong(state -> state.history().last().lastMs())
+          .max()
+          .ifPresent(watchTimesMs::add);
+    } else if (nowMs - watchTimesMs.get(watchTimesMs.size() - 1) > UNWATCHED_AFTER_MS) {
+      watchTimesMs.clear();
+      partitions.replaceAll((name, state) -> state.withOpen(Optional.empty()));
+    }
+  }
+
+  private void add(
+      Observation.Partition seen,
+      Observation observation,
+      Map<Integer, Long> runningSince,
+      Cadence cadence) {
+    PartitionState before = partitions.get(seen.name());
+    if (before != null && !isSameLog(before, seen)) {
+      long elapsedMs = observation.atMs() - before.history().last().lastMs();
+      if (elapsedMs <= 0 && elapsedMs > -MOST_DELAY_MS) {
+        return; // a late observation of the earlier topic with that name
+      }
+      before = null;
+    }
+    boolean hasEarlierLeaderRun =
+        before != null
+            && runningSince.getOrDefault(before.history().last().leader(), Long.MAX_VALUE)
+                <= before.history().last().lastMs();
+    Observation.TopicSettings settings = observation.settingsOf(seen.name());
+    ObservedPeriod now =
+        ObservedPeriod.at(
+            observation.atMs(),
+            seen.leader(),
+            seen.leaderEpoch(),
+            seen.replicas(),
+            seen.isr(),
+            settings.deleteRetentionMs(),
+            settings.isPaused(),
+            seen.highWatermark(),
+            hasEarlierLeaderRun);
+    PartitionState next = next(before, seen.topicId(), now);
+    boolean counts =
+        settings.mayBeCompacted()
+            || (before != null
+                && before.presence() != Presence.UNCOMPACTED
+                && (Recheck.of(next, cadence).isPresent() || !next.absentReplicas().isEmpty()));
+    partitions.put(
+        seen.name(),
+        next.with(counts ? Presence.COMPACTED : Presence.UNCOMPACTED)
+            .with(next.delay().then(settings.compactionDelayMs(), now)));
+  }
+
+  private static boolean isSameLog(PartitionState known, Observation.Partition seen) {
+    return known.history().isOfTopic(seen.topicId())
+        && (known.presence() != Presence.DELETED
+            || (known.history().topicId() != null && seen.topicId() != null));
   }
 
   private static PartitionState next(PartitionState before, String topicId, ObservedPeriod now) {

@@ -5,18 +5,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
 import org.logdiff.live.OpenTransactions;
 import org.logdiff.live.OpenTransactions.Transaction;
-import org.logdiff.live.state.PartitionState.OpenSince;
+import org.logdiff.live.Scope;
+import org.logdiff.live.state.PartitionState.Presence;
+import org.logdiff.live.state.StateSummary.Remembered;
+import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
 /**
  * The result of {@code risk --metadata-only}.
@@ -27,15 +36,27 @@ import org.logdiff.live.state.PartitionState.OpenSince;
  * Kafka 4.4.0). So nothing is lost before that time has passed since the replica was last seen in
  * the ISR. The forecast is this earliest time; it does not know whether anything was deleted.
  *
+ * @param partitions those that it is about, in order
  * @param outages the most urgent first
+ * @param gaps of the partitions that no comparison has read since
  * @param longOpen the transactions that have been open on all replicas for too long
+ * @param errors the stored errors, without those of the stuck transactions
+ * @param hidden the partitions that the brokers no longer show to this client
+ * @param shortTopics the topics whose horizon is too short for a warning, in order
+ * @param known how many outages, transactions and stored errors {@code --known} mutes
  */
 public record OutageForecast(
     Observation observation,
+    List<TopicPartition> partitions,
     int compactedPartitions,
     List<Outage> outages,
-    List<Transaction> stuck,
+    Map<TopicPartition, Gap> gaps,
+    List<Stuck> stuck,
     List<LongOpen> longOpen,
+    List<Remembered> errors,
+    List<TopicPartition> hidden,
+    List<String> shortTopics,
+    int known,
     List<NotExamined> notExamined) {
 
   /** The default of {@code transaction.max.timeout.ms}. */
@@ -56,7 +77,9 @@ public record OutageForecast(
     /** Row f: less than half of the time is gone. */
     EARLY(Answer.NOT_AT_RISK),
     /** Row g: compaction was paused in time. */
-    PAUSED(Answer.NOT_AT_RISK);
+    PAUSED(Answer.NOT_AT_RISK),
+    /** Row h: the time is too short for a warning, so the next comparison takes the partition. */
+    TOO_SHORT(Answer.NOT_AT_RISK);
 
     private final Answer answer;
 
@@ -77,11 +100,19 @@ public record OutageForecast(
   /**
    * One replica's absence from the ISR.
    *
+   * @param horizonMs the least time for which the cleaners keep what the replica lacks
    * @param leftMs until a cleaner can remove something that the replica lacks; negative if that
    *     time has passed. If the start of the absence is unknown, there may be less time
+   * @param fingerprint the same for all replicas that one observation saw leave a broker's ISRs; it
+   *     changes when the replica is back
    */
   public record Outage(
-      TopicPartition partition, ObservedAbsence absence, Stage stage, long leftMs) {
+      TopicPartition partition,
+      ObservedAbsence absence,
+      Stage stage,
+      long horizonMs,
+      long leftMs,
+      String fingerprint) {
     /** Never negative. */
     public long secondsLeft() {
       return Math.max(0, leftMs / 1000);
@@ -89,125 +120,230 @@ public record OutageForecast(
   }
 
   /**
+   * @param fingerprints that together mute it
+   */
+  public record Stuck(Transaction transaction, List<String> fingerprints) {}
+
+  /**
    * @param sinceMs when a run first saw it, or the timestamp of its last record if it was already
    *     open at the first run
    */
-  public record LongOpen(Transaction transaction, long sinceMs) {}
-
-  /** Adds an observation and the open transactions to a state. */
-  public static void record(Observation observation, OpenTransactions open, ClusterState state) {
-    state.add(observation);
-    Map<TopicPartition, List<Transaction>> byPartition =
-        open.openOnAll().stream().collect(Collectors.groupingBy(Transaction::partition));
-    Set<TopicPartition> unanswered =
-        open.unanswered().values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-    for (Observation.Partition partition : observation.partitions()) {
-      List<Transaction> own = byPartition.getOrDefault(partition.name(), List.of());
-      if (!own.isEmpty() || (partition.leader() >= 0 && !unanswered.contains(partition.name()))) {
-        state.change(
-            partition.name(),
-            before ->
-                before.withOpen(
-                    own.stream().map(each -> since(each, before, observation.atMs())).toList()));
-      }
-    }
-  }
-
-  /** A producer's timestamps can be anything, so they count only if no earlier run has looked. */
-  private static OpenSince since(Transaction transaction, PartitionState state, long nowMs) {
-    boolean goesByTimestamp =
-        state.openTransactions().isEmpty() && transaction.lastTimestampMs() >= 0;
-    return state.openTransactions().orElse(List.of()).stream()
-        .filter(each -> each.firstOffset() == transaction.firstOffset())
-        .filter(each -> each.producerId() == transaction.producerId())
-        .findFirst()
-        .orElse(
-            new OpenSince(
-                transaction.producerId(),
-                transaction.firstOffset(),
-                goesByTimestamp ? Math.min(nowMs, transaction.lastTimestampMs()) : nowMs));
-  }
+  public record LongOpen(Transaction transaction, long sinceMs, String fingerprint) {}
 
   /**
-   * @param state in which the observation and the transactions are {@linkplain #record recorded}
+   * Of the partitions that a run selects.
+   *
+   * @param known the fingerprints that are muted
    */
-  public static OutageForecast of(
-      Observation observation, OpenTransactions open, ClusterState state) {
-    long nowMs = observation.atMs();
-    List<Outage> outages = new ArrayList<>();
-    int compacted = 0;
-    for (Observation.Partition partition : observation.partitions()) {
-      if (observation.settingsOf(partition.name()).mayBeCompacted()) {
-        compacted++;
-        if (partition.replicas().size() > 1) {
-          addOutages(partition.name(), state.of(partition.name()).orElseThrow(), nowMs, outages);
+  public static OutageForecast of(StateObserver.Watched run, Scope scope, Set<String> known) {
+    return new Builder(run, known).of(scope, scope::takes);
+  }
+
+  /** Of all partitions of the state, for the metrics. */
+  public static OutageForecast ofWholeState(
+      StateObserver.Watched run, Scope scope, Set<String> known) {
+    return new Builder(run, known).of(scope, name -> true);
+  }
+
+  private static final class Builder {
+    private final Observation observation;
+    private final OpenTransactions open;
+    private final ClusterState state;
+    private final Cadence cadence;
+    private final Set<String> known;
+    private final List<Outage> outages = new ArrayList<>();
+    private final Map<TopicPartition, Gap> gaps = new TreeMap<>();
+    private final SortedSet<String> shortTopics = new TreeSet<>();
+    private int muted;
+
+    Builder(StateObserver.Watched run, Set<String> known) {
+      observation = run.observation();
+      open = run.open();
+      state = run.state();
+      cadence = state.cadence();
+      this.known = known;
+    }
+
+    OutageForecast of(Scope scope, Predicate<TopicPartition> isWanted) {
+      List<TopicPartition> partitions = new ArrayList<>();
+      List<TopicPartition> hidden = new ArrayList<>();
+      List<Remembered> errors = new ArrayList<>();
+      List<Stuck> stuck = stuck();
+      Set<String> ofStuck =
+          stuck.stream().flatMap(each -> each.fingerprints().stream()).collect(Collectors.toSet());
+      int compacted = 0;
+      for (Map.Entry<TopicPartition, PartitionState> entry : state.partitions.entrySet()) {
+        TopicPartition name = entry.getKey();
+        PartitionState own = entry.getValue();
+        if (!isWanted.test(name) || !StateSummary.counts(name, own, scope, known)) {
+          continue;
+        }
+        partitions.add(name);
+        addErrors(name, own, ofStuck, errors);
+        Observation.TopicSettings settings = observation.settingsOf(name);
+        if (own.presence() == Presence.HIDDEN) {
+          hidden.add(name);
+        } else if (settings != null && settings.mayBeCompacted() && !scope.excludes(name)) {
+          compacted++;
+          if (own.history().last().replicas().size() > 1) {
+            addOutages(name, own);
+          }
+        }
+      }
+      outages.sort(Comparator.comparing(Outage::stage).thenComparingLong(Outage::leftMs));
+      List<LongOpen> longOpen = longOpen();
+      return new OutageForecast(
+          observation,
+          partitions,
+          compacted,
+          outages,
+          gaps,
+          stuck,
+          longOpen,
+          errors,
+          hidden,
+          List.copyOf(shortTopics),
+          muted,
+          notes(observation, open, outages, hidden));
+    }
+
+    private void addErrors(
+        TopicPartition name, PartitionState own, Set<String> ofStuck, List<Remembered> errors) {
+      for (StoredFindings each : own.verdict().findings()) {
+        if (each.severity() == Severity.ERROR) {
+          int count = each.countWithout(known);
+          muted += each.count() - count;
+          if (count > 0 && !(each.isOfProbe() && ofStuck.contains(each.fingerprint()))) {
+            errors.add(new Remembered(name, each, count));
+          }
         }
       }
     }
-    outages.sort(Comparator.comparing(Outage::stage).thenComparingLong(Outage::leftMs));
-    List<LongOpen> longOpen = new ArrayList<>();
-    for (Transaction each : open.openOnAll()) {
-      long sinceMs = since(each, state.of(each.partition()).orElseThrow(), nowMs).sinceMs();
-      if (nowMs - sinceMs > LONG_OPEN_MS) {
-        longOpen.add(new LongOpen(each, sinceMs));
-      }
-    }
-    longOpen.sort(Comparator.comparingLong(LongOpen::sinceMs));
-    return new OutageForecast(
-        observation, compacted, outages, open.stuck(), longOpen, notes(observation, open, outages));
-  }
 
-  private static void addOutages(
-      TopicPartition partition, PartitionState state, long nowMs, List<Outage> outages) {
-    Map<Integer, Outage> byNode = new TreeMap<>();
-    for (ObservedAbsence absence : Recheck.outagesSinceRead(state)) {
-      byNode.put(absence.node(), outage(partition, absence, Stage.RETURNED, nowMs));
-    }
-    for (ObservedAbsence absence : state.history().absences()) {
-      if (!absence.isOver()) {
-        Stage stage = stage(absence, state.history().last().isPaused(), nowMs);
-        // A second outage must not hide that the first has not been checked.
-        if (stage.compareTo(Stage.RETURNED) > 0 && byNode.containsKey(absence.node())) {
-          outages.add(byNode.get(absence.node()));
+    private List<Stuck> stuck() {
+      List<Stuck> all = new ArrayList<>();
+      for (Transaction each : open.stuck()) {
+        PartitionState own = state.of(each.partition()).orElseThrow();
+        List<String> fingerprints =
+            each.openOn().stream()
+                .flatMap(node -> TransactionRecords.findingsOf(each, node, own).stream())
+                .filter(stored -> stored.countWithout(known) > 0)
+                .map(StoredFindings::fingerprint)
+                .toList();
+        if (!fingerprints.isEmpty()) {
+          all.add(new Stuck(each, fingerprints));
         }
-        byNode.put(absence.node(), outage(partition, absence, stage, nowMs));
       }
+      return all;
     }
-    outages.addAll(byNode.values());
-  }
 
-  private static Outage outage(
-      TopicPartition partition, ObservedAbsence absence, Stage stage, long nowMs) {
-    return new Outage(
-        partition, absence, stage, absence.assumedRetentionMs() - goneMs(absence, nowMs));
-  }
+    private List<LongOpen> longOpen() {
+      List<LongOpen> all = new ArrayList<>();
+      for (Transaction each : open.openOnAll()) {
+        PartitionState own = state.of(each.partition()).orElseThrow();
+        long sinceMs = TransactionRecords.since(each, own, observation.atMs()).sinceMs();
+        String fingerprint =
+            TransactionRecords.fingerprint(FindingKind.OPEN_ON_ALL_REPLICAS, each, "all", own);
+        if (observation.atMs() - sinceMs > LONG_OPEN_MS && !mutes(fingerprint)) {
+          all.add(new LongOpen(each, sinceMs, fingerprint));
+        }
+      }
+      all.sort(Comparator.comparingLong(LongOpen::sinceMs));
+      return all;
+    }
 
-  /** Another run's observation can be a little later than this run's. */
-  private static long goneMs(ObservedAbsence absence, long nowMs) {
-    return Math.max(0, nowMs - absence.sinceMs());
-  }
+    private boolean mutes(String fingerprint) {
+      muted += known.contains(fingerprint) ? 1 : 0;
+      return known.contains(fingerprint);
+    }
 
-  private static Stage stage(ObservedAbsence absence, boolean isPaused, long nowMs) {
-    if (isPaused) {
-      return absence.mayHaveOutlastedRetention() ? Stage.PAUSED_LATE : Stage.PAUSED;
+    private void addOutages(TopicPartition partition, PartitionState own) {
+      ObservedPeriod last = own.history().last();
+      if (!cadence.canWarn(own.horizonMs(last.deleteRetentionMs(), Long.MAX_VALUE))) {
+        shortTopics.add(partition.topic());
+      }
+      Gap.sinceRead(own, cadence).ifPresent(gap -> gaps.put(partition, gap));
+      List<Outage> all = new ArrayList<>();
+      Map<Integer, Outage> byNode = new TreeMap<>();
+      for (ObservedAbsence absence : Recheck.outagesSinceRead(own)) {
+        Outage outage = outage(partition, own, absence);
+        byNode.merge(
+            absence.node(),
+            outage,
+            (earlier, later) -> later.stage() == Stage.TOO_SHORT ? earlier : later);
+      }
+      for (ObservedAbsence absence : own.history().absences()) {
+        if (!absence.isOver()) {
+          Outage outage = outage(partition, own, absence);
+          Outage earlier = byNode.put(absence.node(), outage);
+          // A second outage must not hide that the first has not been checked.
+          if (earlier != null
+              && earlier.stage() == Stage.RETURNED
+              && (outage.stage().compareTo(Stage.RETURNED) > 0
+                  || known.contains(outage.fingerprint()))) {
+            all.add(earlier);
+          }
+        }
+      }
+      all.addAll(byNode.values());
+      all.stream().filter(each -> !mutes(each.fingerprint())).forEach(outages::add);
     }
-    long goneMs = goneMs(absence, nowMs);
-    if (goneMs >= absence.assumedRetentionMs()) {
-      return Stage.OVERDUE;
+
+    private Outage outage(TopicPartition partition, PartitionState own, ObservedAbsence absence) {
+      long horizonMs = own.horizonMs(absence);
+      // Another run's observation can be a little later than this run's.
+      long goneMs = Math.max(0, observation.atMs() - absence.sinceMs());
+      return new Outage(
+          partition,
+          absence,
+          stage(own, absence, horizonMs, goneMs),
+          horizonMs,
+          horizonMs - goneMs,
+          Fingerprint.of(
+              FindingKind.TOMBSTONE_AT_RISK,
+              absence.isOver() ? "returned" : "out of the ISR",
+              observation.clusterId(),
+              "node " + absence.node(),
+              null,
+              absence.firstMs()));
     }
-    if (goneMs >= absence.assumedRetentionMs() / 2) {
-      return Stage.DUE;
+
+    private Stage stage(PartitionState own, ObservedAbsence absence, long horizonMs, long goneMs) {
+      boolean isPaused = !absence.isOver() && own.history().last().isPaused();
+      if (isPaused && !own.mayHaveMissed(absence)) {
+        return Stage.PAUSED;
+      }
+      if (!cadence.canWarn(horizonMs)) {
+        return Stage.TOO_SHORT;
+      }
+      if (absence.isOver() || isPaused) {
+        return isPaused ? Stage.PAUSED_LATE : Stage.RETURNED;
+      }
+      if (goneMs >= horizonMs / 2) {
+        return goneMs >= horizonMs ? Stage.OVERDUE : Stage.DUE;
+      }
+      return absence.earliestMs().isEmpty() ? Stage.START_UNKNOWN : Stage.EARLY;
     }
-    return absence.earliestMs().isEmpty() ? Stage.START_UNKNOWN : Stage.EARLY;
   }
 
   private static List<NotExamined> notes(
-      Observation observation, OpenTransactions open, List<Outage> outages) {
+      Observation observation,
+      OpenTransactions open,
+      List<Outage> outages,
+      List<TopicPartition> hidden) {
     List<NotExamined> notes = new ArrayList<>();
     for (String name : observation.unmatched()) {
       notes.add(
           new NotExamined(
               null, name, "it does not exist, or this client may not describe it", true));
+    }
+    if (!hidden.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              Words.some(hidden.stream().map(Object::toString).toList(), 3),
+              "hidden from this client, and not known to be deleted; " + StateSummary.IF_HIDDEN,
+              true));
     }
     if (observation.partitions().isEmpty() && notes.isEmpty()) {
       notes.add(
@@ -218,7 +354,9 @@ public record OutageForecast(
               true));
     }
     List<String> unread =
-        observation.settings().keySet().stream()
+        observation.partitions().stream()
+            .map(each -> each.name().topic())
+            .distinct()
             .filter(topic -> !observation.settings().get(topic).wereRead())
             .filter(
                 topic ->
@@ -251,10 +389,11 @@ public record OutageForecast(
   public Answer answer() {
     Set<Answer> answers =
         outages.stream().map(each -> each.stage().answer()).collect(Collectors.toSet());
-    if (!stuck.isEmpty() || answers.contains(Answer.AT_RISK)) {
+    if (!stuck.isEmpty() || !errors.isEmpty() || answers.contains(Answer.AT_RISK)) {
       return Answer.AT_RISK;
     }
     return answers.contains(Answer.UNDETERMINED)
+            || !gaps.isEmpty()
             || !longOpen.isEmpty()
             || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen)
         ? Answer.UNDETERMINED
@@ -263,7 +402,10 @@ public record OutageForecast(
 
   /** The topics whose compaction is paused, in order. */
   public List<String> pausedTopics() {
-    return observation.settings().keySet().stream()
+    return partitions.stream()
+        .map(TopicPartition::topic)
+        .distinct()
+        .filter(topic -> observation.settings().containsKey(topic))
         .filter(topic -> observation.settings().get(topic).isPaused())
         .sorted()
         .toList();

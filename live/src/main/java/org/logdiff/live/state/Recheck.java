@@ -13,22 +13,33 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
 public enum Recheck {
   /** Row a: a replica is back in the ISR after an absence in which it can have missed something. */
   LONG_OUTAGE,
-  /** Row b: a broker got a replica, which has copied the faults of the leader of that time. */
+  /** Row b: {@code risk --metadata-only} has found a stuck transaction. */
+  STUCK_TRANSACTION,
+  /** Row c: no run observed the partition for so long that it can have had such an outage. */
+  UNOBSERVED,
+  /** Row d: a broker got a replica, which has copied the faults of the leader of that time. */
   NEW_REPLICA,
-  /** Row c: the leader epoch rose in a way that the observed ISRs do not explain. */
+  /** Row e: the leader epoch rose in a way that the observed ISRs do not explain. */
   UNEXPLAINED_ELECTION,
-  /** Row d: as row a, but nothing was written while the replica was seen outside the ISR. */
+  /** Row f: as row a, but nothing was written while the replica was seen outside the ISR. */
   LONG_OUTAGE_WHILE_IDLE;
 
-  public static Optional<Recheck> of(PartitionState state) {
+  static Optional<Recheck> of(PartitionState state, Cadence cadence) {
     ObservedHistory history = state.history();
     long readAtMs = state.verdict().readAtMs();
-    if (history.periods().size() == 1) {
+    if (history.periods().size() == 1 && state.verdict().findings().isEmpty()) {
       return Optional.empty();
     }
     List<ObservedAbsence> outages = outagesSinceRead(state);
     if (outages.stream().anyMatch(each -> !each.wasIdle())) {
       return Optional.of(LONG_OUTAGE);
+    }
+    if (state.verdict().findings().stream()
+        .anyMatch(each -> each.foundAtMs() > state.verdict().triedAtMs() && each.isOfProbe())) {
+      return Optional.of(STUCK_TRANSACTION);
+    }
+    if (Gap.sinceRead(state, cadence).isPresent()) {
+      return Optional.of(UNOBSERVED);
     }
     boolean hasElection = false;
     for (int i = 1; i < history.periods().size(); i++) {
@@ -54,7 +65,7 @@ public enum Recheck {
   /** The long absences that have ended since all replicas were last read. */
   static List<ObservedAbsence> outagesSinceRead(PartitionState state) {
     return state.history().absences().stream()
-        .filter(each -> ended(each, state.verdict().readAtMs()) && each.mayHaveOutlastedRetention())
+        .filter(each -> ended(each, state.verdict().readAtMs()) && state.mayHaveMissed(each))
         .toList();
   }
 
@@ -66,7 +77,7 @@ public enum Recheck {
    * A new leader from the ISR takes one epoch. On ZooKeeper and before Kafka 3.6, so does each
    * replica that the controller takes out of the ISR, and a reassignment takes up to two.
    */
-  private static boolean isExplained(ObservedPeriod before, ObservedPeriod after) {
+  static boolean isExplained(ObservedPeriod before, ObservedPeriod after) {
     boolean hasOtherLeader = after.leader() != before.leader();
     if (hasOtherLeader && after.leader() >= 0 && !before.isr().contains(after.leader())) {
       return false;

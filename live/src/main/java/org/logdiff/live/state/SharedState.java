@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
@@ -16,16 +17,20 @@ import org.logdiff.live.Observation;
  */
 public final class SharedState implements ObservedHistory.Source {
   private static final int WORK_PER_ACCESS = 10;
+  private static final long PAUSE_AFTER_FAILURE_NANOS = 10_000_000_000L;
 
   private final StateFile file;
   private final String clusterId;
   private final List<Consumer<ClusterState>> pending = new ArrayList<>();
+  private final LongSupplier nanos;
   private ClusterState state;
-  private long nextAccessNanos;
+  private long nextWriteNanos;
+  private long nextReadNanos;
 
-  private SharedState(StateFile file, String clusterId) {
+  private SharedState(StateFile file, String clusterId, LongSupplier nanos) {
     this.file = file;
     this.clusterId = clusterId;
+    this.nanos = nanos;
   }
 
   /**
@@ -34,12 +39,18 @@ public final class SharedState implements ObservedHistory.Source {
    * @throws IOException if the file is refused or cannot be written
    */
   public static SharedState after(Observation observation, StateFile file) throws IOException {
-    SharedState shared = new SharedState(file, observation.clusterId());
-    shared.changeNow(state -> state.add(observation));
+    return after(state -> state.add(observation), observation.clusterId(), file, System::nanoTime);
+  }
+
+  static SharedState after(
+      Consumer<ClusterState> change, String clusterId, StateFile file, LongSupplier nanos)
+      throws IOException {
+    SharedState shared = new SharedState(file, clusterId, nanos);
+    shared.changeNow(change);
     return shared;
   }
 
-  /** As of the last access to the file. */
+  /** As of the last access to the file, with this run's changes since. */
   synchronized ClusterState state() {
     return state;
   }
@@ -51,36 +62,50 @@ public final class SharedState implements ObservedHistory.Source {
 
   synchronized void changeSoon(Consumer<ClusterState> change) throws IOException {
     pending.add(change);
-    if (isAccessDue()) {
+    if (isDue(nextWriteNanos)) {
       write();
+    } else {
+      change.accept(state);
     }
   }
 
   private void write() throws IOException {
-    long startNanos = System.nanoTime();
-    state = file.update(clusterId, fresh -> pending.forEach(change -> change.accept(fresh)));
-    pending.clear();
-    accessed(startNanos);
+    long startNanos = nanos.getAsLong();
+    try {
+      state = file.update(clusterId, this::applyPending);
+      pending.clear();
+    } finally {
+      nextWriteNanos = nextAfter(startNanos);
+      nextReadNanos = nextWriteNanos;
+    }
   }
 
-  private boolean isAccessDue() {
-    return System.nanoTime() - nextAccessNanos >= 0;
+  private void applyPending(ClusterState fresh) {
+    pending.forEach(change -> change.accept(fresh));
   }
 
-  private void accessed(long startNanos) {
-    long nowNanos = System.nanoTime();
-    nextAccessNanos = nowNanos + WORK_PER_ACCESS * (nowNanos - startNanos);
+  private boolean isDue(long dueNanos) {
+    return nanos.getAsLong() - dueNanos >= 0;
   }
 
-  /** With what other runs have observed since this one began. */
+  private long nextAfter(long startNanos) {
+    long nowNanos = nanos.getAsLong();
+    return nowNanos + WORK_PER_ACCESS * (nowNanos - startNanos);
+  }
+
+  /** With what other runs have observed since this one began. It only reads, and takes no lock. */
   @Override
   public synchronized Optional<ObservedHistory> of(TopicPartition partition) {
-    if (isAccessDue()) {
+    if (isDue(nextReadNanos)) {
+      long startNanos = nanos.getAsLong();
       try {
-        write();
+        ClusterState fresh = file.read(clusterId);
+        applyPending(fresh);
+        state = fresh;
+        nextReadNanos = nextAfter(startNanos);
       } catch (IOException e) {
         // The older history is still true, and the run's next change reports the problem.
-        return state.of(partition).map(PartitionState::history);
+        nextReadNanos = nextAfter(startNanos) + PAUSE_AFTER_FAILURE_NANOS;
       }
     }
     return state.of(partition).map(PartitionState::history);

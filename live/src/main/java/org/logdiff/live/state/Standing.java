@@ -1,32 +1,40 @@
 package org.logdiff.live.state;
 
 import java.util.Set;
-import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 
 /** What a partition's stored verdict is worth now. The first that applies counts. */
 public enum Standing {
   /** It has a finding of severity error that {@code --known} does not mute. */
   INCONSISTENT,
+  /** The brokers no longer show it to this client, and do not say that it is deleted. */
+  HIDDEN,
   /** No run has tried to compare it. */
   NEVER_COMPARED,
   /** The last comparison failed, lacked a replica or was undetermined. */
   UNDETERMINED,
-  /** It has had an outage, a new replica or an election since: see {@link Recheck}. */
+  /** It has had an outage, a gap, a new replica or an election since: see {@link Recheck}. */
   OUTDATED,
   /** The verdict is older than {@code --max-age}. */
   TOO_OLD,
   CONSISTENT;
 
+  /** Whether a comparison of all replicas is all that the partition lacks. */
+  public boolean awaitsComparison() {
+    return this != INCONSISTENT && this != HIDDEN && this != CONSISTENT;
+  }
+
   /**
    * @param oldestMs the time of the oldest verdict that still counts
    * @param known the fingerprints of muted findings
    */
-  static Standing of(PartitionState state, long oldestMs, Set<String> known) {
+  static Standing of(PartitionState state, Cadence cadence, long oldestMs, Set<String> known) {
     StoredVerdict stored = state.verdict();
-    if (stored.findings().stream()
-        .anyMatch(each -> each.severity() == Severity.ERROR && each.countWithout(known) > 0)) {
+    if (stored.hasErrors(known)) {
       return INCONSISTENT;
+    }
+    if (state.presence() == PartitionState.Presence.HIDDEN) {
+      return HIDDEN;
     }
     if (stored.triedAtMs() == StoredVerdict.NEVER) {
       return NEVER_COMPARED;
@@ -34,9 +42,17 @@ public enum Standing {
     if (stored.verdict() == Verdict.UNDETERMINED || stored.decidedAtMs() < stored.triedAtMs()) {
       return UNDETERMINED;
     }
-    if (Recheck.of(state).isPresent()) {
+    if (Recheck.of(state, cadence).isPresent() || isOverdue(state, cadence)) {
       return OUTDATED;
     }
     return stored.decidedAtMs() < oldestMs ? TOO_OLD : CONSISTENT;
+  }
+
+  /** Whether a replica is still out of the ISR, although the warning's time is up. */
+  private static boolean isOverdue(PartitionState state, Cadence cadence) {
+    return !state.absentReplicas().isEmpty()
+        && state.history().absences().stream()
+            .filter(each -> !each.isOver() && each.lastMs() > state.verdict().readAtMs())
+            .anyMatch(each -> state.mayHaveMissed(each) && cadence.canWarn(state.horizonMs(each)));
   }
 }

@@ -48,29 +48,41 @@ public final class StateFile {
     this.given = given;
   }
 
+  public Path path() {
+    return given;
+  }
+
   /**
    * The content; an empty state if the file does not exist.
    *
    * @throws IOException if the file is damaged or belongs to another cluster, with the way out
    */
   public ClusterState read(String clusterId) throws IOException {
-    if (Files.exists(given) && !Files.isRegularFile(given)) {
-      throw problem("is not a regular file; name a file, which logdiff creates if it is absent");
-    }
-    ClusterState state;
-    try (FileChannel file = FileChannel.open(given)) {
-      state = read(file);
-    } catch (NoSuchFileException e) {
-      return new ClusterState(clusterId);
-    } catch (AccessDeniedException e) {
-      throw denied(e);
-    }
+    ClusterState state = read().orElseGet(() -> new ClusterState(clusterId));
     if (!Objects.equals(state.clusterId(), clusterId)) {
       throw problem(
           "belongs to cluster %s, but the brokers are of cluster %s. Check --bootstrap-server, and give each cluster its own state file. If the cluster was created again, move the file away"
               .formatted(state.clusterId(), clusterId));
     }
     return state;
+  }
+
+  /**
+   * The content, of whatever cluster; empty if the file does not exist.
+   *
+   * @throws IOException if the file is damaged, with the way out
+   */
+  public Optional<ClusterState> read() throws IOException {
+    if (Files.exists(given) && !Files.isRegularFile(given)) {
+      throw problem("is not a regular file; name a file, which logdiff creates if it is absent");
+    }
+    try (FileChannel file = FileChannel.open(given)) {
+      return Optional.of(read(file));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (AccessDeniedException e) {
+      throw denied(e);
+    }
   }
 
   private ClusterState read(FileChannel file) throws IOException {

@@ -20,6 +20,10 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.state.PartitionState.CompactionDelay;
+import org.logdiff.live.state.PartitionState.FetchedSize;
+import org.logdiff.live.state.PartitionState.Presence;
+import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /**
  * Version 1 of the state file, which docs/state.md describes. Every later release must read it, so
@@ -63,7 +67,68 @@ final class StateJson {
         write(each.getKey(), each.getValue(), out);
       }
       out.writeEndArray();
+      writeAdditions(state, out);
     }
+  }
+
+  /** The first release stops reading before these fields, so it can still use the file. */
+  private static void writeAdditions(ClusterState state, JsonGenerator out) throws IOException {
+    if (!state.watchTimesMs.isEmpty()) {
+      out.writeRaw('\n');
+      out.writeFieldName("watchTimes");
+      long[] timesMs = state.watchTimesMs.stream().mapToLong(Long::longValue).toArray();
+      out.writeArray(timesMs, 0, timesMs.length);
+    }
+    List<TopicPartition> detailed =
+        state.partitions.entrySet().stream()
+            .filter(each -> hasDetails(each.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!detailed.isEmpty()) {
+      out.writeArrayFieldStart("details");
+      for (TopicPartition name : detailed) {
+        out.writeRaw('\n');
+        writeDetails(name, state.partitions.get(name), out);
+      }
+      out.writeEndArray();
+    }
+  }
+
+  private static boolean hasDetails(PartitionState state) {
+    return state.presence() != Presence.COMPACTED
+        || !state.delay().equals(CompactionDelay.NONE)
+        || !state.size().equals(FetchedSize.UNKNOWN)
+        || state.verdict().findings().stream()
+            .anyMatch(each -> !each.symptoms().isEmpty() || each.doubt() != Doubt.NONE);
+  }
+
+  private static void writeDetails(TopicPartition name, PartitionState state, JsonGenerator out)
+      throws IOException {
+    out.writeStartArray();
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeString(state.presence().name().toLowerCase(Locale.ROOT));
+    out.writeNumber(state.delay().delayMs());
+    out.writeNumber(state.delay().sinceMs());
+    out.writeNumber(state.size().bytes());
+    out.writeBoolean(state.size().isWhole());
+    out.writeNumber(state.size().atMs());
+    out.writeStartArray();
+    for (StoredVerdict.StoredFindings each : state.verdict().findings()) {
+      out.writeStartArray();
+      out.writeString(each.doubt().name().toLowerCase(Locale.ROOT));
+      out.writeStartArray();
+      for (Symptoms.Key key : each.symptoms().keys()) {
+        out.writeArray(new long[] {key.hash(), key.correctOffset(), key.wrongOffset()}, 0, 3);
+      }
+      out.writeEndArray();
+      out.writeNumber(each.symptoms().stuckOffset());
+      out.writeNumber(each.symptoms().newFromOffset());
+      out.writeBoolean(each.symptoms().isComplete());
+      out.writeEndArray();
+    }
+    out.writeEndArray();
+    out.writeEndArray();
   }
 
   private static void write(TopicPartition name, PartitionState state, JsonGenerator out)
@@ -196,7 +261,47 @@ final class StateJson {
       next(JsonToken.END_ARRAY);
       state.partitions.put(name, new PartitionState(history, verdict, open));
     }
+    for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
+      in.nextToken();
+      switch (field) {
+        case "watchTimes" -> {
+          while (in.nextToken() == JsonToken.VALUE_NUMBER_INT) {
+            state.watchTimesMs.add(in.getLongValue());
+          }
+        }
+        case "details" -> {
+          while (startsEntry()) {
+            addDetails(state);
+          }
+        }
+        default -> in.skipChildren();
+      }
+    }
     return state;
+  }
+
+  private void addDetails(ClusterState state) throws IOException {
+    TopicPartition name = new TopicPartition(text(), (int) number());
+    PartitionState plain = state.partitions.get(name);
+    require(plain != null);
+    PartitionState detailed =
+        plain
+            .with(Presence.valueOf(text().toUpperCase(Locale.ROOT)))
+            .with(new CompactionDelay(number(), number()))
+            .with(new FetchedSize(number(), flag(), number()));
+    next(JsonToken.START_ARRAY);
+    List<StoredVerdict.StoredFindings> findings = new ArrayList<>();
+    for (StoredVerdict.StoredFindings each : plain.verdict().findings()) {
+      next(JsonToken.START_ARRAY);
+      Doubt doubt = Doubt.valueOf(text().toUpperCase(Locale.ROOT));
+      next(JsonToken.START_ARRAY);
+      List<Symptoms.Key> keys = entries(() -> new Symptoms.Key(number(), number(), number()));
+      findings.add(each.with(new Symptoms(keys, number(), number(), flag()), doubt));
+      next(JsonToken.END_ARRAY);
+    }
+    next(JsonToken.END_ARRAY);
+    next(JsonToken.END_ARRAY);
+    state.partitions.put(name, detailed.with(plain.verdict().with(findings)));
   }
 
   private ObservedPeriod period() throws IOException {

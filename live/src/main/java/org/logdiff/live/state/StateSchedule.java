@@ -2,83 +2,151 @@ package org.logdiff.live.state;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.fetched.ObservedHistory;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ClusterListing;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ListedPartition;
 import org.logdiff.live.Observation;
+import org.logdiff.live.Scope;
+import org.logdiff.live.state.PartitionState.FetchedSize;
+import org.logdiff.live.state.PartitionState.Presence;
 
 /**
  * A comparison with a state file: it takes partitions in the order of need, and stores verdicts.
  */
 public final class StateSchedule implements FetchSchedule {
   private final SharedState shared;
-  private final Limits limits;
-  private final PartitionSelection selection;
+  private final Request request;
   private final long startMs;
   private final LongSupplier clock;
-  private final Map<TopicPartition, Compared> compared = new HashMap<>();
-  private ClusterListing listing;
+
+  /** Without the reports: there may be 100,000 of them. */
+  private final Map<TopicPartition, PartitionRead> reads = new HashMap<>();
+
+  private final List<TopicPartition> overBudget = new ArrayList<>();
+  private Set<TopicPartition> unsized;
   private Choice choice;
   private OptionalLong resumedRunMs = OptionalLong.empty();
-  private long bytesOfEvidence = -1;
+  private long uncountedBytes;
+  private boolean isCounting;
   private boolean isStopped;
 
   /**
    * @param budgetBytes of the replicas that one run compares; empty for no limit
    * @param maxAgeMs after which a verdict no longer counts
    */
-  public record Limits(OptionalLong budgetBytes, long maxAgeMs) {}
+  public record Limits(OptionalLong budgetBytes, long maxAgeMs) {
+    public static final long DEFAULT_MAX_AGE_MS = 7 * 86_400_000L;
+  }
 
   /**
-   * @param observation of the selection, which the state has already
+   * @param hasDirectories whether the log dirs of stopped brokers are given beside the cluster
+   */
+  public record Request(Scope scope, Limits limits, boolean hasDirectories) {}
+
+  /**
+   * What the state knows at the end of a run.
+   *
+   * @param selected decides the run's verdict
+   * @param whole is for the metrics, which must not depend on what one run selects
+   */
+  public record Summaries(StateSummary selected, StateSummary whole) {}
+
+  /**
+   * @param observation which the state has already
    */
   public StateSchedule(
-      SharedState shared,
-      Observation observation,
-      PartitionSelection selection,
-      Limits limits,
-      LongSupplier clock) {
+      SharedState shared, Observation observation, Request request, LongSupplier clock) {
     this.shared = shared;
-    this.limits = limits;
-    this.selection = selection;
+    this.request = request;
     this.clock = clock;
     startMs = observation.atMs();
   }
 
   /** The schedule that such a run would have, for {@code --estimate}. It changes no file. */
   public static FetchSchedule preview(
-      ClusterState state, Observation observation, PartitionSelection selection, Limits limits) {
+      ClusterState state, Observation observation, Request request) {
     state.add(observation);
-    return listing ->
-        Choice.of(listing, state, limits, interrupted(state, selection), observation.atMs())
+    return new FetchSchedule() {
+      @Override
+      public boolean insistsOn(TopicPartition partition) {
+        return isUnsettled(state, partition);
+      }
+
+      @Override
+      public List<TopicPartition> choose(ClusterListing listing) {
+        return Choice.of(listing, state, request, interrupted(state, request), observation.atMs())
             .taken();
+      }
+    };
   }
 
-  private static OptionalLong interrupted(ClusterState state, PartitionSelection selection) {
-    Long sinceMs = state.unfinishedRuns.get(nameOf(selection));
+  /**
+   * For {@code risk}, which takes every partition, stores the errors that it finds, and ends none.
+   */
+  public static FetchSchedule storingErrors(SharedState shared, Observation observation) {
+    return new FetchSchedule() {
+      @Override
+      public List<TopicPartition> choose(ClusterListing listing) throws IOException {
+        return FetchSchedule.ALL.choose(listing);
+      }
+
+      @Override
+      public void compared(List<Compared> part) throws IOException {
+        List<Consumer<ClusterState>> changes = new ArrayList<>();
+        for (Compared each : part) {
+          if (each.report().filter(own -> own.verdict() == Verdict.INCONSISTENT).isPresent()) {
+            PartitionRead read = PartitionRead.of(each, observation.atMs(), Optional.empty());
+            changes.add(
+                state ->
+                    state.change(
+                        each.partition(), before -> read.withErrorsOf(each.report(), before)));
+          }
+        }
+        if (!changes.isEmpty()) {
+          shared.changeNow(state -> changes.forEach(change -> change.accept(state)));
+        }
+      }
+    };
+  }
+
+  @Override
+  public boolean insistsOn(TopicPartition partition) {
+    return isUnsettled(shared.state(), partition);
+  }
+
+  /** A change of {@code cleanup.policy} repairs nothing. */
+  private static boolean isUnsettled(ClusterState state, TopicPartition partition) {
+    return state
+        .of(partition)
+        .filter(own -> own.presence() == Presence.COMPACTED || !own.verdict().findings().isEmpty())
+        .isPresent();
+  }
+
+  private static OptionalLong interrupted(ClusterState state, Request request) {
+    Long sinceMs = state.unfinishedRuns.get(nameOf(request));
     return sinceMs == null ? OptionalLong.empty() : OptionalLong.of(sinceMs);
   }
 
   /** The state file stores it. */
-  private static String nameOf(PartitionSelection selection) {
+  private static String nameOf(Request request) {
+    PartitionSelection selection = request.scope().selection();
     return "topics="
         + selection.topicGlobs().stream().sorted().collect(Collectors.joining(","))
         + " partitions="
@@ -86,69 +154,80 @@ public final class StateSchedule implements FetchSchedule {
   }
 
   @Override
-  public synchronized List<TopicPartition> choose(ClusterListing listed) throws IOException {
-    if (!Objects.equals(listed.clusterId(), shared.state().clusterId())) {
+  public synchronized List<TopicPartition> choose(ClusterListing listing) throws IOException {
+    if (!Objects.equals(listing.clusterId(), shared.state().clusterId())) {
       throw new IOException(
           "the brokers of --bootstrap-server belong to two clusters, %s and %s"
-              .formatted(shared.state().clusterId(), listed.clusterId()));
+              .formatted(shared.state().clusterId(), listing.clusterId()));
     }
-    listing = listed;
-    resumedRunMs = interrupted(shared.state(), selection);
-    shared.changeNow(state -> state.unfinishedRuns.putIfAbsent(nameOf(selection), startMs));
-    choice = Choice.of(listing, shared.state(), limits, resumedRunMs, startMs);
+    resumedRunMs = interrupted(shared.state(), request);
+    shared.changeNow(state -> state.unfinishedRuns.putIfAbsent(nameOf(request), startMs));
+    choice = Choice.of(listing, shared.state(), request, resumedRunMs, startMs);
+    overBudget.addAll(choice.overBudget());
+    unsized =
+        listing.selected().stream()
+            .filter(each -> each.fetchBytes().isEmpty())
+            .map(ListedPartition::name)
+            .collect(Collectors.toSet());
     return choice.taken();
   }
 
   /** The first call comes after the coordinators' topics, which the budget does not count. */
   @Override
-  public synchronized boolean wantsMore(long fetchedBytes) {
-    if (bytesOfEvidence < 0) {
-      bytesOfEvidence = fetchedBytes;
+  public synchronized OptionalLong leftBytes(long fetchedBytes) {
+    OptionalLong budgetBytes = request.limits().budgetBytes();
+    if (choice.areSizesKnown() || budgetBytes.isEmpty()) {
+      return OptionalLong.empty();
     }
-    isStopped |=
-        !choice.areSizesKnown()
-            && fetchedBytes - bytesOfEvidence >= limits.budgetBytes().orElse(Long.MAX_VALUE);
-    return !isStopped;
+    if (!isCounting) {
+      isCounting = true;
+      uncountedBytes = fetchedBytes;
+    }
+    long leftBytes = budgetBytes.getAsLong() - (fetchedBytes - uncountedBytes);
+    isStopped |= leftBytes <= 0;
+    return OptionalLong.of(leftBytes);
+  }
+
+  @Override
+  public synchronized void outgrew(TopicPartition partition, long fetchedBytes) throws IOException {
+    isStopped = true;
+    if (fetchedBytes > request.limits().budgetBytes().orElseThrow()) {
+      overBudget.add(partition);
+    }
+    FetchedSize size = new FetchedSize(fetchedBytes, false, startMs);
+    shared.changeSoon(state -> state.change(partition, before -> before.with(size)));
   }
 
   @Override
   public synchronized void compared(List<Compared> part) throws IOException {
+    Map<TopicPartition, PartitionRead> own = new HashMap<>();
+    for (Compared each : part) {
+      own.put(
+          each.partition(), PartitionRead.of(each, startMs, shared.state().of(each.partition())));
+    }
+    reads.putAll(own);
     List<Compared> results = List.copyOf(part);
-    // The reports are not kept: there may be 100,000 of them.
-    results.forEach(
-        each ->
-            compared.put(
-                each.partition(),
-                new Compared(each.partition(), each.described(), Optional.empty())));
-    shared.changeSoon(state -> results.forEach(each -> store(each, state)));
+    shared.changeSoon(
+        state ->
+            results.forEach(
+                each ->
+                    state.change(
+                        each.partition(),
+                        before ->
+                            own.get(each.partition())
+                                .storedIn(sized(each, before), each.report()))));
   }
 
-  private void store(Compared result, ClusterState state) {
-    state.change(result.partition(), before -> after(result, before));
-  }
-
-  private PartitionState after(Compared result, PartitionState before) {
-    long atMs = result.described().describedAtMs();
-    if (atMs < before.verdict().triedAtMs()) {
-      return before; // another run has compared it later
+  private PartitionState sized(Compared result, PartitionState before) {
+    if (!unsized.contains(result.partition())) {
+      return before.with(FetchedSize.UNKNOWN);
     }
-    if (result.report().isEmpty()) {
-      return before.with(before.verdict().afterFailure(atMs));
-    }
-    PartitionReport report = result.report().get();
-    ObservedHistory history = before.history();
-    if (!history.isOfTopic(report.topicId())) {
-      return before; // the topic was created again
-    }
-    boolean hasAllReplicas =
-        result.described().unread().isEmpty()
-            && report.background().coverage().replicasNotCompared() == 0;
-    StoredVerdict verdict = before.verdict().after(startMs, atMs, report, hasAllReplicas);
-    boolean isClean =
-        verdict.verdict() == Verdict.CONSISTENT
-            && verdict.findings().isEmpty()
-            && result.described().isr().containsAll(result.described().replicas());
-    return before.with(verdict).with(isClean ? history.agreedAt(startMs) : history);
+    return result
+        .report()
+        .filter(report -> result.described().unread().isEmpty())
+        .map(report -> report.replicas().stream().mapToLong(ReplicaSummary::bytes).sum())
+        .map(bytes -> before.with(new FetchedSize(bytes, true, startMs)))
+        .orElse(before);
   }
 
   /**
@@ -157,79 +236,55 @@ public final class StateSchedule implements FetchSchedule {
    * @param report of the whole run, which can have more findings than the reports of its parts
    * @param known the fingerprints of muted findings
    */
-  public synchronized StateSummary finish(ComparisonReport report, Set<String> known)
+  public synchronized Summaries finish(ComparisonReport report, Set<String> known)
       throws IOException {
     long nowMs = clock.getAsLong();
-    Set<TopicPartition> reported = new HashSet<>();
-    List<Compared> withFindings = new ArrayList<>();
+    Map<TopicPartition, PartitionReport> reports = new HashMap<>();
     for (PartitionReport each : report.partitions()) {
-      TopicPartition name = new TopicPartition(each.topic(), each.number());
-      reported.add(name);
-      if (compared.containsKey(name) && !each.findings().isEmpty()) {
-        withFindings.add(new Compared(name, compared.get(name).described(), Optional.of(each)));
-      }
+      reports.put(new TopicPartition(each.topic(), each.number()), each);
     }
     shared.changeNow(
         state -> {
-          withFindings.forEach(each -> store(each, state));
+          reports.forEach(
+              (name, each) -> {
+                if (reads.containsKey(name) && !each.findings().isEmpty()) {
+                  state.change(name, before -> reads.get(name).storedIn(before, Optional.of(each)));
+                }
+              });
           // Else a topic that may not be read would be first in every run, and use up its budget.
           for (TopicPartition name : isStopped ? List.<TopicPartition>of() : choice.taken()) {
-            if (!compared.containsKey(name)) {
-              state.change(name, before -> before.with(before.verdict().afterFailure(startMs)));
+            if (!reads.containsKey(name)) {
+              state.change(
+                  name,
+                  before ->
+                      before.verdict().triedAtMs() > startMs
+                          ? before
+                          : before.with(before.verdict().afterFailure(startMs)));
             }
           }
-          state.unfinishedRuns.remove(nameOf(selection));
+          state.unfinishedRuns.remove(nameOf(request));
         });
-    return summary(nowMs, reported, known);
-  }
-
-  private StateSummary summary(long nowMs, Set<TopicPartition> reported, Set<String> known) {
-    ClusterState state = shared.state();
-    Map<Standing, List<TopicPartition>> partitions = new EnumMap<>(Standing.class);
-    for (Standing standing : Standing.values()) {
-      partitions.put(standing, new ArrayList<>());
-    }
-    List<StateSummary.Remembered> findings = new ArrayList<>();
-    List<Long> verdictTimes = new ArrayList<>();
-    List<ListedPartition> comparable = Choice.comparable(listing);
-    for (ListedPartition listed : comparable) {
-      TopicPartition name = listed.name();
-      Optional<PartitionState> own = state.of(name, listed.topicId());
-      StoredVerdict verdict = own.map(PartitionState::verdict).orElse(StoredVerdict.NONE);
-      long oldestMs = Math.min(startMs, nowMs - limits.maxAgeMs());
-      partitions
-          .get(own.map(each -> Standing.of(each, oldestMs, known)).orElse(Standing.NEVER_COMPARED))
-          .add(name);
-      if (verdict.decidedAtMs() != StoredVerdict.NEVER) {
-        verdictTimes.add(verdict.decidedAtMs());
-      }
-      for (StoredVerdict.StoredFindings each : verdict.findings()) {
-        boolean isInReport =
-            reported.contains(name)
-                && compared.containsKey(name)
-                && each.foundAtMs() == compared.get(name).described().describedAtMs();
-        if (!isInReport && each.countWithout(known) > 0) {
-          findings.add(new StateSummary.Remembered(name, each, each.countWithout(known)));
-        }
-      }
-    }
-    findings.sort(Comparator.comparing(each -> each.stored().severity()));
-    Set<TopicPartition> listed =
-        listing.selected().stream().map(ListedPartition::name).collect(Collectors.toSet());
-    return new StateSummary(
-        state.clusterId(),
-        nowMs,
-        limits.maxAgeMs(),
-        partitions,
-        (int) comparable.stream().filter(each -> reported.contains(each.name())).count(),
-        verdictTimes.stream().mapToLong(Long::longValue).min(),
-        findings,
-        resumedRunMs,
-        choice.overBudget(),
-        listing.selected().size() - comparable.size(),
-        state.partitions.keySet().stream()
-            .filter(name -> selection.takes(name) && !listed.contains(name))
-            .filter(name -> !state.partitions.get(name).verdict().findings().isEmpty())
-            .toList());
+    Map<TopicPartition, Long> reportedAtMs = new HashMap<>();
+    reports.keySet().stream()
+        .filter(reads::containsKey)
+        .forEach(name -> reportedAtMs.put(name, reads.get(name).described().describedAtMs()));
+    StateSummary.Run run =
+        new StateSummary.Run(
+            startMs, reportedAtMs, resumedRunMs, List.copyOf(overBudget), choice.postponed());
+    Scope scope = request.scope();
+    List<StateSummary> both =
+        Stream.of(false, true)
+            .map(
+                isWhole ->
+                    StateSummary.of(
+                        shared.state(),
+                        name -> isWhole || scope.takes(name),
+                        scope,
+                        request.limits().maxAgeMs(),
+                        known,
+                        nowMs,
+                        run))
+            .toList();
+    return new Summaries(both.get(0), both.get(1));
   }
 }

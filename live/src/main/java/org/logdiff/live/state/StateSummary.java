@@ -1,28 +1,43 @@
 package org.logdiff.live.state;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Scope;
+import org.logdiff.live.state.PartitionState.Presence;
 
 /**
- * What all runs with one state file know together, of the partitions that this run selects.
+ * What all runs with one state file know together, of all its partitions or of those that one run
+ * selects.
  *
  * @param clusterId null if the brokers report none
  * @param atMs when this run ended
- * @param partitions by standing, with an entry for each; without those that have one replica
+ * @param partitions by standing, with an entry for each; without those that have one replica and no
+ *     error
  * @param comparedNow how many of them this run has compared
  * @param oldestVerdictMs empty if no partition has a verdict
- * @param findings of earlier runs, which this run has neither reported again nor removed
- * @param resumedRunMs when the interrupted run began that this one has continued
- * @param overBudget the partitions that are larger than the whole budget
- * @param withOneReplica how many selected partitions have nothing to compare
- * @param vanished the partitions with findings that the cluster no longer shows to this client
+ * @param findings of earlier runs, which this run has neither reported again nor ended
+ * @param knownFindings how many further ones {@code --known} mutes
+ * @param withOneReplica how many partitions have nothing to compare
+ * @param vanished the partitions with findings that are deleted, hidden or no longer compacted
+ * @param gaps of the outdated partitions that no run observed for some time
+ * @param awaited by node id, the partitions without a verdict whose replica on that broker is out
+ *     of the ISR
  */
 public record StateSummary(
     String clusterId,
@@ -32,10 +47,31 @@ public record StateSummary(
     int comparedNow,
     OptionalLong oldestVerdictMs,
     List<Remembered> findings,
-    OptionalLong resumedRunMs,
-    List<TopicPartition> overBudget,
+    long knownFindings,
     int withOneReplica,
-    List<TopicPartition> vanished) {
+    List<TopicPartition> vanished,
+    Map<TopicPartition, Gap> gaps,
+    Map<Integer, List<TopicPartition>> awaited,
+    Run run) {
+
+  /** The two ways out for a hidden partition. */
+  public static final String IF_HIDDEN =
+      "the ACL is: --operation Read --topic NAME, or give up the topic with --exclude-topic NAME";
+
+  /**
+   * What this run has done.
+   *
+   * @param reportedAtMs for each partition of its report, the time of the findings
+   * @param resumedRunMs when the interrupted run began that this one has continued
+   * @param overBudget the partitions that are larger than the whole budget
+   * @param postponed the partitions that were left out because a broker is down
+   */
+  public record Run(
+      long startMs,
+      Map<TopicPartition, Long> reportedAtMs,
+      OptionalLong resumedRunMs,
+      List<TopicPartition> overBudget,
+      List<TopicPartition> postponed) {}
 
   /**
    * @param count without those that {@code --known} mutes
@@ -44,8 +80,117 @@ public record StateSummary(
       TopicPartition partition, StoredVerdict.StoredFindings stored, int count) {}
 
   private static final String ERROR_COUNTS =
-      "the error counts until the partition is compared clean";
+      "the error counts until a comparison proves the repair";
   private static final String NO_VERDICT = "the state file has no current verdict";
+
+  /**
+   * Of the whole state, without a run.
+   *
+   * @param scope of the scheduled runs, for the topics that they exclude or name
+   * @param known the fingerprints of muted findings
+   */
+  public static StateSummary of(
+      ClusterState state, Scope scope, long maxAgeMs, Set<String> known, long nowMs) {
+    Run none = new Run(nowMs, Map.of(), OptionalLong.empty(), List.of(), List.of());
+    return of(state, name -> true, scope, maxAgeMs, known, nowMs, none);
+  }
+
+  static StateSummary of(
+      ClusterState state,
+      Predicate<TopicPartition> isWanted,
+      Scope scope,
+      long maxAgeMs,
+      Set<String> known,
+      long nowMs,
+      Run run) {
+    Map<Standing, List<TopicPartition>> partitions = new EnumMap<>(Standing.class);
+    for (Standing standing : Standing.values()) {
+      partitions.put(standing, new ArrayList<>());
+    }
+    Cadence cadence = state.cadence();
+    long oldestMs = Math.min(run.startMs(), nowMs - maxAgeMs);
+    List<Remembered> findings = new ArrayList<>();
+    List<TopicPartition> vanished = new ArrayList<>();
+    Map<TopicPartition, Gap> gaps = new TreeMap<>();
+    Map<Integer, List<TopicPartition>> awaited = new TreeMap<>();
+    LongStream.Builder verdictTimesMs = LongStream.builder();
+    long knownFindings = 0;
+    int comparedNow = 0;
+    int withOneReplica = 0;
+    for (Map.Entry<TopicPartition, PartitionState> entry : state.partitions.entrySet()) {
+      TopicPartition name = entry.getKey();
+      PartitionState own = entry.getValue();
+      StoredVerdict verdict = own.verdict();
+      if (!isWanted.test(name)) {
+        continue;
+      }
+      if (own.presence() != Presence.COMPACTED && !verdict.findings().isEmpty()) {
+        vanished.add(name);
+      }
+      if (!counts(name, own, scope, known)) {
+        continue;
+      }
+      long reportedAtMs = run.reportedAtMs().getOrDefault(name, StoredVerdict.NEVER);
+      for (StoredVerdict.StoredFindings each : verdict.findings()) {
+        if (each.foundAtMs() != reportedAtMs || each.isOfProbe()) {
+          int count = each.countWithout(known);
+          knownFindings += each.count() - count;
+          if (count > 0) {
+            findings.add(new Remembered(name, each, count));
+          }
+        }
+      }
+      Standing standing = Standing.of(own, cadence, oldestMs, known);
+      if (own.history().last().replicas().size() < 2 && standing != Standing.INCONSISTENT) {
+        withOneReplica++;
+        continue;
+      }
+      partitions.get(standing).add(name);
+      comparedNow += reportedAtMs == StoredVerdict.NEVER ? 0 : 1;
+      if (verdict.decidedAtMs() != StoredVerdict.NEVER) {
+        verdictTimesMs.add(verdict.decidedAtMs());
+      }
+      if (standing == Standing.OUTDATED) {
+        Gap.sinceRead(own, cadence).ifPresent(gap -> gaps.put(name, gap));
+      }
+      if (standing.awaitsComparison()) {
+        own.absentReplicas()
+            .forEach(node -> awaited.computeIfAbsent(node, any -> new ArrayList<>()).add(name));
+      }
+    }
+    findings.sort(Comparator.comparing(each -> each.stored().severity()));
+    return new StateSummary(
+        state.clusterId(),
+        nowMs,
+        maxAgeMs,
+        partitions,
+        comparedNow,
+        verdictTimesMs.build().min(),
+        findings,
+        knownFindings,
+        withOneReplica,
+        vanished,
+        gaps,
+        awaited,
+        run);
+  }
+
+  /** Only the deletion of its topic takes a partition with an error out of the account. */
+  static boolean counts(TopicPartition name, PartitionState state, Scope scope, Set<String> known) {
+    if (state.presence() == Presence.DELETED) {
+      return false;
+    }
+    return state.verdict().hasErrors(known)
+        || (state.presence() == Presence.UNCOMPACTED ? scope.names(name) : !scope.excludes(name));
+  }
+
+  /** Over all its partitions. */
+  public Verdict verdict() {
+    if (count(Standing.INCONSISTENT) > 0) {
+      return Verdict.INCONSISTENT;
+    }
+    return withoutVerdict() > 0 ? Verdict.UNDETERMINED : Verdict.CONSISTENT;
+  }
 
   /** Whether the verdict of a report is also about partitions that the report does not have. */
   public static boolean widens(ComparisonReport report) {
@@ -112,6 +257,29 @@ public record StateSummary(
         report.failures(),
         notes,
         report.otherReplicasNotCompared(),
+        report.ofStarts());
+  }
+
+  /**
+   * The report of {@code risk}, which is not green while the state has an error that it cannot see.
+   *
+   * @param state that the run has observed
+   */
+  public static RiskReport appliedTo(
+      RiskReport report, SharedState state, Scope scope, Set<String> known) {
+    int errors = of(state.state(), scope, 0, known, report.atMs()).count(Standing.INCONSISTENT);
+    if (errors == 0) {
+      return report;
+    }
+    NotExamined note =
+        new NotExamined(
+            null, counted(errors) + " for which the state file has an error", ERROR_COUNTS, true);
+    return new RiskReport(
+        report.atMs(),
+        report.answer() == Answer.NOT_AT_RISK ? Answer.UNDETERMINED : report.answer(),
+        report.partitions(),
+        report.failures(),
+        Stream.concat(report.notExamined().stream(), Stream.of(note)).toList(),
         report.ofStarts());
   }
 

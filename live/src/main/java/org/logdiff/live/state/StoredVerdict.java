@@ -1,11 +1,20 @@
 package org.logdiff.live.state;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.logdiff.analysis.assess.Divergence;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
@@ -16,7 +25,7 @@ import org.logdiff.analysis.report.Verdict;
  * @param triedAtMs the time of the last comparison, whatever its result, or {@link #NEVER}
  * @param readAtMs when the last run began that read every replica, or {@link #NEVER}
  * @param decidedAtMs the time of the last comparison that was not undetermined, or {@link #NEVER}
- * @param verdict of the last comparison, but inconsistent until a comparison is consistent
+ * @param verdict of the last comparison, but inconsistent until the errors have ended
  * @param findings the errors and warnings
  */
 public record StoredVerdict(
@@ -31,13 +40,24 @@ public record StoredVerdict(
   public static final StoredVerdict NONE =
       new StoredVerdict(NEVER, NEVER, NEVER, Verdict.UNDETERMINED, List.of());
 
+  /** Why findings stay although a later run has read all replicas and has not reported them. */
+  public enum Doubt {
+    /** No such run has been made. */
+    NONE,
+    /** Every replica now shows the loss. */
+    ON_ALL_REPLICAS,
+    /** Nothing proves that the replicas are copies of a correct one. */
+    UNPROVEN
+  }
+
   /**
-   * A group of similar findings, without their proof and without anything of a record.
+   * A group of similar findings, without their proof and without any key or value.
    *
-   * @param replica the name of the replica that they blame; null if they blame none
+   * @param replica the name of the replica that they blame, as in {@code broker 2}; null if they
+   *     blame none
    * @param fingerprint of the group
    * @param members the fingerprints of the single findings; empty if there are too many
-   * @param foundAtMs when a comparison last reported them
+   * @param foundAtMs when a run last reported them
    */
   public record StoredFindings(
       String id,
@@ -46,19 +66,75 @@ public record StoredVerdict(
       int count,
       String fingerprint,
       List<String> members,
-      long foundAtMs) {
+      long foundAtMs,
+      Symptoms symptoms,
+      Doubt doubt) {
     private static final int MOST_MEMBERS = 100;
+    private static final Pattern BROKER = Pattern.compile("broker[ -](\\d{1,9})");
 
-    private static StoredFindings of(FindingGroup group, long atMs) {
+    public StoredFindings(
+        String id,
+        Severity severity,
+        String replica,
+        int count,
+        String fingerprint,
+        List<String> members,
+        long foundAtMs) {
+      this(
+          id, severity, replica, count, fingerprint, members, foundAtMs, Symptoms.NONE, Doubt.NONE);
+    }
+
+    private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
       List<Finding> all = group.findings();
+      String replica = group.first().replica();
       return new StoredFindings(
           group.first().kind().id(),
           group.first().severity(),
-          group.first().replica(),
+          report.replicas().stream()
+              .filter(each -> each.name().equals(replica) && each.nodeId() != null)
+              .map(each -> nameOf(each.nodeId()))
+              .findFirst()
+              .orElse(replica),
           all.size(),
           group.fingerprint(),
           all.size() > MOST_MEMBERS ? List.of() : all.stream().map(Finding::fingerprint).toList(),
-          atMs);
+          atMs,
+          Symptoms.of(group, report),
+          Doubt.NONE);
+    }
+
+    /** A transaction that one replica of the ISR has open, and that has ended on another. */
+    static StoredFindings ofStuck(String fingerprint, int node, long firstOffset, long atMs) {
+      return new StoredFindings(
+          FindingKind.LOST_END_MARKER.id(),
+          FindingKind.LOST_END_MARKER.severity(),
+          nameOf(node),
+          1,
+          fingerprint,
+          List.of(),
+          atMs,
+          Symptoms.ofStuckTransaction(firstOffset),
+          Doubt.NONE);
+    }
+
+    /** Whether {@link #ofStuck} has made them. A comparison lists the member of a group of one. */
+    boolean isOfProbe() {
+      return count == 1 && members.isEmpty();
+    }
+
+    private static String nameOf(int node) {
+      return "broker " + node;
+    }
+
+    /** The replica's name in JSON and in metrics, which is that of a fetched broker's directory. */
+    public String storedName() {
+      return node().isPresent() ? "broker-" + node().getAsInt() : replica;
+    }
+
+    /** The broker that they blame. */
+    public OptionalInt node() {
+      Matcher name = BROKER.matcher(Objects.requireNonNullElse(replica, ""));
+      return name.matches() ? OptionalInt.of(Integer.parseInt(name.group(1))) : OptionalInt.empty();
     }
 
     /** How many of them {@code --known} does not mute. */
@@ -68,8 +144,44 @@ public record StoredVerdict(
           : count - (int) members.stream().filter(known::contains).count();
     }
 
-    private boolean isReplacedBy(StoredFindings later) {
-      return id.equals(later.id) && Objects.equals(replica, later.replica);
+    private Optional<KindTable> kind() {
+      return Arrays.stream(FindingKind.values())
+          .filter(each -> each.id().equals(id))
+          .findFirst()
+          .map(KindTable::of);
+    }
+
+    Lack lack() {
+      return kind().map(KindTable::lack).orElse(Lack.NONE);
+    }
+
+    /** Whether a follower copies the fault from a leader that has it. */
+    boolean canBeCopied() {
+      return severity == Severity.ERROR
+          && replica != null
+          && kind()
+              .filter(kind -> kind.isLoss() || kind.divergence() == Divergence.COMMITTED_TAIL)
+              .isPresent();
+    }
+
+    /** Whether another group stands for these findings already. */
+    boolean isAmong(StoredFindings other) {
+      return fingerprint.equals(other.fingerprint)
+          || (id.equals(other.id)
+              && blamesSameAs(other)
+              && other.doubt == Doubt.NONE
+              && !other.isOfProbe());
+    }
+
+    boolean blamesSameAs(StoredFindings other) {
+      return node().isPresent()
+          ? node().equals(other.node())
+          : Objects.equals(replica, other.replica);
+    }
+
+    StoredFindings with(Symptoms otherSymptoms, Doubt otherDoubt) {
+      return new StoredFindings(
+          id, severity, replica, count, fingerprint, members, foundAtMs, otherSymptoms, otherDoubt);
     }
   }
 
@@ -87,32 +199,58 @@ public record StoredVerdict(
     return new StoredVerdict(NEVER, NEVER, NEVER, unlessInconsistent(), findings);
   }
 
+  /** Whether it has an error that {@code --known} does not mute. */
+  boolean hasErrors(Set<String> known) {
+    return findings.stream()
+        .anyMatch(each -> each.severity() == Severity.ERROR && each.countWithout(known) > 0);
+  }
+
+  /** The errors and warnings of a report, in the form in which they are stored. */
+  List<StoredFindings> foundIn(
+      PartitionReport report, long atMs, UnaryOperator<StoredFindings> change) {
+    return FindingGroup.of(report.findings()).stream()
+        .filter(group -> group.first().severity() != Severity.INFO)
+        .map(group -> withKnownSymptoms(change.apply(StoredFindings.of(group, report, atMs))))
+        .toList();
+  }
+
+  /** A comparison that lacks a correct replica learns less than an earlier one has. */
+  private StoredFindings withKnownSymptoms(StoredFindings found) {
+    return findings.stream()
+        .filter(old -> found.symptoms().isEmpty() && old.fingerprint().equals(found.fingerprint()))
+        .findFirst()
+        .map(old -> found.with(old.symptoms(), Doubt.NONE))
+        .orElse(found);
+  }
+
+  StoredVerdict with(List<StoredFindings> others) {
+    Verdict next = verdict;
+    if (others.stream().anyMatch(StoredFindings::canBeCopied)) {
+      next = Verdict.INCONSISTENT;
+    } else if (verdict == Verdict.INCONSISTENT && others.isEmpty()) {
+      next = Verdict.UNDETERMINED;
+    }
+    return new StoredVerdict(triedAtMs, readAtMs, decidedAtMs, next, others);
+  }
+
   /**
-   * After a comparison. One that lacked a replica or is undetermined removes no finding.
+   * The times and the verdict after a comparison. {@link Clearance} decides on the findings.
    *
    * @param runStartMs a time before the replicas were read
    * @param atMs when they had been read
    * @param hasAllReplicas whether every replica was read
    */
-  StoredVerdict after(long runStartMs, long atMs, PartitionReport report, boolean hasAllReplicas) {
-    List<StoredFindings> found =
-        FindingGroup.of(report.findings()).stream()
-            .filter(group -> group.first().severity() != Severity.INFO)
-            .map(group -> StoredFindings.of(group, atMs))
-            .toList();
-    if (hasAllReplicas && report.verdict() != Verdict.UNDETERMINED) {
-      return new StoredVerdict(atMs, runStartMs, atMs, report.verdict(), found);
+  StoredVerdict after(long runStartMs, long atMs, Verdict found, boolean hasAllReplicas) {
+    if (hasAllReplicas && found != Verdict.UNDETERMINED) {
+      return new StoredVerdict(atMs, runStartMs, atMs, found, findings);
     }
-    boolean isInconsistent = report.verdict() == Verdict.INCONSISTENT;
+    boolean isInconsistent = found == Verdict.INCONSISTENT;
     return new StoredVerdict(
         atMs,
         hasAllReplicas ? runStartMs : readAtMs,
         isInconsistent ? atMs : decidedAtMs,
         isInconsistent ? Verdict.INCONSISTENT : unlessInconsistent(),
-        Stream.concat(
-                found.stream(),
-                findings.stream().filter(each -> found.stream().noneMatch(each::isReplacedBy)))
-            .toList());
+        findings);
   }
 
   private Verdict unlessInconsistent() {

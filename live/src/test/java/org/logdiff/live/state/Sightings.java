@@ -33,7 +33,7 @@ final class Sightings {
         atMs,
         Map.of(),
         List.of(partitions),
-        Map.of("foo", new Observation.TopicSettings(true, true, DAY_MS, false, Map.of())),
+        Map.of("foo", new Observation.TopicSettings(true, true, DAY_MS, 0, false, Map.of())),
         List.of());
   }
 }

@@ -14,6 +14,7 @@ import static org.logdiff.live.state.Sightings.partition;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -37,6 +37,7 @@ import org.logdiff.live.ClusterListing;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ListedPartition;
 import org.logdiff.live.Observation;
+import org.logdiff.live.Scope;
 
 class StateScheduleTest {
   private static final List<Integer> WITHOUT_2 = List.of(1, 3);
@@ -67,8 +68,8 @@ class StateScheduleTest {
           new StateSchedule(
               shared,
               observation,
-              PartitionSelection.ALL,
-              new StateSchedule.Limits(budget, 7 * DAY_MS),
+              new StateSchedule.Request(
+                  Scope.ALL, new StateSchedule.Limits(budget, 7 * DAY_MS), false),
               () -> nowMs);
       List<ListedPartition> listed =
           observation.partitions().stream()
@@ -83,7 +84,7 @@ class StateScheduleTest {
                   new ClusterListing(
                       CLUSTER,
                       nowMs,
-                      Map.of(),
+                      Map.of(1, "a:1", 2, "b:1", 3, "c:1"),
                       listed,
                       List.of(),
                       Map.of(),
@@ -98,7 +99,7 @@ class StateScheduleTest {
       List<Finding> findings =
           verdict == Verdict.INCONSISTENT
               ? List.of(
-                  new FindingBuilder(FindingKind.LOST_TOMBSTONE, "ff", "kafka2", "lost").build())
+                  new FindingBuilder(FindingKind.LOST_TOMBSTONE, "ff", "broker 2", "lost").build())
               : List.of();
       schedule.compared(
           List.of(
@@ -114,13 +115,16 @@ class StateScheduleTest {
                           findings,
                           0,
                           null,
-                          List.of())))));
+                          List.of())),
+                  Collections.nCopies(3, folder))));
       shared.changeNow(state -> {});
     }
 
     StateSummary finish() throws IOException {
-      return schedule.finish(
-          new ComparisonReport(Verdict.CONSISTENT, List.of(), List.of(), List.of()), Set.of());
+      return schedule
+          .finish(
+              new ComparisonReport(Verdict.CONSISTENT, List.of(), List.of(), List.of()), Set.of())
+          .selected();
     }
   }
 
@@ -178,7 +182,7 @@ class StateScheduleTest {
 
     Run resumed = new Run(NO_BUDGET, SIZE);
     assertEquals(List.of(2, 3, 4, 5, 1), resumed.chosen);
-    assertTrue(resumed.finish().resumedRunMs().isPresent());
+    assertTrue(resumed.finish().run().resumedRunMs().isPresent());
     assertEquals(6, new Run(NO_BUDGET, SIZE).chosen.size());
   }
 
@@ -198,9 +202,9 @@ class StateScheduleTest {
   void withoutSizesTheBudgetCountsTheBytesAfterTheCoordinators() throws IOException {
     Run run = new Run(OptionalLong.of(250), OptionalLong.empty());
     assertEquals(6, run.chosen.size());
-    assertTrue(run.schedule.wantsMore(9000));
-    assertTrue(run.schedule.wantsMore(9200));
-    assertFalse(run.schedule.wantsMore(9300));
+    assertEquals(OptionalLong.of(250), run.schedule.leftBytes(9000));
+    assertEquals(OptionalLong.of(50), run.schedule.leftBytes(9200));
+    assertEquals(OptionalLong.of(-50), run.schedule.leftBytes(9300));
     assertEquals(6, run.finish().count(Standing.NEVER_COMPARED));
   }
 

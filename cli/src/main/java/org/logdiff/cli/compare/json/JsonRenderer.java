@@ -45,8 +45,7 @@ public final class JsonRenderer {
   /** With what a state file adds. */
   public void render(Result<ComparisonReport> result, Optional<ShownState> state, Writer out)
       throws IOException {
-    StateSummaryJson summary =
-        state.map(each -> StateSummaryJson.of(each.summary(), each.showsNames())).orElse(null);
+    StateSummaryJson summary = state.map(StateSummaryJson::of).orElse(null);
     JsonDocument.write(
         EvidenceJson.of(result, tool, run, request, keys, null, summary), brokerNames, out);
   }

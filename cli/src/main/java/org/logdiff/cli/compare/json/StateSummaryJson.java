@@ -4,12 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.EarlierFindingsJson;
+import org.logdiff.cli.output.json.GapJson;
 import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
-import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
 /** What the state file adds to a comparison. The schema has the meanings. */
 public record StateSummaryJson(
@@ -24,35 +25,16 @@ public record StateSummaryJson(
     List<OpenJson> withoutVerdict,
     List<String> overBudget,
     List<String> vanished,
-    List<EarlierJson> earlierFindings) {
+    List<EarlierFindingsJson> earlierFindings,
+    List<GapJson> gaps,
+    List<String> postponed,
+    List<String> inconsistentElsewhere) {
 
   record OpenJson(String partition, String standing) {}
 
-  record EarlierJson(
-      String partition,
-      String id,
-      String severity,
-      @BrokerName String replica,
-      int count,
-      String groupFingerprint,
-      long foundAtMs) {
-    static EarlierJson of(StateSummary.Remembered findings, boolean showsNames) {
-      StoredFindings stored = findings.stored();
-      return new EarlierJson(
-          showsNames ? findings.partition().toString() : null,
-          stored.id(),
-          Names.of(stored.severity()),
-          showsNames ? stored.replica() : null,
-          findings.count(),
-          showsNames ? stored.fingerprint() : null,
-          stored.foundAtMs());
-    }
-  }
-
-  /**
-   * @param showsNames false for a redacted report, which gets only the numbers
-   */
-  public static StateSummaryJson of(StateSummary state, boolean showsNames) {
+  public static StateSummaryJson of(ShownState shown) {
+    StateSummary state = shown.summary();
+    boolean showsNames = shown.showsNames();
     Map<String, Integer> standings = new LinkedHashMap<>();
     state.partitions().forEach((each, all) -> standings.put(Names.hyphenated(each), all.size()));
     return new StateSummaryJson(
@@ -63,7 +45,7 @@ public record StateSummaryJson(
         orNull(state.oldestVerdictMs()),
         orNull(state.oldestVerdictAgeMs()),
         state.maxAgeMs(),
-        orNull(state.resumedRunMs()),
+        orNull(state.run().resumedRunMs()),
         state.partitions().keySet().stream()
             .filter(each -> each != Standing.CONSISTENT && each != Standing.INCONSISTENT)
             .flatMap(
@@ -71,9 +53,12 @@ public record StateSummaryJson(
                     names(state.partitions().get(each), showsNames).stream()
                         .map(name -> new OpenJson(name, Names.hyphenated(each))))
             .toList(),
-        names(state.overBudget(), showsNames),
+        names(state.run().overBudget(), showsNames),
         names(state.vanished(), showsNames),
-        state.findings().stream().map(each -> EarlierJson.of(each, showsNames)).toList());
+        state.findings().stream().map(each -> EarlierFindingsJson.of(each, showsNames)).toList(),
+        showsNames ? GapJson.of(state.gaps()) : List.of(),
+        names(state.run().postponed(), showsNames),
+        names(shown.inconsistentElsewhere(), showsNames));
   }
 
   private static List<String> names(List<TopicPartition> partitions, boolean showsNames) {

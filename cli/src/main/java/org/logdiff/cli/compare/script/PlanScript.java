@@ -1,6 +1,7 @@
 package org.logdiff.cli.compare.script;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.logdiff.cli.output.json.ToolJson;
 public final class PlanScript {
   private final ToolJson tool;
   private final RunJson run;
+  private final Optional<Path> stateFile;
 
   /**
    * A function with its arguments, and its rows.
@@ -54,6 +56,14 @@ public final class PlanScript {
   }
 
   public PlanScript(ToolJson tool, RunJson run) {
+    this(tool, run, Optional.empty());
+  }
+
+  /**
+   * @param stateFile of the comparison, which the script's own comparison then updates
+   */
+  public PlanScript(ToolJson tool, RunJson run, Optional<Path> stateFile) {
+    this.stateFile = stateFile;
     this.tool = tool;
     this.run = run;
   }
@@ -74,6 +84,7 @@ public final class PlanScript {
     script.comment(
         "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in ~/.local/state/logdiff, or in STATE_DIR.");
     script.beginCode();
+    script.stateFile(stateFile);
     // Distinguishes this script's steps in the state directory from those of other scripts.
     script.line("PLAN_ID=" + UUID.randomUUID());
     script.line("HAS_STEPS=" + !plan.steps().isEmpty());

@@ -1,8 +1,10 @@
 package org.logdiff.cli.compare.script;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
@@ -20,8 +22,17 @@ import org.logdiff.cli.output.json.ToolJson;
 public final class RemedyScript {
   private final ToolJson tool;
   private final RunJson run;
+  private final Optional<Path> stateFile;
 
   public RemedyScript(ToolJson tool, RunJson run) {
+    this(tool, run, Optional.empty());
+  }
+
+  /**
+   * @param stateFile of the comparison, which the script's own comparison then updates
+   */
+  public RemedyScript(ToolJson tool, RunJson run, Optional<Path> stateFile) {
+    this.stateFile = stateFile;
     this.tool = tool;
     this.run = run;
   }
@@ -75,6 +86,7 @@ public final class RemedyScript {
       return;
     }
     script.beginCode();
+    script.stateFile(stateFile);
     script.identity(partitions, tombstones.partitions());
     Rights rights = new Rights();
     tombstones.partitions().forEach(rights::toWriteTombstones);

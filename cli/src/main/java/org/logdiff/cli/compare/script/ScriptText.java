@@ -3,10 +3,12 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.words.Advice;
@@ -88,6 +90,13 @@ final class ScriptText {
     line("# shellcheck disable=SC2016,SC1112,SC2317,SC2329");
     line("[ -n \"${BASH_VERSION:-}\" ] || exec bash \"$0\" \"$@\"");
     line("");
+  }
+
+  /** The script may run in another directory, so the path is absolute. */
+  void stateFile(Optional<Path> file) throws IOException {
+    line(
+        "PLAN_STATE_FILE="
+            + Shell.quoted(file.map(each -> each.toAbsolutePath().toString()).orElse("none")));
   }
 
   /**

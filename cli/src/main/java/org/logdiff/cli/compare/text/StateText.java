@@ -3,21 +3,20 @@ package org.logdiff.cli.compare.text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.report.Severity;
+import java.util.Optional;
 import org.logdiff.cli.console.Detail;
-import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
-import org.logdiff.live.state.StoredVerdict.StoredFindings;
+import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /** What the state file adds to a comparison: earlier findings, and the age of the verdicts. */
 public final class StateText {
-  private static final int MOST_FINDINGS = 3;
-
   private final Page page;
   private final Detail detail;
   private final boolean showsNames;
@@ -31,7 +30,8 @@ public final class StateText {
     this.showsNames = showsNames;
   }
 
-  public void render(StateSummary state) throws IOException {
+  public void render(ShownState shown) throws IOException {
+    StateSummary state = shown.summary();
     if (detail == Detail.QUIET) {
       return;
     }
@@ -43,23 +43,49 @@ public final class StateText {
         page.item(
             2,
             "- ",
-            meaning(standing, state) + ": " + names(state.partitions().get(standing)) + ".");
+            meaning(standing, state)
+                + ": "
+                + names(state.partitions().get(standing))
+                + (standing == Standing.HIDDEN ? "; " + StateSummary.IF_HIDDEN : "")
+                + ".");
       }
     }
-    if (!state.overBudget().isEmpty()) {
+    if (!state.run().overBudget().isEmpty()) {
       page.item(
           2,
           "- ",
           "Larger than the whole --budget: "
-              + names(state.overBudget())
+              + names(state.run().overBudget())
               + ". Raise the budget, or add a run without one.");
     }
-    if (!state.vanished().isEmpty()) {
+    if (!state.gaps().isEmpty()) {
       page.item(
           2,
           "- ",
-          "Had findings, and is deleted, no longer compacted, or hidden from this client: "
-              + names(state.vanished())
+          "No run observed "
+              + names(List.copyOf(state.gaps().keySet()))
+              + " "
+              + RememberedText.unobserved(state.gaps())
+              + ".");
+    }
+    if (!state.run().postponed().isEmpty()) {
+      page.item(
+          2,
+          "- ",
+          "Left for a later run, because the broker of a replica is down: "
+              + names(state.run().postponed())
+              + ". Start "
+              + (state.awaited().size() == 1
+                  ? "broker " + state.awaited().keySet().iterator().next()
+                  : "that broker")
+              + "; a larger budget does not help. To compare the other replicas now, use --partition.");
+    }
+    if (!shown.inconsistentElsewhere().isEmpty()) {
+      page.item(
+          2,
+          "- ",
+          "Not selected, and still with errors that count in the metrics: "
+              + names(shown.inconsistentElsewhere())
               + ".");
     }
     findings(state.findings());
@@ -74,6 +100,7 @@ public final class StateText {
                 Phrases.count(state.total(), "partition", "partitions"),
                 state.count(Standing.CONSISTENT)));
     state
+        .run()
         .resumedRunMs()
         .ifPresent(
             ms -> sentences.add("It continued the unfinished run of " + Times.readable(ms) + "."));
@@ -90,9 +117,11 @@ public final class StateText {
 
   private static String meaning(Standing standing, StateSummary state) {
     return switch (standing) {
+      case HIDDEN -> "Hidden from this client, and not known to be deleted";
       case NEVER_COMPARED -> "Never compared";
       case UNDETERMINED -> "Undetermined at the last attempt";
-      case OUTDATED -> "Not compared since a long outage, a new replica or an unexplained election";
+      case OUTDATED ->
+          "Not compared since a long outage, a gap in the observations, a new replica or an unexplained election";
       case TOO_OLD ->
           "Last compared more than " + Times.span(state.maxAgeMs()) + " ago (--max-age)";
       case INCONSISTENT, CONSISTENT -> throw new IllegalArgumentException(standing.name());
@@ -108,39 +137,15 @@ public final class StateText {
   }
 
   private void findings(List<StateSummary.Remembered> all) throws IOException {
-    if (all.isEmpty()) {
-      return;
-    }
-    page.blank();
-    page.heading(
-        2,
-        all.get(0).stored().severity() == Severity.ERROR ? Style.BAD : Style.WARNING,
-        "Found by earlier runs, and not compared clean since:");
-    int most = detail == Detail.VERBOSE ? all.size() : Math.min(MOST_FINDINGS, all.size());
-    for (StateSummary.Remembered each : all.subList(0, most)) {
-      StoredFindings stored = each.stored();
-      page.item(
+    new RememberedText(page, detail, showsNames).findings(all);
+    Optional<StateSummary.Remembered> first =
+        all.stream().filter(each -> each.stored().doubt() == Doubt.NONE).findFirst();
+    if (first.isPresent()) {
+      page.paragraph(
           2,
-          "- ",
-          (showsNames ? each.partition() + ": " : "")
-              + stored.id()
-              + (showsNames && stored.replica() != null ? " on " + stored.replica() : "")
-              + " ("
-              + Phrases.count(
-                  each.count(),
-                  Phrases.name(stored.severity()),
-                  Phrases.name(stored.severity()) + "s")
-              + ", found "
-              + Times.readable(stored.foundAtMs())
-              + ")");
+          "For the proof and the plan, or after a repair, run this command again with --partition "
+              + (showsNames ? first.get().partition() : "T-P")
+              + ".");
     }
-    if (all.size() > most) {
-      page.item(2, "- ", (all.size() - most) + " more: see --verbose.");
-    }
-    page.paragraph(
-        2,
-        "For the proof and the plan, or after a repair, run this command again with --partition "
-            + (showsNames ? all.get(0).partition() : "T-P")
-            + ".");
   }
 }

@@ -58,7 +58,7 @@ public final class TextRenderer {
     render(result, out);
     if (state.isPresent()) {
       new StateText(new Page(out, paint, printable), detail, state.get().showsNames())
-          .render(state.get().summary());
+          .render(state.get());
     }
   }
 

@@ -34,6 +34,7 @@ import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchPlan;
 import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.Scope;
 import org.logdiff.live.ScratchSpace;
 import org.logdiff.live.StreamedComparison;
 import picocli.CommandLine;
@@ -81,6 +82,11 @@ public final class FetchedEvidence implements AutoCloseable {
   public static FetchPlan plan(
       ClusterOptions options, PartitionSelection selection, List<List<Path>> beside) {
     return plan(options, selection, partition -> true, new GivenReplicas(beside));
+  }
+
+  /** The same without the topics that a scope excludes. */
+  public static FetchPlan plan(ClusterOptions options, Scope scope, List<List<Path>> beside) {
+    return plan(options, scope.selection(), scope::takes, new GivenReplicas(beside));
   }
 
   /** The same without the coordinators' topics as evidence. */

@@ -81,23 +81,19 @@ public final class Metrics {
       Appendable out)
       throws IOException {
     Metrics metrics =
-        new Metrics(
-            out,
-            "logdiff_",
-            label(
-                    "cluster_id",
-                    report.partitions().stream()
-                        .map(partition -> partition.background().clusterId())
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .or(
-                            () ->
-                                state
-                                    .filter(ShownState::showsNames)
-                                    .map(each -> each.summary().clusterId()))
-                        .orElse(""))
-                + ","
-                + label("run", run));
+        ofComparison(
+            report.partitions().stream()
+                .map(partition -> partition.background().clusterId())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(
+                    () ->
+                        state
+                            .filter(ShownState::showsNames)
+                            .map(each -> each.summary().clusterId()))
+                .orElse(""),
+            run,
+            out);
     Map<String, Long> partitions = new TreeMap<>();
     Map<String, Long> findings = new TreeMap<>();
     for (Verdict verdict : Verdict.values()) {
@@ -117,22 +113,55 @@ public final class Metrics {
             Long::sum);
       }
     }
-    state.ifPresent(earlier -> addEarlierFindings(earlier, names, findings));
-    metrics.ending(exitStatus, finished);
+    state.ifPresent(earlier -> addEarlierFindings(earlier.whole(), earlier.showsNames(), findings));
+    metrics.ending(
+        state.map(each -> statusOf(each.whole(), exitStatus)).orElse(exitStatus), finished);
     metrics.failures(report.failures().size());
     metrics.gauge("partitions", "Partitions compared.", partitions);
     metrics.gauge(
         "replicas_not_compared",
         "Replicas that are known to exist and were not compared.",
         Map.of("", report.replicasNotCompared()));
-    metrics.gauge("findings", "Findings, without known ones.", findings);
-    metrics.gauge(
-        "known_findings",
-        "Findings left out by --known.",
-        Map.of("", report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()));
+    metrics.findings(
+        findings,
+        report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()
+            + state.map(each -> each.whole().knownFindings()).orElse(0L));
     if (state.isPresent()) {
-      metrics.verdictsOf(state.get().summary());
+      metrics.verdictsOf(state.get().whole());
     }
+  }
+
+  /** The gauges of a comparison that follow from the state file alone. */
+  public static void write(StateSummary state, String run, Appendable out) throws IOException {
+    ofComparison(state.clusterId(), run, out).all(state, true);
+  }
+
+  /** The status that the run would have had without its selection. */
+  private static int statusOf(StateSummary whole, int exitStatus) {
+    return switch (whole.verdict()) {
+      case INCONSISTENT -> 1;
+      case UNDETERMINED -> exitStatus == 0 ? 3 : exitStatus;
+      case CONSISTENT -> exitStatus;
+    };
+  }
+
+  private static Metrics ofComparison(String clusterId, String run, Appendable out) {
+    return new Metrics(
+        out,
+        "logdiff_",
+        label("cluster_id", Objects.requireNonNullElse(clusterId, "")) + "," + label("run", run));
+  }
+
+  private void all(StateSummary state, boolean showsNames) throws IOException {
+    Map<String, Long> findings = new TreeMap<>();
+    addEarlierFindings(state, showsNames, findings);
+    findings(findings, state.knownFindings());
+    verdictsOf(state);
+  }
+
+  private void findings(Map<String, Long> byLabels, long known) throws IOException {
+    gauge("findings", "Findings, without known ones.", byLabels);
+    gauge("known_findings", "Findings left out by --known.", Map.of("", known));
   }
 
   private static String findingLabels(String topic, String replica, String id, Severity severity) {
@@ -146,12 +175,12 @@ public final class Metrics {
 
   /** An alert on a finding must not end because a run has not compared its partition. */
   private static void addEarlierFindings(
-      ShownState state, BrokerNames names, Map<String, Long> findings) {
-    for (StateSummary.Remembered each : state.summary().findings()) {
+      StateSummary state, boolean showsNames, Map<String, Long> findings) {
+    for (StateSummary.Remembered each : state.findings()) {
       findings.merge(
           findingLabels(
-              state.showsNames() ? each.partition().topic() : "",
-              state.showsNames() ? names.stored(each.stored().replica()) : null,
+              showsNames ? each.partition().topic() : "",
+              showsNames ? each.stored().storedName() : null,
               each.stored().id(),
               each.stored().severity()),
           (long) each.count(),
@@ -170,6 +199,14 @@ public final class Metrics {
         "state_partitions",
         "All selected partitions, by what the state file knows of them.",
         standings);
+    Map<String, Integer> awaited = new TreeMap<>();
+    state
+        .awaited()
+        .forEach((node, all) -> awaited.put(label("broker", node.toString()), all.size()));
+    gauge(
+        "partitions_awaiting_broker",
+        "Partitions without a verdict whose replica on this broker is out of the ISR.",
+        awaited);
     gauge(
         "oldest_verdict_age_seconds",
         "The age of the oldest verdict, of the partitions that have one.",
@@ -180,15 +217,27 @@ public final class Metrics {
         "max_verdict_age_seconds", "The value of --max-age.", Map.of("", state.maxAgeMs() / 1000));
   }
 
-  /** A run without a result has only the metrics of its ending: a count of 0 would be a claim. */
+  /**
+   * A run without a result has only the metrics of its ending, since a count of 0 would be a claim,
+   * and a comparison has those of its state file.
+   */
   public static void writeFailure(
-      RunSummary failure, String run, int exitStatus, Instant finished, Appendable out)
+      RunSummary failure,
+      Optional<ShownState> state,
+      String run,
+      int exitStatus,
+      Instant finished,
+      Appendable out)
       throws IOException {
     if (failure.command().equals(RunSummary.COMPARISON)) {
-      Metrics metrics =
-          new Metrics(out, "logdiff_", label("cluster_id", "") + "," + label("run", run));
+      String clusterId =
+          state.filter(ShownState::showsNames).map(each -> each.whole().clusterId()).orElse("");
+      Metrics metrics = ofComparison(clusterId, run, out);
       metrics.ending(exitStatus, finished);
       metrics.failures(1);
+      if (state.isPresent()) {
+        metrics.all(state.get().whole(), state.get().showsNames());
+      }
     } else {
       new Metrics(out, "logdiff_" + failure.command() + "_", label("run", run))
           .ending(exitStatus, finished);

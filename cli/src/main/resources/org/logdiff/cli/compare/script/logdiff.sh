@@ -33,9 +33,17 @@ back_up() {
 }
 
 # compare_replicas FILE [OPTION...]: compares the partitions, and has logdiff's exit status.
+# It updates the state file that the plan came from, which ends the alerts of a proven repair.
 compare_replicas() {
-  local selection
+  local selection file=${LOGDIFF_STATE:-$PLAN_STATE_FILE}
   select_partitions "$1"
+  if [ "$file" != none ]; then
+    if [ -f "$file" ] && [ -w "$file" ] && [ -w "$(dirname "$file")" ]; then
+      selection+=("--state=$file")
+    else
+      say "The state file $file is not here, or you may not write to it, so its findings stay until a run with that file compares these partitions. LOGDIFF_STATE can name the file."
+    fi
+  fi
   known_findings >"$work/known"
   [ ! -s "$work/known" ] || selection+=(--known "$work/known")
   say 'Comparing the replicas on the running brokers.'

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,33 @@ class PlanScriptTest {
     execute().ends(0, "Done in an earlier run");
     assertEquals(ALL_CHANGES, cluster.changes);
     assertEquals(before, cluster.state());
+  }
+
+  @Test
+  void theLastComparisonUpdatesTheStateFileThatThePlanCameFrom() throws Exception {
+    Path state = Files.writeString(directory.resolve("it's a.state"), "");
+    writeWith(state);
+    execute().ends(0, "is carried out").never("The state file");
+    assertEquals(
+        List.of(true),
+        cluster.calls.stream()
+            .filter(call -> call.contains("--state"))
+            .map(call -> call.startsWith("logdiff compare") && call.contains("--state=" + state))
+            .toList());
+  }
+
+  @Test
+  void aStateFileOfAnotherHostIsNamedAndNotCreated() throws Exception {
+    writeWith(directory.resolve("absent.state"));
+    execute().ends(0, "absent.state is not here", "is carried out");
+    assertTrue(cluster.calls.stream().noneMatch(call -> call.contains("--state")));
+  }
+
+  private void writeWith(Path stateFile) throws Exception {
+    StringWriter script = new StringWriter();
+    new PlanScript(Compared.TOOL, Compared.RUN, Optional.of(stateFile))
+        .render(Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan(), script);
+    Files.writeString(tools.file("script"), script.toString());
   }
 
   @Test

@@ -68,6 +68,8 @@ public final class ProtocolMock implements AutoCloseable {
   private final Map<String, Topic> topics = new ConcurrentSkipListMap<>();
   private final Map<ApiKeys, AtomicLong> requests = new ConcurrentHashMap<>();
   private final AtomicLong sentBytes = new AtomicLong();
+  private final Set<String> hidden = ConcurrentHashMap.newKeySet();
+  private volatile boolean reportsSizes = true;
 
   /**
    * @param settings the topic's own, which a test may change
@@ -76,9 +78,9 @@ public final class ProtocolMock implements AutoCloseable {
 
   /** One partition, with a log for each replica. */
   public static final class Partition {
-    private final List<Integer> replicas;
     private final Map<Integer, Map<Long, MemoryRecords>> logs = new ConcurrentHashMap<>();
     private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
+    private volatile List<Integer> replicas;
     private volatile List<Integer> isr;
     private volatile int leader;
     private volatile int leaderEpoch;
@@ -93,6 +95,41 @@ public final class ProtocolMock implements AutoCloseable {
     /** The leader stays. */
     public void setIsr(Integer... nodes) {
       isr = List.of(nodes);
+    }
+
+    public List<Integer> replicas() {
+      return replicas;
+    }
+
+    public int leader() {
+      return leader;
+    }
+
+    public synchronized void elect(int node) {
+      leaderEpoch = leaderEpoch + (node == leader ? 0 : 1);
+      leader = node;
+    }
+
+    /** A new replica copies the leader, and the first replica leads if the leader is removed. */
+    public synchronized void reassign(List<Integer> nodes) {
+      for (int node : nodes) {
+        if (!replicas.contains(node)) {
+          logs.put(node, new ConcurrentSkipListMap<>(log(leader)));
+        }
+      }
+      leaderEpoch = leaderEpoch + (nodes.containsAll(replicas) ? 0 : 1);
+      leader = nodes.contains(leader) ? leader : nodes.get(0);
+      logs.keySet().retainAll(nodes);
+      replicas = List.copyOf(nodes);
+      isr = replicas;
+    }
+
+    public long endOffset() {
+      return endOffset;
+    }
+
+    public boolean has(int node, long offset) {
+      return log(node).containsKey(offset);
     }
 
     /** Takes the next offset, at which only some replicas have a record; all if none is named. */
@@ -118,7 +155,9 @@ public final class ProtocolMock implements AutoCloseable {
     }
 
     public void remove(int node, long offset) {
-      log(node).remove(offset);
+      if (has(node, offset)) {
+        log(node).remove(offset);
+      }
     }
 
     /** Lets replicas report a transaction as open, whose last record has the timestamp 1000. */
@@ -148,6 +187,11 @@ public final class ProtocolMock implements AutoCloseable {
 
   /** Creates a compacted topic, or replaces it, with three replicas of each partition. */
   public Topic createTopic(String name, int partitions) {
+    return createTopic(name, partitions, Uuid.randomUuid().toString());
+  }
+
+  /** The same with a given topic id. */
+  public Topic createTopic(String name, int partitions, String id) {
     List<List<Integer>> assignments =
         IntStream.range(0, listeners.size())
             .mapToObj(
@@ -158,7 +202,7 @@ public final class ProtocolMock implements AutoCloseable {
             .toList();
     Topic topic =
         new Topic(
-            Uuid.randomUuid(),
+            Uuid.fromString(id),
             new ConcurrentHashMap<>(Map.of("cleanup.policy", "compact")),
             IntStream.range(0, partitions)
                 .mapToObj(
@@ -170,13 +214,31 @@ public final class ProtocolMock implements AutoCloseable {
     return topic;
   }
 
+  public void deleteTopic(String name) {
+    topics.remove(name);
+  }
+
+  /** Takes away or gives back every permission on a topic, whether or not it exists. */
+  public void setHidden(String topic, boolean isHidden) {
+    if (isHidden) {
+      hidden.add(topic);
+    } else {
+      hidden.remove(topic);
+    }
+  }
+
+  /** As for a client without the Describe permission on the cluster. */
+  public void refuseSizes() {
+    reportsSizes = false;
+  }
+
   /** Takes a broker out of the list of brokers, and out of every ISR, and elects other leaders. */
   public void stop(int node) {
     stopped.add(node);
     for (Partition each : partitions()) {
       each.isr = each.isr.stream().filter(other -> other != node).toList();
       if (each.leader == node) {
-        each.leader = each.isr.get(0);
+        each.leader = each.isr.isEmpty() ? -1 : each.isr.get(0);
         each.leaderEpoch = each.leaderEpoch + 1;
       }
     }
@@ -185,7 +247,10 @@ public final class ProtocolMock implements AutoCloseable {
   /** Every ISR is complete again. */
   public void startAll() {
     stopped.clear();
-    partitions().forEach(each -> each.isr = each.replicas);
+    for (Partition each : partitions()) {
+      each.isr = each.replicas;
+      each.elect(each.leader < 0 ? each.replicas.get(0) : each.leader);
+    }
   }
 
   private List<Partition> partitions() {
@@ -304,14 +369,40 @@ public final class ProtocolMock implements AutoCloseable {
                         .setPort(listener.getLocalPort()));
           }
         });
-    topics.forEach(
-        (name, topic) -> {
-          if (request.topics() == null
-              || request.topics().stream().anyMatch(each -> each.name().equals(name))) {
-            response.topics().add(described(name, topic));
-          }
-        });
+    if (request.topics() == null) {
+      topics.forEach(
+          (name, topic) -> {
+            if (!hidden.contains(name)) {
+              response.topics().add(described(name, topic));
+            }
+          });
+    } else {
+      request.topics().forEach(each -> response.topics().add(described(each)));
+    }
     return response;
+  }
+
+  private MetadataResponseData.MetadataResponseTopic described(
+      MetadataRequestData.MetadataRequestTopic asked) {
+    String name =
+        topics.keySet().stream()
+            .filter(each -> topics.get(each).id().equals(asked.topicId()))
+            .findFirst()
+            .orElse(asked.name());
+    Errors error;
+    if (name == null) {
+      error = Errors.UNKNOWN_TOPIC_ID;
+    } else if (hidden.contains(name)) {
+      error = Errors.TOPIC_AUTHORIZATION_FAILED;
+    } else if (topics.containsKey(name)) {
+      return described(name, topics.get(name));
+    } else {
+      error = Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+    return new MetadataResponseData.MetadataResponseTopic()
+        .setName(asked.name())
+        .setTopicId(asked.topicId())
+        .setErrorCode(error.code());
   }
 
   private static MetadataResponseData.MetadataResponseTopic described(String name, Topic topic) {
@@ -363,6 +454,10 @@ public final class ProtocolMock implements AutoCloseable {
   }
 
   private ApiMessage sizes(int node, DescribeLogDirsRequestData request) {
+    if (!reportsSizes) {
+      return new DescribeLogDirsResponseData()
+          .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
+    }
     DescribeLogDirsResponseData.DescribeLogDirsResult logDir =
         new DescribeLogDirsResponseData.DescribeLogDirsResult().setLogDir("/data");
     for (DescribeLogDirsRequestData.DescribableLogDirTopic topic : request.topics()) {
@@ -378,7 +473,10 @@ public final class ProtocolMock implements AutoCloseable {
                                   new DescribeLogDirsResponseData.DescribeLogDirsPartition()
                                       .setPartitionIndex(number)
                                       .setPartitionSize(
-                                          from(0, partition(topic.topic(), number).log(node))
+                                          from(
+                                                  0,
+                                                  partition(topic.topic(), number).log(node),
+                                                  Integer.MAX_VALUE)
                                               .sizeInBytes()))
                           .toList()));
     }
@@ -447,7 +545,7 @@ public final class ProtocolMock implements AutoCloseable {
             .setLogStartOffset(0)
             .setHighWatermark(partition.endOffset)
             .setLastStableOffset(partition.endOffset)
-            .setRecords(from(asked.fetchOffset(), partition.log(node)));
+            .setRecords(from(asked.fetchOffset(), partition.log(node), asked.partitionMaxBytes()));
     return new FetchResponseData()
         .setResponses(
             List.of(
@@ -456,12 +554,18 @@ public final class ProtocolMock implements AutoCloseable {
                     .setPartitions(List.of(answer))));
   }
 
-  private static MemoryRecords from(long offset, Map<Long, MemoryRecords> log) {
-    List<MemoryRecords> batches =
-        log.entrySet().stream()
-            .filter(each -> each.getKey() >= offset)
-            .map(Map.Entry::getValue)
-            .toList();
+  /** Whole batches, and at least one. */
+  private static MemoryRecords from(long offset, Map<Long, MemoryRecords> log, int maxBytes) {
+    List<MemoryRecords> batches = new ArrayList<>();
+    long totalBytes = 0;
+    for (Map.Entry<Long, MemoryRecords> each : log.entrySet()) {
+      if (each.getKey() >= offset) {
+        totalBytes += each.getValue().sizeInBytes();
+        if (batches.isEmpty() || totalBytes <= maxBytes) {
+          batches.add(each.getValue());
+        }
+      }
+    }
     ByteBuffer bytes =
         ByteBuffer.allocate(batches.stream().mapToInt(MemoryRecords::sizeInBytes).sum());
     batches.forEach(batch -> bytes.put(batch.buffer()));

@@ -1,0 +1,94 @@
+package org.logdiff.cli.output.text;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.state.Gap;
+import org.logdiff.live.state.StateSummary.Remembered;
+import org.logdiff.live.state.StoredVerdict.Doubt;
+import org.logdiff.live.state.StoredVerdict.StoredFindings;
+
+/**
+ * The findings and gaps of a state file, as both scheduled runs print them.
+ *
+ * @param showsNames false for a redacted report, which gets only the numbers
+ */
+public record RememberedText(Page page, Detail detail, boolean showsNames) {
+  private static final int MOST_FINDINGS = 3;
+  private static final int MOST_OFFSETS = 5;
+
+  /** The longest of some gaps, as a clause that follows the names of their partitions. */
+  public static String unobserved(Map<TopicPartition, Gap> gaps) {
+    Gap gap = gaps.values().stream().max(Comparator.comparingLong(Gap::lengthMs)).orElseThrow();
+    return "for %s between %s and %s, and the cleaners need keep a tombstone for only %s"
+        .formatted(
+            Times.span(gap.lengthMs()),
+            Times.readable(gap.fromMs()),
+            Times.readable(gap.untilMs()),
+            Times.span(gap.horizonMs()));
+  }
+
+  /** One group of findings in a line. */
+  public static String line(Remembered findings, boolean showsNames) {
+    StoredFindings stored = findings.stored();
+    String severity = Phrases.name(stored.severity());
+    return (showsNames ? findings.partition() + ": " : "")
+        + stored.id()
+        + (showsNames && stored.replica() != null ? " on " + stored.replica() : "")
+        + " ("
+        + Phrases.count(findings.count(), severity, severity + "s")
+        + ", found "
+        + Times.readable(stored.foundAtMs())
+        + (showsNames ? ", fingerprint " + stored.fingerprint() : "")
+        + ")"
+        + doubt(stored);
+  }
+
+  private static String doubt(StoredFindings stored) {
+    List<String> offsets = stored.symptoms().wrongOffsets().stream().map(Object::toString).toList();
+    return switch (stored.doubt()) {
+      case NONE -> "";
+      case ON_ALL_REPLICAS ->
+          ". Every replica now has this fault, so consumers read it whichever broker is the leader."
+              + (offsets.isEmpty()
+                  ? ""
+                  : (offsets.size() == 1
+                          ? " The wrong value is at offset "
+                          : " The wrong values are at offsets ")
+                      + Words.some(offsets, MOST_OFFSETS)
+                      + ".");
+      case UNPROVEN ->
+          ". No replica differs now, but each of them may be the wrong one or a copy of it.";
+    };
+  }
+
+  /** Lists the findings, and says how those end that no comparison can show any more. */
+  public void findings(List<Remembered> all) throws IOException {
+    if (all.isEmpty()) {
+      return;
+    }
+    page.blank();
+    page.heading(
+        2,
+        all.get(0).stored().severity() == Severity.ERROR ? Style.BAD : Style.WARNING,
+        "Found by earlier runs, and not proven to be repaired:");
+    int most = detail == Detail.VERBOSE ? all.size() : Math.min(MOST_FINDINGS, all.size());
+    for (Remembered each : all.subList(0, most)) {
+      page.item(2, "- ", line(each, showsNames));
+    }
+    if (all.size() > most) {
+      page.item(2, "- ", (all.size() - most) + " more: see --verbose.");
+    }
+    if (all.stream().anyMatch(each -> each.stored().doubt() != Doubt.NONE)) {
+      page.paragraph(
+          2,
+          "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.");
+    }
+  }
+}

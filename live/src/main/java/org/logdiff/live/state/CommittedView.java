@@ -1,0 +1,147 @@
+package org.logdiff.live.state;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
+
+/** What one replica's committed records say about some keys, and how some transactions end. */
+final class CommittedView {
+  /** The last committed record of a key. */
+  record Last(long offset, boolean hasValue) {}
+
+  /** The marker that ends a transaction. */
+  record End(long offset, boolean isCommit) {}
+
+  private final Set<Long> hashes;
+  private final Set<Long> transactionOffsets;
+  private final Map<Long, Last> lastByHash = new HashMap<>();
+  private final Map<Long, Long> firstOffsetsByHash = new HashMap<>();
+  private final Map<Long, Map<Long, Last>> openByProducer = new HashMap<>();
+  private final Map<Long, Long> producersByOpenOffset = new HashMap<>();
+  private final Map<Long, End> endsByOffset = new HashMap<>();
+  private final RecordCursor records = new RecordCursor();
+  private long startOffset;
+
+  private CommittedView(Set<Long> hashes, Set<Long> transactionOffsets) {
+    this.hashes = hashes;
+    this.transactionOffsets = transactionOffsets;
+  }
+
+  /**
+   * Reads a partition directory once.
+   *
+   * @param hashes of the keys, by {@link Symptoms#hashOf}
+   * @param transactionOffsets an offset of each transaction
+   * @return empty if some records cannot be read
+   */
+  static Optional<CommittedView> read(
+      Path directory, Set<Long> hashes, Set<Long> transactionOffsets) throws IOException {
+    List<SegmentFiles> segments =
+        PartitionDirectory.list(directory).map(PartitionDirectory::segments).orElse(List.of());
+    if (segments.isEmpty()) {
+      return Optional.empty();
+    }
+    CommittedView view = new CommittedView(hashes, transactionOffsets);
+    view.startOffset = segments.get(0).baseOffset();
+    SegmentCursor batches = new SegmentCursor();
+    for (SegmentFiles segment : segments) {
+      try (ReadOnlyFile file = ReadOnlyFile.open(segment.log().path())) {
+        batches.open(file, segment.baseOffset());
+        for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
+          if (kind != SpanKind.PREALLOCATED && !(kind == SpanKind.BATCH && view.add(batches))) {
+            return Optional.empty();
+          }
+        }
+      }
+    }
+    return Optional.of(view);
+  }
+
+  /** Returns whether all records of the batch could be read. */
+  private boolean add(SegmentCursor batch) {
+    if (!batch.isInMemory() || !records.open(batch.array(), batch.at())) {
+      return false;
+    }
+    while (records.next()) {
+      if (batch.isControl()) {
+        ControlRecord.of(records.record())
+            .map(ControlRecord::type)
+            .filter(ControlRecord.Type::isEndTransaction)
+            .ifPresent(
+                type ->
+                    end(batch.producerId(), new End(records.offset(), type.commitsTransaction())));
+      } else {
+        addData(batch);
+      }
+    }
+    if (batch.isTransactional() && !batch.isControl()) {
+      transactionOffsets.stream()
+          .filter(offset -> batch.baseOffset() <= offset && offset <= batch.lastOffset())
+          .forEach(offset -> producersByOpenOffset.put(offset, batch.producerId()));
+    }
+    return records.trouble() == null;
+  }
+
+  private void addData(SegmentCursor batch) {
+    if (!records.hasKey()) {
+      return;
+    }
+    long hash = Symptoms.hashOf(records.array(), records.keyAt(), records.keyLength());
+    if (hashes.contains(hash)) {
+      firstOffsetsByHash.putIfAbsent(hash, records.offset());
+      Map<Long, Last> target =
+          batch.isTransactional()
+              ? openByProducer.computeIfAbsent(batch.producerId(), any -> new HashMap<>())
+              : lastByHash;
+      target.put(hash, new Last(records.offset(), records.hasValue()));
+    }
+  }
+
+  private void end(long producerId, End end) {
+    Map<Long, Last> written = openByProducer.remove(producerId);
+    if (written != null && end.isCommit()) {
+      written.forEach(
+          (hash, last) ->
+              lastByHash.merge(
+                  hash, last, (one, other) -> one.offset > other.offset ? one : other));
+    }
+    for (long offset : transactionOffsets) {
+      if (producersByOpenOffset.remove(offset, producerId)) {
+        endsByOffset.put(offset, end);
+      }
+    }
+  }
+
+  long startOffset() {
+    return startOffset;
+  }
+
+  Optional<Last> lastOf(long hash) {
+    return Optional.ofNullable(lastByHash.get(hash));
+  }
+
+  /** Whether the log has any record of a key up to an offset, committed or not. */
+  boolean hasRecordUpTo(long hash, long offset) {
+    return firstOffsetsByHash.getOrDefault(hash, Long.MAX_VALUE) <= offset;
+  }
+
+  boolean isOpen(long transactionOffset) {
+    return producersByOpenOffset.containsKey(transactionOffset);
+  }
+
+  /** Empty if the transaction is open, or the log has no batch at that offset. */
+  Optional<End> endOf(long transactionOffset) {
+    return Optional.ofNullable(endsByOffset.get(transactionOffset));
+  }
+}

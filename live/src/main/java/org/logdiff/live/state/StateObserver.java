@@ -1,0 +1,89 @@
+package org.logdiff.live.state;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.live.ClientSettings;
+import org.logdiff.live.ClusterObserver;
+import org.logdiff.live.Observation;
+import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.Scope;
+
+/**
+ * Observes a cluster for a state file. Each run observes all partitions of the file, whatever it
+ * selects, and asks whether those that it no longer sees are deleted.
+ */
+public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig config) {
+  /** An observation, and the state that has it. */
+  public record Observed(Observation observation, SharedState shared) {}
+
+  /** The same with the open transactions. */
+  public record Watched(Observation observation, OpenTransactions open, ClusterState state) {}
+
+  /** Observes without changing the file. */
+  public Observation preview(StateFile file) throws IOException {
+    try (ClusterObserver observer = ClusterObserver.of(brokers)) {
+      return observe(observer, Optional.of(file));
+    }
+  }
+
+  /**
+   * For a run that reads records.
+   *
+   * @throws IOException if the cluster does not answer, or the file is refused
+   */
+  public Observed addTo(StateFile file) throws IOException {
+    try (ClusterObserver observer = ClusterObserver.of(brokers)) {
+      Observation observation = observe(observer, Optional.of(file));
+      return new Observed(
+          observation, store(observer, observation, state -> state.add(observation), file));
+    }
+  }
+
+  /**
+   * For {@code risk --metadata-only}.
+   *
+   * @throws IOException if the cluster does not answer, or the file is refused
+   */
+  public Watched watch(Optional<StateFile> file) throws IOException {
+    try (ClusterObserver observer = ClusterObserver.of(brokers)) {
+      Observation observation = observe(observer, file);
+      OpenTransactions open = observer.openTransactions(observation);
+      Consumer<ClusterState> change = state -> TransactionRecords.add(observation, open, state);
+      if (file.isPresent()) {
+        return new Watched(
+            observation, open, store(observer, observation, change, file.get()).state());
+      }
+      ClusterState state = new ClusterState(observation.clusterId());
+      change.accept(state);
+      return new Watched(observation, open, state);
+    }
+  }
+
+  /** A large file takes seconds to read, and a run without a selection observes every topic. */
+  private Observation observe(ClusterObserver observer, Optional<StateFile> file)
+      throws IOException {
+    Set<String> remembered =
+        file.isEmpty() || scope.selection().takesAll()
+            ? Set.of()
+            : file.get().read().map(ClusterState::topics).orElse(Set.of());
+    return observer.observe(scope, remembered, config);
+  }
+
+  private static SharedState store(
+      ClusterObserver observer,
+      Observation observation,
+      Consumer<ClusterState> change,
+      StateFile file)
+      throws IOException {
+    SharedState shared = SharedState.after(change, observation.clusterId(), file, System::nanoTime);
+    Set<String> deleted =
+        observer.deletedAmong(shared.state().missingTopics(observation), observation);
+    if (!deleted.isEmpty()) {
+      shared.changeNow(state -> state.markDeleted(deleted, observation.atMs()));
+    }
+    return shared;
+  }
+}
