@@ -106,6 +106,12 @@ final class FindingDraft {
     return this;
   }
 
+  /** The same, also as data for the first screen. */
+  FindingDraft effectOnCommitted(String statement, Effect.Seen seen) {
+    effects.add(new Effect(context.name(), "read_committed", statement, seen));
+    return this;
+  }
+
   FindingDraft detail(Detail known) {
     detail = known;
     return this;

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -33,6 +35,9 @@ final class LostEndMarkerCheck implements BatchCheck {
   /** Where data begins whose marker is known to be lost, by producer. */
   private final Map<Long, Long> told = new HashMap<>();
 
+  /** By producer, the findings whose effect depends on whether a later marker of it follows. */
+  private final Map<Long, List<FindingDraft>> undecided = new HashMap<>();
+
   LostEndMarkerCheck(ReplicaFindings findings) {
     this.findings = findings;
   }
@@ -44,6 +49,51 @@ final class LostEndMarkerCheck implements BatchCheck {
 
   @Override
   public void batch(WalkedBatch batch, ProducerReplay before) {
+    judge(batch, before);
+    boolean isCommit = batch.kind() == ProducerEvent.Kind.COMMIT;
+    if (!undecided.isEmpty() && (isCommit || batch.kind() == ProducerEvent.Kind.ABORT)) {
+      decide(
+          batch.header().producerId(),
+          "the data takes the outcome of the %s at offset %d, right or wrong"
+              .formatted(batch.kind(), batch.baseOffset()),
+          new Effect.Seen(isCommit ? Effect.Kind.DATA_SERVED : Effect.Kind.DATA_HIDDEN, -1));
+    }
+  }
+
+  @Override
+  public void end(ProducerReplay state) {
+    Replica replica = findings.context().replica();
+    for (ProducerReplay.State open : state.openAtEnd(replica)) {
+      long offset = Math.max(open.openFirstOffset, replica.logStartOffset());
+      if (!state.hides(open.openLastOffset, replica.logEndOffset())) {
+        decide(
+            open.producerId,
+            "the last stable offset is stuck at or below %d until the producer's next transaction marker, whose outcome the data then takes, right or wrong"
+                .formatted(offset),
+            new Effect.Seen(Effect.Kind.STUCK, offset));
+      }
+    }
+    for (long producerId : List.copyOf(undecided.keySet())) {
+      decide(
+          producerId,
+          "the data takes the outcome of the producer's next transaction marker, right or wrong; damage may hide that marker",
+          new Effect.Seen(Effect.Kind.DATA_HIDDEN, -1));
+    }
+  }
+
+  private void decide(long producerId, String effect, Effect.Seen seen) {
+    undecided
+        .getOrDefault(producerId, List.of())
+        .forEach(draft -> findings.add(draft.effectOnCommitted(effect, seen)));
+    undecided.remove(producerId);
+  }
+
+  private void keep(ProducerReplay.State producer, FindingDraft draft) {
+    undecided.computeIfAbsent(producer.producerId, any -> new ArrayList<>()).add(draft);
+    told.put(producer.producerId, producer.openEpochOffset);
+  }
+
+  private void judge(WalkedBatch batch, ProducerReplay before) {
     ProducerReplay.State producer = before.of(batch.header().producerId());
     if (producer == null
         || !producer.isOpen()
@@ -79,7 +129,8 @@ final class LostEndMarkerCheck implements BatchCheck {
         producer.speaksProtocol2 && batch.header().producerEpoch() == producer.openEpoch + 1;
     List<OffsetRange> candidates = new ArrayList<>(isItsOwn ? List.of() : gaps);
     candidates.add(new OffsetRange(batch.baseOffset(), batch.baseOffset()));
-    findings.add(
+    keep(
+        producer,
         draft(producer, candidates)
             .derived(
                 "the empty control batch of this producer at offset "
@@ -88,7 +139,6 @@ final class LostEndMarkerCheck implements BatchCheck {
                     + " this replica never had the marker together with this data",
                 "law E, 5.2 j")
             .exhibit(batch, "the empty control batch"));
-    told.put(producer.producerId, producer.openEpochOffset);
   }
 
   private void epochBump(WalkedBatch batch, ProducerReplay.State producer, List<OffsetRange> gaps) {
@@ -118,8 +168,7 @@ final class LostEndMarkerCheck implements BatchCheck {
                   + producer.endOffset
                   + " that was to end it");
     }
-    findings.add(draft);
-    told.put(producer.producerId, producer.openEpochOffset);
+    keep(producer, draft);
   }
 
   private FindingDraft draft(ProducerReplay.State producer, List<OffsetRange> candidates) {
@@ -147,9 +196,6 @@ final class LostEndMarkerCheck implements BatchCheck {
                 + " at epoch "
                 + producer.openEpoch
                 + ", and no transaction marker after it")
-        .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers")
-        .effectOnCommitted(
-            "the data takes the outcome of the producer's next transaction marker, right or wrong; until there is one, the last stable offset stays at or below "
-                + producer.openFirstOffset);
+        .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers");
   }
 }

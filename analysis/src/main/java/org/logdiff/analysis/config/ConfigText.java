@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.ConfigScope.Level;
+import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.format.TopicPartition;
 

@@ -16,11 +16,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.config.ConfigScope.Level;
+import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -321,6 +323,7 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The properties files that say something about a node's identity or directories. */
+  @Internal
   public List<NodeFile> nodeFiles() {
     return settings.values().stream()
         .filter(values -> values.keySet().stream().anyMatch(NodeFile.NAMES::contains))
@@ -329,6 +332,7 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The one of those with that node's id, or else the one without an id. */
+  @Internal
   public Optional<NodeFile> nodeFile(Optional<Integer> nodeId) {
     return nodeFiles().stream()
         .filter(file -> file.nodeId().isEmpty() || file.nodeId().equals(nodeId))

@@ -57,7 +57,7 @@ class MutatedReplicaTest {
         row(new SetLong(CLOSED + ".log", SECOND, 100), "foo-0 offset-out-of-order"),
         row(new SetLong(CLOSED + ".log", SECOND, 226), "foo-0 offset-out-of-order"),
         row(new SetLong(CLOSED + ".log", 0, 147), "foo-0 offset-out-of-order"),
-        row(new SetLong(ACTIVE + ".log", 0, 686 + (1L << 31)), "foo-0 offset-overflow"),
+        row(new SetLong(ACTIVE + ".log", 0, 686 + (1L << 31)), "foo-0 offset-out-of-order"),
         row(new SetInt(CLOSED + ".log", SECOND + 12, 7), "foo-0 leader-epoch-out-of-order 152"),
         row(new SetInt(CLOSED + ".log", 12, 7), "foo-0 leader-epoch-out-of-order 148"),
         row(new SetInt(ACTIVE + ".log", 12, 7), "foo-0 leader-epoch-out-of-order 686"),

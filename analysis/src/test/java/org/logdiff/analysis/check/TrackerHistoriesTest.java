@@ -89,8 +89,15 @@ class TrackerHistoriesTest {
 
   @Test
   void kafka6264_offsetsOverflowTheSegment() throws IOException {
-    done(new SetLong(ACTIVE + "log", 0, 686 + (1L << 31)));
-    shows("foo-0 offset-overflow");
+    done(
+        new SetLong(
+            ACTIVE + "log", 237, 689 + (1L << 31))); // the last batch, so that offsets still ascend
+    // The checkpoints and the snapshot still have the old log end.
+    shows(
+        "foo-0 offset-overflow",
+        "foo-0 snapshot-beyond-log-end 690",
+        "foo-0 high-watermark-beyond-log-end 690",
+        "foo-0 recovery-point-beyond-log-end 690");
   }
 
   @Test

@@ -467,10 +467,6 @@ public final class SegmentCursor {
     if (first < 0 || last < first || last == Long.MAX_VALUE) {
       return wrongOffset(DamageKind.FIELD, field, "an offset", size);
     }
-    if (segmentBaseOffset != NO_OFFSET && last - segmentBaseOffset > Integer.MAX_VALUE) {
-      String largest = "at most " + (segmentBaseOffset + Integer.MAX_VALUE);
-      return wrongOffset(DamageKind.FIELD, field, largest, size);
-    }
     if (first < expectedOffset) {
       String lowest = "at least " + (expectedOffset + storedOffset() - first);
       return wrongOffset(DamageKind.ORDER, field, lowest, size);
@@ -482,6 +478,11 @@ public final class SegmentCursor {
     if (first > expectedOffset && reachesIntoNext(first, last, size)) {
       String below = "below " + followingOffset + ", the next batch's";
       return wrongOffset(DamageKind.ORDER, field, below, size);
+    }
+    // Last, because the offsets of a segment that has really overflowed are in order.
+    if (segmentBaseOffset != NO_OFFSET && last - segmentBaseOffset > Integer.MAX_VALUE) {
+      String largest = "at most " + (segmentBaseOffset + Integer.MAX_VALUE);
+      return wrongOffset(DamageKind.FIELD, field, largest, size);
     }
     return null;
   }

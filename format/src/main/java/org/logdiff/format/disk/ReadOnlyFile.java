@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
@@ -278,23 +277,18 @@ public final class ReadOnlyFile implements Closeable {
   }
 
   /**
-   * Who may open what a path leads to. Empty if nothing is there, if the file system has no Unix
-   * permissions, or if the path is in an archive or stands for a file of another name.
+   * The Unix attributes {@code uid}, {@code gid} and {@code mode} of what a path leads to. Empty if
+   * nothing is there, if the file system has no Unix permissions, or if the path is in an archive
+   * or stands for a file of another name.
    */
   @Internal
-  public static Optional<FileAccess> accessOf(Path path) throws IOException {
-    if (Mounts.holds(path) || !StandIns.real(path).equals(path)) {
-      return Optional.empty();
-    }
+  public static Map<String, Object> ownerAndMode(Path path) throws IOException {
     try {
-      Map<String, Object> unix = Files.readAttributes(path, "unix:uid,gid,mode");
-      return Optional.of(
-          new FileAccess(
-              (Integer) unix.get("uid"),
-              (Integer) unix.get("gid"),
-              (Integer) unix.get("mode") & 0777));
+      return Mounts.holds(path) || !StandIns.real(path).equals(path)
+          ? Map.of()
+          : Files.readAttributes(path, "unix:uid,gid,mode");
     } catch (NoSuchFileException | UnsupportedOperationException e) {
-      return Optional.empty();
+      return Map.of();
     }
   }
 

@@ -218,8 +218,18 @@ class ResynchronisationTest {
     assertField("recordsCount", sealed(LAST, RecordBatchHeader.RECORDS_COUNT_POSITION, -1));
     assertField("recordsCount", sealed(LAST, RecordBatchHeader.RECORDS_COUNT_POSITION, 2));
     assertField("baseOffset", withOffset(LAST, -1));
-    assertField("baseOffset", withOffset(LAST, 1L << 31));
     assertField("baseOffset", withOffset(LAST, Long.MAX_VALUE));
+  }
+
+  @Test
+  void anOffsetBeyondTheRangeOfTheIndexIsAnOverflowOnlyIfNoLowerOneFollows() throws IOException {
+    byte[] high = withOffset(LAST, 1L << 31);
+    byte[] lower = BatchWriter.batch(9).record("c", "5").build();
+    assertEquals(
+        List.of(DamageKind.FIELD, DamageKind.ORDER),
+        List.of(scan(FIRST, high), scan(FIRST, high, lower)).stream()
+            .map(spans -> ((Span.Damaged) spans.get(1)).damages().get(0).kind())
+            .toList());
   }
 
   private void assertField(String field, byte[] damaged) throws IOException {

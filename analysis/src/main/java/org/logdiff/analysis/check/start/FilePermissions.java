@@ -18,7 +18,6 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.FileAccess;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -46,6 +45,20 @@ final class FilePermissions {
 
   /** Of all log dirs, in the order of their names. */
   private final List<Need> needs = new ArrayList<>();
+
+  /**
+   * @param mode the nine permission bits, as in {@code chmod}
+   */
+  record FileAccess(int userId, int groupId, int mode) {
+    static Optional<FileAccess> of(Path path) throws IOException {
+      return Optional.of(ReadOnlyFile.ownerAndMode(path))
+          .filter(unix -> !unix.isEmpty())
+          .map(
+              unix ->
+                  new FileAccess(
+                      (int) unix.get("uid"), (int) unix.get("gid"), (int) unix.get("mode") & 0777));
+    }
+  }
 
   /** Reads owners and modes; an interface so that tests need not run as root. */
   interface Source {

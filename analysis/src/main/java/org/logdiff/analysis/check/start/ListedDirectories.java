@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.config.NodeFile;
+import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 
 /**

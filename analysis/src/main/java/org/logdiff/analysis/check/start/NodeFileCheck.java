@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
-import org.logdiff.analysis.config.NodeFile;
+import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.checkpoint.MetaProperties;

@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.NodeFile;
+import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * What a node needs before it loads any log: one identity, a properties file that fits its
@@ -49,7 +48,7 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
       newDisks.forEach(
           path -> hazards.add(new Hazard(Hazard.Cause.NOT_FORMATTED, path, path + " is empty")));
     }
-    hazards.addAll(new FilePermissions(own, ReadOnlyFile::accessOf).hazards(notes));
+    hazards.addAll(new FilePermissions(own, FilePermissions.FileAccess::of).hazards(notes));
     return new NodeStart(hazards, false);
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.Conflicts;
+import org.logdiff.analysis.compare.scan.EpochEntries;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -230,11 +231,13 @@ public final class Lineage {
             .holding(replicas.get(p), offset)
             .map(batch -> batch.header().partitionLeaderEpoch())
             .orElse(epoch);
-    return later
-        .firstAfter(Math.max(epoch, ofBatch))
-        .map(LeaderEpochs.Entry::startOffset)
-        .filter(start -> ofBatch >= 0 && start <= offset)
-        .orElse(NOWHERE);
+    Optional<LeaderEpochs.Entry> entry =
+        later
+            .firstAfter(Math.max(epoch, ofBatch))
+            .filter(next -> ofBatch >= 0 && next.startOffset() <= offset);
+    return entry.isEmpty() || EpochEntries.isRefuted(replicas.get(q), entry.get())
+        ? NOWHERE
+        : entry.get().startOffset();
   }
 
   private int latestEpoch(int r) {

@@ -13,6 +13,7 @@ import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DifferenceScan;
 import org.logdiff.analysis.compare.scan.EpochOrder;
 import org.logdiff.analysis.compare.scan.LonelyBatches;
+import org.logdiff.analysis.compare.scan.MisplacedSide;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -63,7 +64,9 @@ public final class LogFindings {
       }
     }
     for (LonelyBatches.Misplaced misplaced : survey.lonely.misplaced()) {
-      findings.add(misplaced(misplaced));
+      misplaced(misplaced).stream()
+          .filter(finding -> known.add(finding.fingerprint()))
+          .forEach(findings::add);
     }
     DamageFindings damages = new DamageFindings(context, survey.tails);
     for (DamagedStretches.Stretch stretch : DamagedStretches.of(survey.damages)) {
@@ -137,27 +140,26 @@ public final class LogFindings {
     return replica.leaderEpochs().epochAt(offset).orElse(Integer.MIN_VALUE) == epoch;
   }
 
-  private Finding misplaced(LonelyBatches.Misplaced misplaced) throws IOException {
+  private List<Finding> misplaced(LonelyBatches.Misplaced misplaced) throws IOException {
     Replica a = context.replicas().get(misplaced.replica());
     if (misplaced.replica() == misplaced.other()) {
-      return headerDamage(
-          a,
-          misplaced.offset(),
-          "the last batch of "
-              + a.name()
-              + " is at "
-              + misplaced.otherOffset()
-              + ", and by its broker's checkpoint at "
-              + misplaced.offset()
-              + "; they differ in one bit, and the checksum does not cover baseOffset",
-          new Exhibits()
-              .batch(a, misplaced.otherOffset(), "base offset " + misplaced.otherOffset())
-              .toList());
+      return List.of(
+          headerDamage(
+              a,
+              misplaced.offset(),
+              "the last batch of "
+                  + a.name()
+                  + " is at "
+                  + misplaced.otherOffset()
+                  + ", and by its broker's checkpoint at "
+                  + misplaced.offset()
+                  + "; they differ in one bit, and the checksum does not cover baseOffset",
+              new Exhibits()
+                  .batch(a, misplaced.otherOffset(), "base offset " + misplaced.otherOffset())
+                  .toList()));
     }
     Replica b = context.replicas().get(misplaced.other());
-    return headerDamage(
-        null,
-        misplaced.offset(),
+    String seen =
         "the same batch is at "
             + misplaced.offset()
             + " on "
@@ -166,11 +168,23 @@ public final class LogFindings {
             + misplaced.otherOffset()
             + " on "
             + b.name()
-            + "; the checksum does not cover baseOffset",
+            + "; the checksum does not cover baseOffset";
+    List<Exhibit> exhibits =
         new Exhibits()
             .batch(a, misplaced.offset(), "base offset " + misplaced.offset())
             .batch(b, misplaced.otherOffset(), "base offset " + misplaced.otherOffset())
-            .toList());
+            .toList();
+    MisplacedSide side = MisplacedSide.damaged(misplaced, context.replicas()).orElse(null);
+    if (side == null) {
+      return List.of(headerDamage(null, misplaced.offset(), seen, exhibits));
+    }
+    String why =
+        side.isTaken()
+            ? ". Another replica has a different batch at " + side.first()
+            : ". Fewer replicas have it at " + side.first();
+    return side.holders().stream()
+        .map(r -> headerDamage(context.replicas().get(r), side.first(), seen + why, exhibits))
+        .toList();
   }
 
   private Finding headerDamage(

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Offsets at which replicas contradict each other: of each pair of replicas the first ones, the
@@ -39,6 +41,16 @@ public final class Conflicts {
   void append(Conflicts later) {
     later.listed.forEach(this::add);
     count += later.count - later.listed.size();
+  }
+
+  /** Takes out those that damage explains. */
+  void removeIf(Predicate<Conflict> isExplained) {
+    count -= listed.stream().filter(isExplained).count();
+    listed.removeIf(isExplained);
+  }
+
+  void replaceAll(UnaryOperator<Conflict> correction) {
+    listed.replaceAll(correction);
   }
 
   public List<Conflict> listed() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.logdiff.analysis.replica.Replica;
@@ -17,6 +18,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /** What the first pass finds on the whole partition: the chunks' scans, joined in order. */
 public final class Survey implements AutoCloseable {
   private static final int LISTED = 4096;
+  private static final int MOVED_BATCHES_SOUGHT = 16;
 
   /** Gaps could hide an end marker, so that telling many apart is worth 16 MiB. */
   private static final int GAPS_KEPT = 1 << 20;
@@ -121,11 +123,85 @@ public final class Survey implements AutoCloseable {
     for (int r = 0; r < replicas.size(); r++) {
       MisplacedEnd.of(r, replicas.get(r)).ifPresent(lonely::add);
     }
+    discountDamagedHeaders();
     byProducer = new EventsByProducer(events, memory);
     tails = new DamagedTails(replicas, damages);
     long end = replicas.stream().mapToLong(Replica::logEndOffset).max().orElse(0);
     if (next != Long.MIN_VALUE && next < end) {
       nobody.add(next, end - 1);
+    }
+  }
+
+  /** A damaged base offset or leader epoch is no sign that the logs have diverged. */
+  private void discountDamagedHeaders() throws IOException {
+    for (LonelyBatches.Misplaced found : lonely.misplaced()) {
+      discount(found);
+    }
+    for (int i = 0; i < MOVED_BATCHES_SOUGHT && !conflicts.listed().isEmpty(); i++) {
+      Optional<LonelyBatches.Misplaced> found = movedAtFirstConflict();
+      if (found.isEmpty() || !discount(found.get())) {
+        break;
+      }
+      lonely.add(found.get());
+    }
+    conflicts.replaceAll(this::withEpochsOfCheckpoints);
+    for (int p = 0; p < replicas.size(); p++) {
+      for (int q = 0; q < replicas.size(); q++) {
+        if (partedAt[p][q] != Long.MAX_VALUE
+            && EpochEntries.isRefutedAt(replicas.get(q), partedAt[p][q])) {
+          partedAt[p][q] = Long.MAX_VALUE;
+        }
+      }
+    }
+  }
+
+  /** A batch that has moved into an earlier epoch does not show that a later leader wrote there. */
+  private Conflicts.Conflict withEpochsOfCheckpoints(Conflicts.Conflict conflict) {
+    int epoch = Math.max(conflict.epoch(), conflict.otherEpoch());
+    int earlier = Math.min(conflict.epoch(), conflict.otherEpoch());
+    int later = conflict.epoch() == epoch ? conflict.replica() : conflict.other();
+    return !conflict.isHeaderOnly()
+            && EpochEntries.isBeforeItsEpoch(replicas.get(later), conflict.offset(), epoch)
+        ? new Conflicts.Conflict(
+            conflict.offset(), conflict.replica(), conflict.other(), earlier, earlier, false)
+        : conflict;
+  }
+
+  private Optional<LonelyBatches.Misplaced> movedAtFirstConflict() throws IOException {
+    Conflicts.Conflict first =
+        conflicts.listed().stream().filter(each -> !each.isHeaderOnly()).findFirst().orElse(null);
+    MovedBatches moved = new MovedBatches(replicas);
+    for (int r = 0; r < replicas.size() && first != null; r++) {
+      for (int one : List.of(first.replica(), first.other())) {
+        Optional<LonelyBatches.Misplaced> found =
+            one == r ? Optional.empty() : moved.of(one, r, first.offset());
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the move of one batch explains it. If both places are taken, the logs differ more. */
+  private boolean discount(LonelyBatches.Misplaced found) throws IOException {
+    List<MisplacedSide> sides = MisplacedSide.of(found, replicas);
+    if (sides.stream().allMatch(MisplacedSide::isTaken)) {
+      return false;
+    }
+    sides.forEach(this::discount);
+    return true;
+  }
+
+  private void discount(MisplacedSide side) {
+    conflicts.removeIf(
+        conflict ->
+            side.has(conflict.replica(), conflict.offset())
+                || side.has(conflict.other(), conflict.offset()));
+    for (int p = 0; p < replicas.size(); p++) {
+      for (int q = 0; q < replicas.size(); q++) {
+        partedAt[p][q] = side.has(p, partedAt[p][q]) ? Long.MAX_VALUE : partedAt[p][q];
+      }
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.check.start.FilePermissions.FileAccess;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.disk.FileAccess;
 import org.logdiff.format.layout.LogDirectory;
 
 class FilePermissionsTest {

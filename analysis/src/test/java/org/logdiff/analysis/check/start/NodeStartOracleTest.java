@@ -21,13 +21,14 @@ import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.samples.Effort;
 
 /**
  * Properties files and directories with up to two mistakes, against the start-up code of each
  * version. More of them: {@code -Dlogdiff.starts=N}, from {@code -Dlogdiff.seed=N} on.
  */
 class NodeStartOracleTest {
-  private static final int COUNT = Integer.getInteger("logdiff.starts", 25);
+  private static final int COUNT = Integer.getInteger("logdiff.starts", Effort.of(25, 300));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.config;
+package org.logdiff.analysis.config.node;
 
 import java.util.Arrays;
 import java.util.List;
@@ -8,13 +8,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.format.Internal;
 
 /**
  * The settings of a properties file that say who a node is, where its directories are, and who
  * votes. Source: {@code KafkaConfig}, {@code QuorumConfig.parseVoterConnections}, Kafka 4.4.0.
  */
-@Internal
 public final class NodeFile {
   public static final String NODE_ID = "node.id";
   public static final String BROKER_ID = "broker.id";
@@ -24,10 +22,10 @@ public final class NodeFile {
   public static final String ZOOKEEPER = "zookeeper.connect";
   public static final String CORDONED_LOG_DIRS = "cordoned.log.dirs";
   public static final String METADATA_LOG_DIR = "metadata.log.dir";
-  static final String CONTROLLER_LISTENERS = "controller.listener.names";
+  public static final String CONTROLLER_LISTENERS = "controller.listener.names";
   private static final String LOG_DIRS = "log.dirs";
   private static final String LOG_DIR = "log.dir";
-  static final Set<String> NAMES =
+  public static final Set<String> NAMES =
       Set.of(
           NODE_ID,
           BROKER_ID,
@@ -46,7 +44,7 @@ public final class NodeFile {
 
   private final Map<String, String> settings;
 
-  NodeFile(Map<String, String> settings) {
+  public NodeFile(Map<String, String> settings) {
     this.settings = settings;
   }
 
@@ -153,6 +151,8 @@ public final class NodeFile {
   }
 
   private static Stream<String> items(String list) {
-    return Arrays.stream(list.split(",")).map(GivenValue::plain).filter(item -> !item.isEmpty());
+    return Arrays.stream(list.split(","))
+        .map(item -> item.replaceAll("^[\\s\"']+|[\\s\"']+$", ""))
+        .filter(item -> !item.isEmpty());
   }
 }
