@@ -14,6 +14,13 @@ public interface InspectionListener {
     return false;
   }
 
+  /**
+   * Says that more of a log was read, whether or not anything in it was wanted.
+   *
+   * @param offset up to which, or down to which, the log has now been read
+   */
+  default void passed(long offset, long bytes) {}
+
   /** Whether anybody still looks; if not, the inspection ends. */
   boolean wantsMore();
 

@@ -158,7 +158,11 @@ final class LogInspection {
         return;
       }
       long gap = isBatch && nextOffset != UNKNOWN ? cursor.baseOffset() - nextOffset : 0;
-      isDone = !items.tell(cursor, Math.max(0, gap), this) || !to.wantsMore();
+      isDone = !items.tell(cursor, Math.max(0, gap), this);
+      if (isBatch) {
+        to.passed(cursor.expectedOffset() - 1, cursor.length());
+      }
+      isDone |= !to.wantsMore();
       nextOffset = isBatch ? cursor.expectedOffset() : UNKNOWN;
     }
 
@@ -284,6 +288,7 @@ final class LogInspection {
     private final Deque<Group> tail = new ArrayDeque<>();
     private Path announced;
     private long left = selection.limit();
+    private long lowestOffset = Long.MAX_VALUE;
 
     Backward(InspectionListener to) {
       this.to = to;
@@ -310,6 +315,7 @@ final class LogInspection {
       while (to > first && !isDone()) {
         long from = Math.max(first, reader.seamBefore(to));
         tell(groups(reader, file, items, from, to));
+        this.to.passed(lowestOffset, to - from);
         to = from;
       }
     }
@@ -328,6 +334,7 @@ final class LogInspection {
       while (cursor.next() != null) {
         boolean isBatch = cursor.kind() == SpanKind.BATCH || cursor.kind() == SpanKind.OVERSIZED;
         long gap = isBatch && nextOffset != UNKNOWN ? cursor.baseOffset() - nextOffset : 0;
+        lowestOffset = isBatch ? Math.min(lowestOffset, cursor.baseOffset()) : lowestOffset;
         Group group = new Group(file);
         items.tell(cursor, Math.max(0, gap), group);
         nextOffset = isBatch ? cursor.expectedOffset() : UNKNOWN;

@@ -23,6 +23,7 @@ import org.logdiff.format.Internal;
 public final class LogSteps {
   private final Path place;
   private final BooleanSupplier wantsMore;
+  private final Reading reading;
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
 
@@ -31,8 +32,19 @@ public final class LogSteps {
    * @param wantsMore whether to go on reading
    */
   public LogSteps(Path place, BooleanSupplier wantsMore) {
+    this(place, wantsMore, (offset, bytes) -> {});
+  }
+
+  /** For a caller that shows the progress of a long search. */
+  public LogSteps(Path place, BooleanSupplier wantsMore, Reading reading) {
     this.place = place;
     this.wantsMore = wantsMore;
+    this.reading = reading;
+  }
+
+  /** Receives each {@link InspectionListener#passed}. */
+  public interface Reading {
+    void passed(long offset, long bytes);
   }
 
   /** What could not be read so far. */
@@ -116,8 +128,39 @@ public final class LogSteps {
       long offset, boolean isBackward, Pattern pattern, ValueDecoder decoder) {
     Selection beyond = beyond(offset, isBackward, Set.of(), Optional.empty());
     Gathering gathering = new Gathering(LogEntry::isRecord, 1, false);
-    run(beyond.searching(Optional.of(pattern), List.of()), Optional.of(decoder), gathering);
+    run(
+        beyond.searching(Optional.of(pattern), List.of()),
+        Detail.BATCHES_AND_RECORDS,
+        Optional.of(decoder),
+        gathering);
     return gathering.entries.stream().findFirst();
+  }
+
+  /**
+   * Goes through the batches of a producer that reach into some offsets, without decoding them.
+   *
+   * @param visitor returns whether to go on
+   */
+  public void batchesOf(
+      long producerId, long first, long last, boolean isBackward, Predicate<Item.Batch> visitor) {
+    Selection all = wanted(first, last, isBackward, Set.of(), Optional.empty());
+    Selection own =
+        new Selection(
+            first,
+            last,
+            all.fromMs(),
+            all.toMs(),
+            all.key(),
+            OptionalLong.of(producerId),
+            all.producerEpoch(),
+            all.leaderEpoch(),
+            all.kinds(),
+            all.grep(),
+            all.limit(),
+            all.fromEnd(),
+            isBackward,
+            all.isExhaustive());
+    run(own, Detail.BATCHES, Optional.empty(), new BatchVisit(visitor));
   }
 
   /** The next bytes that cannot be read, or the next batch whose records cannot. */
@@ -182,16 +225,19 @@ public final class LogSteps {
   }
 
   private void run(Selection selection, InspectionListener listener) {
-    run(selection, Optional.empty(), listener);
+    run(selection, Detail.BATCHES_AND_RECORDS, Optional.empty(), listener);
   }
 
   private void run(
-      Selection selection, Optional<ValueDecoder> decoder, InspectionListener listener) {
+      Selection selection,
+      Detail detail,
+      Optional<ValueDecoder> decoder,
+      InspectionListener listener) {
     Inspection.run(
         new InspectionRequest(
             List.of(place.toString()),
             selection,
-            Detail.BATCHES_AND_RECORDS,
+            detail,
             decoder,
             true,
             false,
@@ -240,8 +286,46 @@ public final class LogSteps {
     }
 
     @Override
+    public void passed(long offset, long bytes) {
+      reading.passed(offset, bytes);
+    }
+
+    @Override
     public void failed(String complaint) {
       failures.add(complaint);
+    }
+  }
+
+  private final class BatchVisit extends Listening {
+    private final Predicate<Item.Batch> visitor;
+    private boolean isDone;
+
+    BatchVisit(Predicate<Item.Batch> visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public void found(Item item) {
+      if (item instanceof Item.Batch batch) {
+        isDone = isDone || !visitor.test(batch);
+      } else {
+        super.found(item);
+      }
+    }
+
+    @Override
+    void entry(LogEntry entry) {
+      // no records are read
+    }
+
+    @Override
+    void damaged(Item item) {
+      // the caller asks for damageMet()
+    }
+
+    @Override
+    boolean isDone() {
+      return isDone;
     }
   }
 

@@ -154,6 +154,22 @@ public final class Console {
         ofCommand);
   }
 
+  /**
+   * The same surroundings for a command whose results go to a file, so without colour or breaks.
+   */
+  public Console into(OutputStream file) {
+    return new Console(
+        new ResultStream(file),
+        err,
+        false,
+        errIsTerminal,
+        printable.unwrapped(),
+        environment,
+        in,
+        inIsTerminal,
+        interruption);
+  }
+
   /** What the user gives, if not by arguments. */
   public InputStream in() {
     return in;

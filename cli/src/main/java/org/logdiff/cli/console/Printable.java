@@ -39,6 +39,10 @@ public final class Printable {
     this.unicode = unicode;
   }
 
+  Printable unwrapped() {
+    return new Printable(unicode, 0, UNWRAPPED, brokerNames);
+  }
+
   Printable with(BrokerNames names) {
     return new Printable(unicode, screenColumns, lineColumns, names);
   }

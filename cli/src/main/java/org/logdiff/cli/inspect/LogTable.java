@@ -4,14 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
-import org.logdiff.analysis.replica.key.DecodedKey;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
@@ -21,25 +18,17 @@ import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
-import org.logdiff.format.batch.RecordHeader;
-import org.logdiff.format.message.MessageReading;
-import org.logdiff.format.message.MessageText;
-import org.logdiff.format.message.RecordReading;
 
 /** One line for each record, or for each batch, with the outcome of its transaction beside it. */
 final class LogTable {
   private static final int LEAST_OFFSET_COLUMNS = 6;
   private static final int OUTCOME_COLUMNS = "committed".length();
-  private static final int KEY_COLUMNS = "sha256:".length() + 8;
+  private static final int KEY_COLUMNS = RecordCells.HASH_COLUMNS;
   private static final String GAP = "  ";
-
-  /** A message's kind, version and fields. Beside a key, the fields say more than the kind. */
-  private static final Pattern VERSION =
-      Pattern.compile("^(\\w+?)(?:Value|Record)? \\d+: (.*)", Pattern.DOTALL);
 
   private final Page page;
   private final InspectionStyle style;
-  private final ShownBytes bytes;
+  private final RecordCells cells;
   private final TransactionOutcomes outcomes;
   private final boolean isOfBatches;
   private int offsetColumns;
@@ -56,7 +45,7 @@ final class LogTable {
       boolean isOfBatches) {
     this.page = page;
     this.style = style;
-    this.bytes = bytes;
+    this.cells = new RecordCells(style, bytes);
     this.outcomes = outcomes;
     this.isOfBatches = isOfBatches;
   }
@@ -103,12 +92,12 @@ final class LogTable {
           "",
           item.control().map(LogLines::control).orElse("an unreadable control record"));
     } else {
-      String key = key(item);
+      String key = cells.key(item);
       recordRow(
           offset,
           record.timestamp(),
           outcome(item.file(), item.position(), item.batch()),
-          key.isEmpty() ? value(item) : padded(key, KEY_COLUMNS) + GAP + value(item));
+          key.isEmpty() ? cells.value(item) : padded(key, KEY_COLUMNS) + GAP + cells.value(item));
     }
   }
 
@@ -147,55 +136,6 @@ final class LogTable {
 
   private String outcome(Path file, long position, RecordBatchHeader header) {
     return outcomes.of(file, position, header).map(Phrases::name).orElse("");
-  }
-
-  /** Empty in an internal topic whose records have no keys. */
-  private String key(Item.LogRecord item) {
-    Optional<DecodedKey> decoded = item.reading().flatMap(DecodedKey::of);
-    if (decoded.isPresent()) {
-      return decoded.get().text();
-    }
-    return item.record()
-        .key()
-        .map(
-            key ->
-                style.showsKeys()
-                    ? bytes.shown(key, style.decoder().key(item))
-                    : KeyDigest.of(key).substring(0, KEY_COLUMNS))
-        .orElse(item.reading().isPresent() ? "" : "null");
-  }
-
-  private String value(Item.LogRecord item) {
-    Record record = item.record();
-    Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
-    StringBuilder text = new StringBuilder();
-    if (record.value().isEmpty()) {
-      text.append(item.kind() == RecordKind.TOMBSTONE ? "tombstone" : "null");
-      item.reading()
-          .flatMap(DecodedKey::of)
-          .ifPresent(key -> text.append(" of ").append(key.kind()));
-    } else if (message.isPresent()) {
-      text.append(
-          bytes.message(
-              VERSION
-                  .matcher(MessageText.of(message.get(), style.showsValues()))
-                  .replaceFirst(item.record().key().isPresent() ? "$2 ($1)" : "$1: $2")));
-    } else if (style.showsValues()) {
-      text.append(
-          item.decoded()
-              .filter(any -> !style.decodesPlainText())
-              .map(bytes::decoded)
-              .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item))));
-    } else {
-      text.append(Phrases.count(record.value().get().length(), "byte", "bytes"));
-    }
-    for (RecordHeader header : style.showsValues() ? record.headers() : List.<RecordHeader>of()) {
-      text.append(GAP)
-          .append(bytes.shown(header.key()))
-          .append('=')
-          .append(header.value().map(bytes::shown).orElse("null"));
-    }
-    return text.toString();
   }
 
   private void recordRow(String offsets, long timestampMs, String outcome, String rest)

@@ -33,9 +33,11 @@ public final class Moment implements ITypeConverter<Instant> {
         Instant next = date.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant();
         return isEnd ? next.minusMillis(1) : date.atStartOfDay(ZoneOffset.UTC).toInstant();
       }
-      return text.matches(".*(Z|[+-][0-9]{2}:?[0-9]{2})")
-          ? OffsetDateTime.parse(text).toInstant()
-          : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
+      // Reports print times as in 2026-11-30 21:41:21 UTC.
+      String iso = text.replaceFirst(" UTC$", "Z").replaceFirst(" ", "T");
+      return iso.matches(".*(Z|[+-][0-9]{2}:?[0-9]{2})")
+          ? OffsetDateTime.parse(iso).toInstant()
+          : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
     } catch (DateTimeParseException | NumberFormatException e) {
       throw new TypeConversionException(
           "'"

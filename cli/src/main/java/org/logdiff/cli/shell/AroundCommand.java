@@ -8,7 +8,11 @@ import picocli.CommandLine.Parameters;
 /** Shows all replicas side by side. */
 @Command(
     name = "around",
-    description = {"Shows all replicas side by side around an offset."},
+    description = {
+      "Shows all replicas side by side around an offset.",
+      "Beside them are each record's time, transactional producer (p2000), key and value, as far"
+          + " as 'set' allows. _ is absent, ? unreadable, and . outside the log."
+    },
     synopsisHeading = "Usage: ",
     customSynopsis = "around [OFFSET] [--rows N]")
 final class AroundCommand extends ShowingCommand {

@@ -43,6 +43,8 @@ final class CandidateWords {
       case "WHAT" ->
           before.contains("mark") ? List.copyOf(session.record().marks().keySet()) : List.of();
       case "SOUGHT" -> FindCommand.words();
+      case "SETTING" -> SetCommand.names();
+      case "CHOICE" -> SetCommand.choices(before.get(1));
       case "THING" -> ShowCommand.words();
       case "FINDING" -> findings();
       case "COMMAND" -> tree.names();
@@ -53,7 +55,7 @@ final class CandidateWords {
   /** Offsets that somebody may want to go to: of findings, and the log's ends are words. */
   private List<String> offsets() {
     Set<Long> offsets = new TreeSet<>();
-    session.report().map(Comparisons::numbered).orElse(List.of()).stream()
+    session.numbered().stream()
         .filter(
             numbered ->
                 session
@@ -77,7 +79,7 @@ final class CandidateWords {
   }
 
   private List<String> findings() {
-    return session.report().map(Comparisons::numbered).orElse(List.of()).stream()
+    return session.numbered().stream()
         .map(numbered -> Integer.toString(numbered.number()))
         .toList();
   }

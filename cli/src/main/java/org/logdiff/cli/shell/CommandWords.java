@@ -2,55 +2,90 @@ package org.logdiff.cli.shell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Makes commands of a line. Blanks separate words, {@code ;} commands; quotes, single or double,
- * and a backslash take a character as it is. What follows a {@code #} at the start of a word is a
- * remark.
+ * Makes commands of a line. Blanks separate words, and {@code ;} separates commands. Quotes take
+ * characters as they are. At the start of a word, {@code #} begins a comment, {@code >} and {@code
+ * >>} name a file for the output, and {@code |} begins a pipe. A backslash escapes only these
+ * characters, so that it reaches formats and regular expressions. A note is the rest of its line.
  */
 final class CommandWords {
+  private static final String ESCAPED = "'\";#|>\\ \t";
+
+  /** A note that is one quoted word ends like any other command. */
+  private static final Pattern QUOTED_NOTE =
+      Pattern.compile("(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\")\\s*+(?:;.*)?|(?:-h|--help)\\s*|;.*");
+
   private final String line;
-  private final List<List<String>> commands = new ArrayList<>();
+  private final boolean allowsPipe;
+  private final List<Typed> commands = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
   private List<String> words = new ArrayList<>();
   private boolean isInWord;
+  private int commandStart;
+  private Optional<String> program = Optional.empty();
 
-  private CommandWords(String line) {
+  /** The {@code >} or {@code >>} whose file is the next word; empty if there is none. */
+  private String arrow = "";
+
+  private Optional<Output> output = Optional.empty();
+
+  /**
+   * One command.
+   *
+   * @param text as it was typed
+   * @param words at least one
+   */
+  record Typed(String text, List<String> words, Optional<Output> output) {}
+
+  /** The file that takes a command's output. */
+  record Output(String file, boolean appends) {}
+
+  /**
+   * @param program a command line for sh, which reads the output of the commands
+   */
+  record Line(List<Typed> commands, Optional<String> program) {}
+
+  private CommandWords(String line, boolean allowsPipe) {
     this.line = line;
+    this.allowsPipe = allowsPipe;
   }
 
   /**
-   * The commands, each with at least one word.
-   *
-   * @throws IllegalArgumentException if a quote is not closed
+   * @param allowsPipe false to take a bar as a word
+   * @throws IllegalArgumentException with a message for the user
    */
-  static List<List<String>> of(String line) {
-    return new CommandWords(line).split();
+  static Line parse(String line, boolean allowsPipe) {
+    CommandWords parser = new CommandWords(line, allowsPipe);
+    parser.split();
+    return new Line(parser.commands, parser.program);
   }
 
-  /** The words of one command as they can be typed. */
-  static String text(List<String> words) {
-    return words.stream().map(CommandWords::typed).collect(Collectors.joining(" "));
-  }
-
-  private static String typed(String word) {
-    return word.matches("[^\\s'\";\\\\#]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
-  private List<List<String>> split() {
+  private void split() {
     int at = 0;
     while (at < line.length()) {
       char c = line.charAt(at);
-      if (c == '#' && !isInWord) {
+      if (isNote(at)) {
+        words.addAll(List.of("--", line.substring(at).strip()));
+        at = line.length();
         break;
+      } else if (c == '#' && !isInWord) {
+        break;
+      } else if (c == '|' && !isInWord && allowsPipe && !line.substring(at + 1).isBlank()) {
+        program = Optional.of(line.substring(at + 1).strip());
+        break;
+      } else if (c == '>' && !isInWord) {
+        arrow = line.startsWith(">>", at) ? ">>" : ">";
+        at += arrow.length() - 1;
       } else if (c == '\'' || c == '"') {
         at = quoted(at + 1, c);
-      } else if (c == '\\' && at + 1 < line.length()) {
+      } else if (isEscape(at, ESCAPED)) {
         at++;
         take(line.charAt(at));
       } else if (c == ';') {
-        endCommand();
+        endCommand(at);
       } else if (Character.isWhitespace(c)) {
         endWord();
       } else {
@@ -58,16 +93,32 @@ final class CommandWords {
       }
       at++;
     }
-    endCommand();
-    return commands;
+    endCommand(at);
+  }
+
+  /** Whether the text of a note begins here. */
+  private boolean isNote(int at) {
+    return !isInWord
+        && words.equals(List.of("note"))
+        && !Character.isWhitespace(line.charAt(at))
+        && !QUOTED_NOTE.matcher(line).region(at, line.length()).matches();
+  }
+
+  private boolean isEscape(int at, String escaped) {
+    return line.charAt(at) == '\\'
+        && at + 1 < line.length()
+        && escaped.indexOf(line.charAt(at + 1)) >= 0;
   }
 
   /** Returns where the closing quote is. */
   private int quoted(int from, char quote) {
+    if (!isInWord && words.equals(List.of("note"))) {
+      words.add("--");
+    }
     isInWord = true;
     int at = from;
     while (at < line.length() && line.charAt(at) != quote) {
-      if (quote == '"' && line.charAt(at) == '\\' && at + 1 < line.length()) {
+      if (quote == '"' && isEscape(at, "\"\\")) {
         at++;
       }
       word.append(line.charAt(at));
@@ -85,18 +136,30 @@ final class CommandWords {
   }
 
   private void endWord() {
-    if (isInWord) {
-      words.add(word.toString());
-      word.setLength(0);
-      isInWord = false;
+    if (!isInWord) {
+      return;
     }
+    if (arrow.isEmpty()) {
+      words.add(word.toString());
+    } else {
+      output = Optional.of(new Output(word.toString(), arrow.equals(">>")));
+      arrow = "";
+    }
+    word.setLength(0);
+    isInWord = false;
   }
 
-  private void endCommand() {
+  private void endCommand(int at) {
     endWord();
-    if (!words.isEmpty()) {
-      commands.add(words);
-      words = new ArrayList<>();
+    if (!arrow.isEmpty() || (words.isEmpty() && output.isPresent())) {
+      throw new IllegalArgumentException(
+          "'>' needs a command before it and a file after it, as in: findings > findings.txt");
     }
+    if (!words.isEmpty()) {
+      commands.add(new Typed(line.substring(commandStart, at).strip(), words, output));
+    }
+    words = new ArrayList<>();
+    output = Optional.empty();
+    commandStart = at + 1;
   }
 }

@@ -1,17 +1,20 @@
 package org.logdiff.cli.shell;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.output.text.PlacedFinding;
 
 /** What comparing the session's replicas has given, compared when it is first needed. */
 final class Comparisons {
@@ -25,7 +28,16 @@ final class Comparisons {
   }
 
   /** A finding, by the number under which the shell lists it. */
-  record Numbered(int number, String partition, Finding finding) {}
+  record Numbered(int number, String partition, Finding finding) {
+    /** The offsets of the batches in its own partition that the finding cites, in its order. */
+    List<Long> citedOffsets() {
+      return finding.exhibits().stream()
+          .filter(exhibit -> exhibit.offset() != null && exhibit.file().toString().endsWith(".log"))
+          .filter(exhibit -> exhibit.file().getParent().endsWith(partition))
+          .map(Exhibit::offset)
+          .toList();
+    }
+  }
 
   /**
    * The last comparison; if there was none, one of the partition chosen, or of all.
@@ -39,8 +51,8 @@ final class Comparisons {
     return session.result().orElseThrow();
   }
 
-  /** The last comparison if it was of this partition, else one of it. */
-  ComparisonReport reportOf(String partition) throws NotHere {
+  /** The findings of a partition. Compares it first, unless the last comparison has done so. */
+  List<Numbered> findingsOf(String partition) throws NotHere {
     boolean isKnown =
         session.report().stream()
             .flatMap(report -> report.partitions().stream())
@@ -48,7 +60,59 @@ final class Comparisons {
     if (!isKnown) {
       compare(List.of(partition));
     }
-    return session.report().orElseThrow();
+    return session.numbered().stream().filter(each -> each.partition().equals(partition)).toList();
+  }
+
+  /**
+   * The findings that a word means.
+   *
+   * @param word a number of 'findings', an id or a fingerprint
+   * @throws NotHere if it means none
+   */
+  List<Numbered> meantBy(String word) throws NotHere {
+    Set<String> chosen = Set.copyOf(Excerpt.chosenBy(word, result().report()));
+    List<Numbered> meant =
+        session.numbered().stream()
+            .filter(
+                each ->
+                    Integer.toString(each.number()).equals(word)
+                        || chosen.contains(each.finding().fingerprint()))
+            .toList();
+    if (meant.isEmpty()) {
+      throw new NotHere(
+          "there is no finding " + word + "; findings lists " + session.numbered().size());
+    }
+    return meant;
+  }
+
+  /** The last comparison with its recipe. It is repeated if a file needs other details of it. */
+  Map.Entry<ReportRecipe, Result<ComparisonReport>> detailed(boolean hasValues, boolean isDrawn)
+      throws NotHere {
+    Result<ComparisonReport> last = result();
+    ReportRecipe recipe = session.recipe().orElseThrow();
+    ComparisonRequest old = recipe.request();
+    if (old.exhibitBytes() == hasValues && (old.outline() || !isDrawn)) {
+      return Map.entry(recipe, last);
+    }
+    ReportRecipe other =
+        recipe
+            .withOption("--show-values", hasValues ? List.of("--show-values") : List.of())
+            .withRequest(
+                new ComparisonRequest(
+                    old.directories(),
+                    old.partitions(),
+                    old.topicGlobs(),
+                    old.threads(),
+                    old.memoryBytes(),
+                    old.listedFindings(),
+                    hasValues,
+                    old.manifest(),
+                    isDrawn,
+                    old.namesNodes(),
+                    old.config(),
+                    old.ignoresIds(),
+                    old.statement()));
+    return Map.entry(other, run(other));
   }
 
   private void compare(List<String> partitions) throws NotHere {
@@ -73,32 +137,32 @@ final class Comparisons {
     if (request.exhibitBytes()) {
       options.add("--show-values");
     }
-    compare(new ReportRecipe(request, false, Set.of(), options));
+    ReportRecipe recipe = new ReportRecipe(request, false, Set.of(), options);
+    session.remember(recipe, run(recipe));
   }
 
-  private void compare(ReportRecipe recipe) {
+  private Result<ComparisonReport> run(ReportRecipe recipe) {
     try (ProgressLine progress = session.console().progress()) {
       Result<ComparisonReport> compared = Comparison.result(recipe.request(), progress);
       compared.report().failures().forEach(session.console()::complain);
-      session.remember(recipe, recipe.finished(compared, Instant.now()));
+      return recipe.finished(compared, session.start());
     }
   }
 
-  /** The findings of a report, numbered from 1. */
-  static List<Numbered> numbered(ComparisonReport report) {
+  /** The findings of a result, numbered from 1 in the order of their causes. */
+  static List<Numbered> numbered(Result<ComparisonReport> result) {
     List<Numbered> findings = new ArrayList<>();
-    for (PartitionReport partition : report.partitions()) {
-      for (Finding finding : partition.findings()) {
-        findings.add(new Numbered(findings.size() + 1, partition.partition(), finding));
+    for (List<PlacedFinding> cause : new ComparisonSummary(result).causes().findingsByCause()) {
+      for (PlacedFinding placed : cause) {
+        findings.add(new Numbered(findings.size() + 1, placed.partition(), placed.finding()));
       }
     }
     return findings;
   }
 
-  /** Those that say something about an offset. */
-  static List<Numbered> about(ComparisonReport report, String partition, long offset) {
-    return numbered(report).stream()
-        .filter(numbered -> numbered.partition().equals(partition))
+  /** The findings that say something about an offset. */
+  List<Numbered> about(String partition, long offset) throws NotHere {
+    return findingsOf(partition).stream()
         .filter(numbered -> concerns(numbered.finding(), offset))
         .toList();
   }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** Leaves the shell. */
 @Command(
     name = "exit",
-    description = "Leaves the shell.",
+    description = {"Leaves the shell.", "Asks first if there are notes that no export has saved."},
     synopsisHeading = "Usage: ",
     customSynopsis = "exit")
 final class ExitCommand extends SessionCommand {
@@ -15,7 +15,7 @@ final class ExitCommand extends SessionCommand {
 
   @Override
   int run() {
-    session().end();
+    session().leave();
     return DONE;
   }
 }

@@ -2,19 +2,29 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.compare.Excerpt;
+import org.logdiff.cli.compare.ReportRecipe;
+import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.SessionJson;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,16 +33,26 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Writes the findings and your notes to a file.",
-      "Writes the JSON report of the last diff, plus the batches that you have looked at,"
-          + " your marks and your notes. verify-evidence can check it."
+      "FILE.html is a page for a browser, and FILE.md a summary for a ticket. Any other name gets"
+          + " the JSON evidence, with the batches that you have looked at, which verify-evidence"
+          + " can check. Keys and values are written as far as 'set' shows them."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "export FILE")
+    customSynopsis = "export FILE [FINDING...]")
 final class ExportCommand extends SessionCommand {
-  @Parameters(paramLabel = "FILE", description = "Must be outside the log dirs.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "Must be outside the log dirs.")
   private String file;
 
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      split = ",",
+      paramLabel = "FINDING",
+      description = "Only these findings, by number or id. Default: all of the last diff.")
+  private List<String> chosen = new ArrayList<>();
+
   private final LineRunner runner;
+  private final List<String> unread = new ArrayList<>();
 
   ExportCommand(Session session, LineRunner runner) {
     super(session);
@@ -46,40 +66,108 @@ final class ExportCommand extends SessionCommand {
     if (objection != null) {
       return complain(objection);
     }
-    Result<ComparisonReport> result = new Comparisons(session()).result();
     SessionRecord record = session().record();
-    List<String> unread = new ArrayList<>();
-    SessionJson seen =
-        SessionJson.of(
-            new ExhibitReader(Map.of(), session().settings().showsValues(), unread)
-                .readAll(record.seen()),
-            record.notKept(),
-            record.marks(),
-            record.notes().stream()
-                .map(note -> SessionJson.Note.of(note.at(), note.place(), note.text()))
-                .toList());
-    unread.forEach(session().console()::complain);
+    List<SessionJson.Note> notes =
+        record.notes().stream()
+            .map(note -> SessionJson.Note.of(note.at(), note.place(), note.text()))
+            .toList();
+    String name = file.toLowerCase(Locale.ROOT);
+    boolean isPage = name.endsWith(".html") || name.endsWith(".htm");
+    boolean isSummary = name.endsWith(".md") || name.endsWith(".markdown");
+    Comparisons comparisons = new Comparisons(session());
+    Set<String> fingerprints = new LinkedHashSet<>();
+    for (String word : chosen) {
+      comparisons.meantBy(word).forEach(each -> fingerprints.add(each.finding().fingerprint()));
+    }
+    boolean hasValues = session().settings().showsValues() || session().wereValuesAskedFor();
+    Map.Entry<ReportRecipe, Result<ComparisonReport>> whole =
+        comparisons.detailed(hasValues, isPage);
+    Result<ComparisonReport> result = Excerpt.of(whole.getValue(), List.copyOf(fingerprints));
+    RunJson run = RunJson.since(session().start(), session().console().hostName());
     try {
       output.write(
-          out ->
+          out -> {
+            if (isPage) {
+              new HtmlReport(runner.tool(), run, session().settings().keys(), BrokerNames.STORED)
+                  .provingAll(!chosen.isEmpty())
+                  .render(result, notes, out);
+            } else if (isSummary) {
+              summary(result, notes, out);
+            } else {
               new JsonRenderer(
                       runner.tool(),
-                      RunJson.since(session().start(), session().console().hostName()),
-                      session()
-                          .recipe()
-                          .orElseThrow()
-                          .withOption("--finding", List.of())
-                          .withOption("--reveal", List.of())
-                          .withOption(
-                              "--show-keys",
-                              session().settings().showsKeys() ? List.of("--show-keys") : List.of())
-                          .json(result.report(), Redaction.NONE),
+                      run,
+                      recipe(whole.getKey(), fingerprints)
+                          .json(whole.getValue().report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()),
                       BrokerNames.STORED)
-                  .render(result, seen, out));
+                  .render(result, seen(notes, hasValues), out);
+            }
+          });
     } catch (IOException e) {
       return complain("cannot write " + file + ": " + OutputFile.reason(e));
     }
+    record.saved();
+    unread.forEach(session().console()::complain);
+    if (!output.isStandardOutput()) {
+      confirm(result.report(), notes.size(), isSummary, hasValues);
+    }
     return unread.isEmpty() ? DONE : NOT_DONE;
+  }
+
+  /** The file shows keys as the session does now, whatever the comparison was told. */
+  private ReportRecipe recipe(ReportRecipe compared, Set<String> fingerprints) {
+    return compared
+        .withOption("--finding", fingerprints.stream().map("--finding="::concat).toList())
+        .withOption("--reveal", List.of())
+        .withOption(
+            "--show-keys", session().settings().showsKeys() ? List.of("--show-keys") : List.of());
+  }
+
+  private SessionJson seen(List<SessionJson.Note> notes, boolean hasValues) {
+    SessionRecord record = session().record();
+    return SessionJson.of(
+        new ExhibitReader(Map.of(), hasValues, unread).readAll(record.seen()),
+        record.notKept(),
+        record.marks(),
+        notes);
+  }
+
+  private static void summary(
+      Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
+      throws IOException {
+    MarkdownSummary.write(
+        new ComparisonSummary(result).screen(null), result.plan(), BrokerNames.STORED, out);
+    out.append(notes.isEmpty() ? "" : "\n**Notes of the author**\n\n");
+    for (SessionJson.Note note : notes) {
+      out.append("- " + code(note.origin()) + ": " + code(note.text()) + "\n");
+    }
+  }
+
+  /** In a code span, Markdown leaves a text as it was typed. */
+  private static String code(String text) {
+    String fence = "`";
+    while (text.contains(fence)) {
+      fence += "`";
+    }
+    String padding = fence.length() > 1 ? " " : "";
+    return fence + padding + new Printable(true).text(text) + padding + fence;
+  }
+
+  /** Says whether the file holds the users' data, because it is meant to be passed on. */
+  private void confirm(ComparisonReport report, int notes, boolean isSummary, boolean hasValues) {
+    int findings = report.partitions().stream().mapToInt(each -> each.findings().size()).sum();
+    String data =
+        hasValues
+            ? " It has keys and values."
+            : session().settings().showsKeys() ? " It has keys." : "";
+    session()
+        .say(
+            "Wrote %s with %s and %s.%s"
+                .formatted(
+                    file,
+                    Phrases.count(findings, "finding", "findings"),
+                    Phrases.count(notes, "note", "notes"),
+                    isSummary ? "" : data));
   }
 }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -11,6 +14,9 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.analysis.inspect.ValueDecoder;
+import org.logdiff.cli.inspect.Decoder;
+import org.logdiff.cli.inspect.HeaderFilter;
 import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.output.key.KeyArgument;
 import picocli.CommandLine.Command;
@@ -21,26 +27,32 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "find",
     sortOptions = false,
-    description = "Goes to the next tombstone, marker, gap, damage, or key.",
+    description = "Goes to the next key, value, header, tombstone, marker, gap or damage.",
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "find tombstone | marker | gap | damage [--back]",
-      "       find key KEY [--back]"
+      "       find key KEY | value REGEX | header NAME[=VALUE] [--back]"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  find marker --back",
       "  find key order-17      also 0x and hex, a report's sha256:..., or /REGEX/",
+      "  find value '\"status\": *\"failed\"'      searches the decoded value",
+      "  find header trace-id=4bf92f35",
     })
 final class FindCommand extends ShowingCommand {
   @Parameters(
       index = "0",
       paramLabel = "SOUGHT",
-      description = "tombstone, marker, gap, damage or key.")
+      description = "key, value, header, tombstone, marker, gap or damage.")
   private String sought;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "The key to find.")
-  private String key;
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "TEXT",
+      description = "The key, value or header.")
+  private String text;
 
   @Option(
       names = {"-b", "--back"},
@@ -54,18 +66,32 @@ final class FindCommand extends ShowingCommand {
   @Override
   int run() throws NotHere, IOException {
     sought = NearMiss.of(sought, words()).orElse(sought);
-    if (sought.equals("key") != (key != null)) {
-      throw problem(key == null ? "find key needs a key" : "unexpected argument '" + key + "'");
+    if (!words().contains(sought)) {
+      throw problem("'" + sought + "' is not one of " + String.join(", ", words()));
+    }
+    if (List.of("key", "value", "header").contains(sought) != (text != null)) {
+      throw problem(
+          text == null
+              ? "find " + sought + " needs a " + sought
+              : "unexpected argument '" + text + "'");
     }
     long from = from();
     Steps steps = new Steps(session());
     return switch (sought) {
       case "tombstone" -> record(steps, from, RecordKind.TOMBSTONE);
       case "marker" -> record(steps, from, RecordKind.MARKER);
-      case "key" -> key(steps, from);
+      case "key" -> {
+        KeyFilter key =
+            parsed(() -> KeyArgument.parse(text, Optional.empty(), session().settings().decoder()));
+        yield steps.go(steps.nearest(back, log -> log.record(from, back, key)), none());
+      }
+      case "value" -> value(steps, from);
+      case "header" -> {
+        HeaderFilter header = parsed(() -> HeaderFilter.parse(text));
+        yield steps.go(steps.nearest(back, log -> log.record(from, back, header)), none());
+      }
       case "gap" -> gap(from);
-      case "damage" -> damage(from);
-      default -> throw problem("'" + sought + "' is not one of " + String.join(", ", words()));
+      default -> damage(from);
     };
   }
 
@@ -78,7 +104,7 @@ final class FindCommand extends ShowingCommand {
   private String none() {
     OptionalLong here = session().position().offset();
     return "there is no "
-        + sought
+        + (text == null ? sought : "record with this " + sought)
         + (here.isEmpty() ? " here" : (back ? " before " : " after ") + here.getAsLong());
   }
 
@@ -86,23 +112,35 @@ final class FindCommand extends ShowingCommand {
     return steps.go(steps.nearest(back, log -> log.record(from, back, kind)), none());
   }
 
-  private int key(Steps steps, long from) throws NotHere, IOException {
-    KeyFilter filter;
+  private int value(Steps steps, long from) throws NotHere, IOException {
+    // find key takes a regular expression between slashes, so people type them here too.
+    Pattern pattern = parsed(() -> Pattern.compile(text.replaceFirst("^/(.+)/$", "$1")));
+    Settings settings = session().settings();
+    ValueDecoder decoder =
+        settings.decoding().isAutomatic() ? Decoder.auto(settings.decoder()) : settings.decoding();
+    return steps.go(steps.nearest(back, log -> log.record(from, back, pattern, decoder)), none());
+  }
+
+  private <T> T parsed(Supplier<T> parser) {
     try {
-      filter = KeyArgument.parse(key, Optional.empty());
+      return parser.get();
+    } catch (PatternSyntaxException e) {
+      throw problem("'" + text + "' is not a regular expression: " + e.getDescription());
     } catch (IllegalArgumentException e) {
       throw problem(e.getMessage());
     }
-    return steps.go(steps.nearest(back, log -> log.record(from, back, filter)), none());
   }
 
   /** Of one replica: what is a gap on one is none on another. */
   private int gap(long from) throws NotHere, IOException {
     HeldReplica replica = session().replica();
     Optional<LogExtent> extent = LogExtent.of(replica.directory(), replica.storedLogStart());
-    LogSteps steps = session().steps(replica);
-    Optional<LogSteps.Gap> gap =
-        extent.flatMap(bounds -> steps.gap(outOfThisGap(steps, from), back, bounds));
+    LogSteps steps;
+    Optional<LogSteps.Gap> gap;
+    try (SearchProgress progress = new SearchProgress(session(), back)) {
+      steps = progress.steps(replica, Optional.empty());
+      gap = extent.flatMap(bounds -> steps.gap(outOfThisGap(steps, from), back, bounds));
+    }
     session().complainOfUnread(steps.failures());
     session().console().interruption().check();
     if (gap.isEmpty() && !steps.failures().isEmpty()) {
@@ -135,8 +173,12 @@ final class FindCommand extends ShowingCommand {
 
   private int damage(long from) throws NotHere, IOException {
     HeldReplica replica = session().replica();
-    LogSteps steps = session().steps(replica);
-    Optional<Item> damage = steps.damage(from, back);
+    LogSteps steps;
+    Optional<Item> damage;
+    try (SearchProgress progress = new SearchProgress(session(), back)) {
+      steps = progress.steps(replica, Optional.empty());
+      damage = steps.damage(from, back);
+    }
     session().complainOfUnread(steps.failures());
     session().console().interruption().check();
     if (damage.isEmpty() && !steps.failures().isEmpty()) {
@@ -153,6 +195,6 @@ final class FindCommand extends ShowingCommand {
 
   /** What can be sought. */
   static List<String> words() {
-    return List.of("tombstone", "marker", "gap", "damage", "key");
+    return List.of("key", "value", "header", "tombstone", "marker", "gap", "damage");
   }
 }

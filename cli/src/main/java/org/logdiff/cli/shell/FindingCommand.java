@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -32,46 +31,40 @@ final class FindingCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    List<Comparisons.Numbered> all =
-        Comparisons.numbered(new Comparisons(session()).result().report());
-    List<Comparisons.Numbered> meant =
-        all.stream()
-            .filter(
-                numbered ->
-                    Integer.toString(numbered.number()).equals(which)
-                        || numbered.finding().kind().id().equals(which)
-                        || numbered.finding().fingerprint().equals(which))
-            .toList();
-    if (meant.size() != 1) {
-      throw new NotHere(
-          meant.isEmpty()
-              ? "there is no finding " + which + "; findings lists " + all.size()
-              : meant.size() + " findings have the id " + which + "; give a number");
+    List<Comparisons.Numbered> meant = new Comparisons(session()).meantBy(which);
+    if (meant.size() > 1) {
+      throw new NotHere(meant.size() + " findings have the id " + which + "; give a number");
     }
     show(meant.get(0));
     return DONE;
   }
 
   private void show(Comparisons.Numbered numbered) throws IOException {
-    new FindingText(
-            session().console().out(),
-            session().paint(),
-            session().console().printable(),
-            KeyDisclosure.of(session().settings().showsKeys()))
-        .render(numbered.finding());
+    // The user may leave the pager before the end, and should be at the finding all the same.
     session()
-        .move(
+        .choose(
+            numbered.finding(),
             new Position(
                 Optional.empty(),
                 TopicPartition.parse(numbered.partition()),
                 Optional.empty(),
-                offset(numbered.finding())));
-    session().choose(numbered.finding());
+                offset(numbered)));
+    new FindingText(
+            session().console().out(),
+            session().paint(),
+            session().console().printable(),
+            session().settings().keys())
+        .render(numbered.finding());
   }
 
-  private static OptionalLong offset(Finding finding) {
+  /** The offset of the lost record if it is known, and otherwise the record that shows the loss. */
+  private static OptionalLong offset(Comparisons.Numbered numbered) {
+    Finding finding = numbered.finding();
     if (finding.offset() != null) {
       return OptionalLong.of(finding.offset());
+    }
+    if (!numbered.citedOffsets().isEmpty()) {
+      return OptionalLong.of(numbered.citedOffsets().get(0));
     }
     return finding.candidateOffsets().isEmpty()
         ? OptionalLong.empty()

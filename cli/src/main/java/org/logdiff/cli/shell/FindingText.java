@@ -2,14 +2,12 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.FindingSection;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** One finding by itself, for people, at 80 columns. */
 public final class FindingText {
@@ -27,9 +25,5 @@ public final class FindingText {
   /** What it is, on which replica and where. */
   public static String title(Finding finding) {
     return FindingSection.title(finding);
-  }
-
-  public static String verdict(Verdict verdict) {
-    return Phrases.name(verdict);
   }
 }

@@ -2,10 +2,21 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import org.logdiff.analysis.report.ComparisonReport;
+import java.util.Objects;
+import java.util.Set;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.inspect.RecordCells;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.Causes;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Summary;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists the findings of the last comparison. */
@@ -13,18 +24,29 @@ import picocli.CommandLine.Parameters;
     name = "findings",
     description = {
       "Lists what is wrong. Begin here.",
-      "Numbers the findings of the last diff, for 'finding'. If no diff has run, it"
-          + " compares the current partition, or all of them."
+      "Gives the verdict of the last diff, and numbers its findings by cause. If no diff has run,"
+          + " it compares the current partition, or all of them."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "findings [WORD...]")
-final class FindingsCommand extends SessionCommand {
+    customSynopsis = "findings [WORD...] [--all]")
+final class FindingsCommand extends ShowingCommand {
+  /** So many lines are shared among the causes, so that each cause is on the first screens. */
+  private static final int LINES = 12;
+
+  private static final int FEWEST_LINES_OF_A_CAUSE = 3;
+  private static final int LONGEST_KEY = 60;
+
   @Parameters(
       paramLabel = "WORD",
       arity = "0..*",
       description =
-          "Only findings whose line has all these words: a severity, an id, a broker, a topic.")
+          "Only findings that have all these words: a severity, an id, a broker, a topic, a key.")
   private List<String> words = new ArrayList<>();
+
+  @Option(
+      names = {"-a", "--all"},
+      description = "List every finding. Default: the first ones of each cause.")
+  private boolean listsAll;
 
   FindingsCommand(Session session) {
     super(session);
@@ -32,33 +54,123 @@ final class FindingsCommand extends SessionCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    ComparisonReport report = new Comparisons(session()).result().report();
-    ListingText listing =
-        new ListingText(
-            session().console().out(), session().paint(), session().console().printable());
-    List<List<String>> rows = new ArrayList<>();
-    for (Comparisons.Numbered numbered :
-        Comparisons.numbered(report).stream()
-            .sorted(Comparator.comparing(each -> each.finding().severity()))
-            .toList()) {
-      rows.add(
-          List.of(
-              Integer.toString(numbered.number()),
-              numbered.partition(),
-              FindingText.title(numbered.finding())));
+    Summary summary = new ComparisonSummary(new Comparisons(session()).result()).screen(null);
+    Page page =
+        new Page(session().console().out(), session().paint(), session().console().printable());
+    page.heading(0, summary.style(), summary.verdict());
+    if (!summary.coverage().isEmpty()) {
+      page.paragraph(0, String.join(" ", summary.coverage()));
     }
-    rows.removeIf(row -> !words.stream().allMatch(String.join(" ", row)::contains));
-    if (rows.isEmpty()) {
-      listing.paragraph(
-          (words.isEmpty() ? "no findings" : "no such findings")
-              + "; verdict: "
-              + FindingText.verdict(report.verdict())
-              + "; run diff for details");
+    for (String gap :
+        summary.notExamined().open().stream().limit(FEWEST_LINES_OF_A_CAUSE).toList()) {
+      page.item(0, "Not examined: ", gap);
     }
-    listing.table(rows);
-    if (!rows.isEmpty()) {
-      listing.paragraph("'finding N' shows one and goes there");
+    List<Causes.Group> causes = summary.causes().groups();
+    int most =
+        listsAll || !words.isEmpty()
+            ? Integer.MAX_VALUE
+            : Math.max(FEWEST_LINES_OF_A_CAUSE, LINES / Math.max(1, causes.size()));
+    int first = 0;
+    int listed = 0;
+    for (Causes.Group cause : causes) {
+      int end = first + cause.findings().size();
+      listed += list(page, cause, session().numbered().subList(first, end), most);
+      first = end;
     }
+    page.blank();
+    page.paragraph(
+        0,
+        listed > 0
+            ? "'finding N' shows a finding and goes there. 'diff' prints the plan."
+            : causes.isEmpty()
+                ? "There are no findings. 'diff' says what was compared."
+                : "No finding has these words. 'findings --all' lists all findings.");
     return DONE;
+  }
+
+  /** Returns how many of the findings have the user's words. */
+  private int list(Page page, Causes.Group cause, List<Comparisons.Numbered> findings, int most)
+      throws IOException {
+    boolean hasSeveralPartitions = session().report().orElseThrow().partitions().size() > 1;
+    boolean hasSeveralReplicas = PlacedFinding.replicas(cause.findings()).size() > 1;
+    List<List<String>> rows = new ArrayList<>();
+    Set<List<String>> lines = new HashSet<>();
+    for (Comparisons.Numbered each : findings.subList(0, shown(findings.size(), most))) {
+      Finding finding = each.finding();
+      List<String> row = new ArrayList<>();
+      if (hasSeveralPartitions) {
+        row.add(each.partition());
+      }
+      row.add(
+          finding.kind().id()
+              + (hasSeveralReplicas && finding.replica() != null
+                  ? " on " + finding.replica()
+                  : ""));
+      String subject = subject(each);
+      row.add(subject);
+      if (!lines.add(List.copyOf(row))) {
+        row.set(row.size() - 1, subject + ", fingerprint " + finding.fingerprint());
+      }
+      String text = each.partition() + " " + FindingText.title(finding) + " " + row;
+      row.add(0, "%5d".formatted(each.number()));
+      if (words.stream().allMatch(text::contains)) {
+        rows.add(row);
+      }
+    }
+    if (rows.isEmpty()) {
+      return 0;
+    }
+    page.blank();
+    page.paragraph(0, cause.paragraph().text());
+    new ListingText(session().console().out(), session().paint(), session().console().printable())
+        .table(rows);
+    int rest = findings.size() - shown(findings.size(), most);
+    if (rest > 0) {
+      page.paragraph(
+          7,
+          "and %d more, up to number %d: 'findings --all' or 'findings WORD'"
+              .formatted(rest, findings.get(findings.size() - 1).number()));
+    }
+    return rows.size();
+  }
+
+  /** A line that counts one further finding would take as much room as that finding. */
+  private static int shown(int findings, int most) {
+    return findings - 1 <= most ? findings : most;
+  }
+
+  /** Distinguishes a finding from the others of its cause. */
+  private String subject(Comparisons.Numbered numbered) {
+    Finding finding = numbered.finding();
+    List<String> parts = new ArrayList<>();
+    if (finding.offset() != null && !finding.hasAssumedPlace()) {
+      parts.add("at " + finding.offset());
+    } else if (!numbered.citedOffsets().isEmpty()) {
+      parts.add((finding.key() != null ? "offset " : "data at ") + numbered.citedOffsets().get(0));
+    } else if (!finding.candidateOffsets().isEmpty()) {
+      parts.add("at " + finding.candidateOffsets().get(0).first() + " or later");
+    }
+    if (finding.key() != null) {
+      parts.add(key(finding));
+    } else if (finding.producerId() != null) {
+      parts.add("p" + finding.producerId());
+    }
+    return parts.isEmpty()
+        ? Objects.requireNonNullElse(finding.replica(), "all replicas")
+        : String.join(", ", parts);
+  }
+
+  private String key(Finding finding) {
+    KeyDisclosure keys = session().settings().keys();
+    if (!keys.showsAll()) {
+      return keys.digest(finding.key().bytes()).substring(0, RecordCells.HASH_COLUMNS);
+    }
+    String key =
+        new KeyLine(session().console().printable(), keys)
+            .of(finding)
+            .replaceFirst(" \\(\\d+ bytes?\\)$", "");
+    return key.length() <= LONGEST_KEY || !session().console().printable().wraps()
+        ? key
+        : key.substring(0, LONGEST_KEY - 1) + "~";
   }
 }

@@ -1,7 +1,13 @@
 package org.logdiff.cli.shell;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.logdiff.cli.file.EvidenceGuard;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** Runs commands in a session. */
@@ -34,26 +40,66 @@ final class LineRunner {
 
   /** Runs the commands of a line; the gravest exit status counts. */
   int line(String line) {
-    int status = SessionCommand.DONE;
+    return parse(line, false)
+        .map(parsed -> commands(parsed.commands()))
+        .orElse(SessionCommand.NOT_DONE);
+  }
+
+  /** Reads a line that was typed; empty if it is malformed, which has then been said. */
+  Optional<CommandWords.Line> parse(String line, boolean allowsPipe) {
     session.typed(line);
     try {
-      for (List<String> words : CommandWords.of(line)) {
-        if (!session.isOver() && !session.console().interruption().isRequested()) {
-          echo(words);
-          session.begin();
-          status = base.graver(status, run(words));
-        }
-      }
+      return Optional.of(CommandWords.parse(line, allowsPipe));
     } catch (IllegalArgumentException e) {
       session.console().complain(e.getMessage());
-      return SessionCommand.NOT_DONE;
+      return Optional.empty();
+    }
+  }
+
+  /** Runs commands until the user interrupts or leaves; the gravest exit status counts. */
+  int commands(List<CommandWords.Typed> commands) {
+    int status = SessionCommand.DONE;
+    for (CommandWords.Typed typed : commands) {
+      if (!session.isOver() && !session.console().interruption().isRequested()) {
+        if (echoes) {
+          session.say(prompt() + typed.text());
+        }
+        session.begin();
+        status =
+            base.graver(
+                status,
+                typed.output().isPresent()
+                    ? runInto(typed.output().get(), typed.words())
+                    : run(typed.words()));
+      }
     }
     return status;
   }
 
-  private void echo(List<String> words) {
-    if (echoes) {
-      session.say(prompt() + CommandWords.text(words));
+  /** The output can hold keys and values, so only its owner may read a new file. */
+  private int runInto(CommandWords.Output output, List<String> words) {
+    OutputFile file = OutputFile.at(output.file());
+    String objection = file.objection(EvidenceGuard.of(session.examined()));
+    if (objection != null) {
+      session.console().complain(objection);
+      return SessionCommand.NOT_DONE;
+    }
+    session.console().out().flush();
+    int[] status = {SessionCommand.DONE};
+    try {
+      file.write(
+          out -> {
+            Path earlier = Path.of(output.file());
+            if (output.appends() && Files.isRegularFile(earlier)) {
+              Files.copy(earlier, out.bytes());
+            }
+            status[0] = session.writingTo(out.bytes(), () -> run(words));
+          },
+          true);
+      return status[0];
+    } catch (IOException e) {
+      session.console().complain("cannot write " + output.file() + ": " + OutputFile.reason(e));
+      return SessionCommand.NOT_DONE;
     }
   }
 

@@ -4,92 +4,236 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.Neighbourhood.Cell;
 import org.logdiff.analysis.inspect.Neighbourhood.Row;
-import org.logdiff.analysis.replica.key.DecodedKey;
-import org.logdiff.cli.console.Paint;
+import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Page.Piece;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.ShownBytes;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.output.text.Wrapping;
 import org.logdiff.format.batch.ControlRecord;
+import org.logdiff.format.batch.RecordBatchHeader;
 
-/** All replicas side by side, a line for each offset; marks alone where columns get too narrow. */
-public final class NeighbourhoodText {
-  private static final int NARROWEST_COLUMN = 9;
-  private static final int LONGEST_KEY = 40;
+/**
+ * All replicas side by side, a line for each offset. The rest of the width is for the record's
+ * time, producer, key and value.
+ */
+final class NeighbourhoodText {
   private static final String GAP = "  ";
+  private static final int CLOCK_COLUMNS = "21:41:21.425".length();
+  private static final int DAY_COLUMNS = "2026-11-30".length();
+
+  /** From this width on, each time has its date. */
+  private static final int WIDE_COLUMNS = 120;
+
+  private static final int SECOND_LINE_INDENT = 6;
+  private static final int LINES_OF_A_RECORD = 2;
+  private static final int LINES_OF_CURRENT_RECORD = 6;
 
   private final Page page;
-  private final Printable printable;
-  private final ShownBytes bytes;
-  private final boolean showsKeys;
+  private final Function<Item.LogRecord, Content> contents;
   private final int width;
+  private int offsetColumns;
+
+  /** Empty if the replicas are too many for words, so that each has only a mark. */
+  private final List<Integer> cellColumns = new ArrayList<>();
+
+  private boolean showsDays;
+  private boolean hasCut;
+  private boolean hasShownTime;
 
   /**
-   * @param columns of the terminal; more than 80 are not used
+   * A record's key and value in words.
+   *
+   * @param isKeyWanted whether it is the key itself. A hash is shown only where there is room.
+   * @param isValueWanted the same for the value and its size
    */
-  public NeighbourhoodText(
-      Appendable out, Paint paint, Printable printable, boolean showsKeys, int columns) {
-    this.page = new Page(out, paint, printable);
-    this.printable = printable;
-    this.bytes = new ShownBytes(printable, LONGEST_KEY);
-    this.showsKeys = showsKeys;
-    this.width = Math.min(page.width(), columns);
+  record Content(String key, String value, boolean isKeyWanted, boolean isValueWanted) {}
+
+  NeighbourhoodText(Page page, Function<Item.LogRecord, Content> contents, int columns) {
+    this.page = page;
+    this.contents = contents;
+    this.width = columns;
   }
 
-  public void render(Neighbourhood found) throws IOException {
+  void render(Neighbourhood found) throws IOException {
     if (found.replicas().isEmpty()) {
       return;
     }
-    int offsets = found.rows().stream().mapToInt(row -> offsets(row).length()).max().orElse(0);
-    int left = width - 2 - offsets;
-    int column = left / found.replicas().size() - GAP.length();
-    boolean isNarrow = column < NARROWEST_COLUMN;
-    if (isNarrow) {
-      page.item(0, "from left to right: ", String.join(", ", found.replicas()));
-    } else {
-      heading(found.replicas(), offsets, column);
-    }
+    List<String> days =
+        found.rows().stream()
+            .flatMap(row -> records(row).stream())
+            .map(record -> Times.of(record.record().timestamp()))
+            .filter(time -> time.length() == Times.COLUMNS)
+            .map(time -> time.substring(0, DAY_COLUMNS))
+            .distinct()
+            .toList();
+    showsDays = days.size() > 1 || width >= WIDE_COLUMNS;
+    measure(found);
+    heading(found.replicas());
     for (Row row : found.rows()) {
-      row(row, row.contains(found.offset()), offsets, isNarrow ? 0 : column);
+      row(row, found.replicas(), row.contains(found.offset()));
     }
-    if (isNarrow) {
-      page.heading(
-          0, Style.FAINT, "| present, _ absent, X differs, ? unreadable, . outside the log");
+    List<String> legend = new ArrayList<>();
+    if (cellColumns.isEmpty()) {
+      legend.add("| present, _ absent, X differs, ? unreadable, . outside the log.");
+    }
+    if (!showsDays && !days.isEmpty() && hasShownTime) {
+      legend.add("Times are on " + days.get(0) + ", UTC.");
+    }
+    if (hasCut) {
+      legend.add("'show record' prints what ~ cuts off.");
+    }
+    if (!legend.isEmpty()) {
+      page.heading(0, Style.FAINT, String.join(" ", legend));
     }
     for (Neighbourhood.Unread unread : found.damage()) {
       page.item(0, "! ", unread.replica() + ": " + damage(unread.item()));
     }
   }
 
-  private void heading(List<String> replicas, int offsets, int column) throws IOException {
-    StringBuilder line = new StringBuilder(" ".repeat(2 + offsets));
-    replicas.forEach(name -> line.append(GAP).append(padded(page.shown(name), column)));
+  private void measure(Neighbourhood found) {
+    offsetColumns = found.rows().stream().mapToInt(row -> offsets(row).length()).max().orElse(0);
+    for (int i = 0; i < found.replicas().size(); i++) {
+      int columns = Printable.columns(page.shown(found.replicas().get(i)));
+      for (Row row : found.rows()) {
+        columns = Math.max(columns, word(row.cells().get(i), row.isSame()).length());
+      }
+      cellColumns.add(columns);
+    }
+    if (2 + offsetColumns + cellColumns.stream().mapToInt(c -> GAP.length() + c).sum() > width) {
+      cellColumns.clear();
+    }
+  }
+
+  private void heading(List<String> replicas) throws IOException {
+    if (cellColumns.isEmpty()) {
+      page.item(0, "from left to right: ", String.join(", ", replicas));
+      return;
+    }
+    StringBuilder line = new StringBuilder(" ".repeat(2 + offsetColumns));
+    for (int i = 0; i < replicas.size(); i++) {
+      line.append(GAP).append(padded(page.shown(replicas.get(i)), cellColumns.get(i)));
+    }
+    add(line, padded("time", showsDays ? Times.COLUMNS : CLOCK_COLUMNS));
+    add(line, "record");
     page.row(List.of(new Piece(Style.STRONG, line.toString())));
   }
 
-  private void row(Row row, boolean isMiddle, int offsets, int column) throws IOException {
-    List<Piece> pieces = new ArrayList<>();
-    String before = offsets(row);
-    pieces.add(
-        Piece.plain((isMiddle ? "> " : "  ") + " ".repeat(offsets - before.length()) + before));
-    if (column == 0) {
-      StringBuilder marks = new StringBuilder(GAP);
-      row.cells().forEach(cell -> marks.append(mark(cell, row.isSame())));
-      pieces.add(new Piece(style(row), marks.toString()));
-    } else {
-      for (Cell cell : row.cells()) {
-        pieces.add(Piece.plain(GAP));
-        pieces.add(new Piece(style(row), padded(text(cell, row.isSame(), column), column)));
-      }
+  private void row(Row row, List<String> replicas, boolean isMiddle) throws IOException {
+    String offsets = offsets(row);
+    String lead = (isMiddle ? "> " : "  ") + " ".repeat(offsetColumns - offsets.length()) + offsets;
+    StringBuilder line = new StringBuilder(lead + (cellColumns.isEmpty() ? GAP : ""));
+    for (int i = 0; i < replicas.size(); i++) {
+      Cell cell = row.cells().get(i);
+      line.append(
+          cellColumns.isEmpty()
+              ? mark(cell, row.isSame())
+              : GAP + padded(word(cell, row.isSame()), cellColumns.get(i)));
     }
-    page.row(pieces);
+    int cellsEnd = line.length();
+    List<String> below = new ArrayList<>();
+    if (!row.isSame()) {
+      for (int i = 0; i < replicas.size(); i++) {
+        String name = page.shown(replicas.get(i));
+        recordIn(row.cells().get(i)).ifPresent(record -> below.add(name + ": " + whole(record)));
+      }
+    } else if (!records(row).isEmpty()) {
+      describe(records(row).get(0), line, below);
+    } else {
+      row.cells().stream()
+          .flatMap(cell -> cell.entry().stream())
+          .filter(entry -> entry.kind() == RecordKind.EMPTY)
+          .findFirst()
+          .ifPresent(entry -> describeEmpty(entry.header(), line));
+    }
+    page.row(
+        List.of(
+            Piece.plain(lead),
+            new Piece(style(row), line.substring(lead.length(), cellsEnd)),
+            Piece.plain(line.substring(cellsEnd))));
+    for (String text : below) {
+      below(text, isMiddle ? LINES_OF_CURRENT_RECORD : LINES_OF_A_RECORD);
+    }
+  }
+
+  /** What the user has asked for goes on a second line if it does not fit beside the replicas. */
+  private void describe(Item.LogRecord record, StringBuilder line, List<String> below) {
+    hasShownTime |= add(line, time(record));
+    add(line, producer(record.batch()));
+    if (record.batch().isControl()) {
+      add(line, "epoch " + record.batch().producerEpoch());
+      return;
+    }
+    Content content = contents.apply(record);
+    String both = joined(content.key(), content.value());
+    if (add(line, both)) {
+      return;
+    }
+    boolean hasKey = add(line, content.key());
+    if (content.isKeyWanted() && !hasKey) {
+      below.add(both);
+    } else if (content.isValueWanted() && !content.value().isEmpty()) {
+      below.add(content.value());
+    }
+  }
+
+  private void describeEmpty(RecordBatchHeader batch, StringBuilder line) {
+    add(line, joined(batch.isControl() ? "empty control batch" : "empty batch", producer(batch)));
+  }
+
+  private String whole(Item.LogRecord record) {
+    hasShownTime = true;
+    String origin = joined(time(record), producer(record.batch()));
+    if (record.batch().isControl()) {
+      return origin;
+    }
+    Content content = contents.apply(record);
+    return joined(origin, joined(content.key(), content.value()));
+  }
+
+  private String time(Item.LogRecord record) {
+    String time = Times.of(record.record().timestamp());
+    if (time.length() != Times.COLUMNS) {
+      return padded("no time", showsDays ? Times.COLUMNS : CLOCK_COLUMNS);
+    }
+    return showsDays ? time : time.substring(DAY_COLUMNS + 1, DAY_COLUMNS + 1 + CLOCK_COLUMNS);
+  }
+
+  private static String producer(RecordBatchHeader batch) {
+    return batch.isTransactional() ? "p" + batch.producerId() : "";
+  }
+
+  private static String joined(String one, String other) {
+    return one.isEmpty() || other.isEmpty() ? one + other : one + GAP + other;
+  }
+
+  /** Appends a text if the line has room for it. */
+  private boolean add(StringBuilder line, String text) {
+    String shown = page.shown(text);
+    boolean fits = Printable.columns(line) + GAP.length() + Printable.columns(shown) <= width;
+    if (fits && !shown.isEmpty()) {
+      line.append(GAP).append(shown);
+    }
+    return fits;
+  }
+
+  private static List<Item.LogRecord> records(Row row) {
+    return row.cells().stream().flatMap(cell -> recordIn(cell).stream()).toList();
+  }
+
+  private static Optional<Item.LogRecord> recordIn(Cell cell) {
+    return cell.entry()
+        .filter(entry -> cell.state() == Neighbourhood.State.PRESENT && entry.isRecord())
+        .map(entry -> (Item.LogRecord) entry.item());
   }
 
   /** What some replicas have and others have not is what one looks for. */
@@ -117,43 +261,24 @@ public final class NeighbourhoodText {
     };
   }
 
-  private String text(Cell cell, boolean isSame, int column) {
-    return switch (cell.state()) {
-      case PRESENT -> cut((isSame ? "" : "X ") + entry(cell.entry().orElseThrow()), column);
-      case ABSENT -> "_";
-      case UNREADABLE -> "?";
-      case BELOW_START, PAST_END -> ".";
-    };
+  private static String word(Cell cell, boolean isSame) {
+    return cell.state() == Neighbourhood.State.PRESENT
+        ? (isSame ? "" : "X ") + word(cell.entry().orElseThrow())
+        : String.valueOf(mark(cell, isSame));
   }
 
-  private String entry(LogEntry entry) {
+  /** As in {@code data}, {@code tombstone} or {@code ABORT}. */
+  static String word(LogEntry entry) {
     if (!(entry.item() instanceof Item.LogRecord record)) {
-      return entry.header().isControl() ? "empty control batch" : "empty batch";
+      return "empty";
     }
-    if (record.control().isPresent()) {
-      return control(record.control().get()) + " p" + record.batch().producerId();
-    }
-    String producer = record.batch().isTransactional() ? " p" + record.batch().producerId() : "";
-    return Phrases.name(record.kind()) + producer + key(record);
+    return record.control().map(NeighbourhoodText::word).orElse(Phrases.name(record.kind()));
   }
 
-  private static String control(ControlRecord control) {
+  private static String word(ControlRecord control) {
     return control.type() == ControlRecord.Type.UNKNOWN
         ? "control " + control.typeId()
         : control.type().name().toUpperCase(Locale.ROOT);
-  }
-
-  private String key(Item.LogRecord record) {
-    if (!showsKeys) {
-      return "";
-    }
-    return record
-        .reading()
-        .flatMap(DecodedKey::of)
-        .map(DecodedKey::text)
-        .or(() -> record.record().key().map(bytes::shown))
-        .map(key -> " " + key)
-        .orElse("");
   }
 
   private static String damage(Item item) {
@@ -174,21 +299,18 @@ public final class NeighbourhoodText {
         + item.file().getFileName();
   }
 
-  private String cut(String text, int column) {
-    String shown = printable.text(text);
-    if (Printable.columns(shown) <= column) {
-      return shown;
+  private void below(String text, int mostLines) throws IOException {
+    List<String> lines =
+        Wrapping.keepingSpaces(page.shown(text), Math.max(2, width - SECOND_LINE_INDENT - 1));
+    for (int i = 0; i < Math.min(lines.size(), mostLines); i++) {
+      boolean isCut = i == mostLines - 1 && lines.size() > mostLines;
+      hasCut |= isCut;
+      page.row(
+          List.of(Piece.plain(" ".repeat(SECOND_LINE_INDENT) + lines.get(i) + (isCut ? "~" : ""))));
     }
-    StringBuilder cut = new StringBuilder();
-    shown
-        .codePoints()
-        .takeWhile(c -> Printable.columns(cut) + Printable.columns(Character.toString(c)) < column)
-        .forEach(cut::appendCodePoint);
-    return cut + "~";
   }
 
   private static String padded(String text, int columns) {
-    String fitting = Printable.columns(text) <= columns ? text : text.substring(0, columns);
-    return fitting + " ".repeat(Math.max(0, columns - Printable.columns(fitting)));
+    return text + " ".repeat(Math.max(0, columns - Printable.columns(text)));
   }
 }

@@ -11,12 +11,13 @@ import picocli.CommandLine.Parameters;
     name = "note",
     description = {
       "Saves a note, for 'export'.",
-      "The note records the current place. Without text, lists the notes."
+      "The note is the rest of the line as you type it, and records the current place. To go on"
+          + " with another command, put the whole text in quotes. Without text, lists the notes."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "note [WORD...]")
+    customSynopsis = "note [TEXT]")
 final class NoteCommand extends SessionCommand {
-  @Parameters(arity = "0..*", paramLabel = "WORD", description = "The text of the note.")
+  @Parameters(arity = "0..*", paramLabel = "TEXT", description = "The text of the note.")
   private List<String> words = new ArrayList<>();
 
   NoteCommand(Session session) {

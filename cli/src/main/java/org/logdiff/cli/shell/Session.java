@@ -1,5 +1,6 @@
 package org.logdiff.cli.shell;
 
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
@@ -20,13 +22,13 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.output.text.Phrases;
 
 /** What the shell remembers between commands. */
 final class Session {
   private static final int MOST_LINES = 2000;
-  private static final int WIDTH = 80;
 
-  private final Console console;
+  private Console console;
   private final Holdings holdings;
   private Settings settings;
   private final Places places;
@@ -35,11 +37,18 @@ final class Session {
   private final List<String> lines = new ArrayList<>();
   private final Set<String> unread = new HashSet<>();
   private Supplier<List<String>> history = () -> List.copyOf(lines);
-  private IntSupplier columns = () -> WIDTH;
+  private IntSupplier columns = () -> console.printable().lineColumns();
+
+  /** Returns the user's answer to a question; empty if nobody can be asked. */
+  private Optional<UnaryOperator<String>> asker = Optional.empty();
+
   private Position position;
   private Optional<Result<ComparisonReport>> result = Optional.empty();
   private Optional<ReportRecipe> recipe = Optional.empty();
   private Optional<Finding> finding = Optional.empty();
+  private Position placeOfFinding;
+  private List<Comparisons.Numbered> numbered;
+  private boolean wereValuesAskedFor;
   private boolean isOver;
 
   Session(Console console, Holdings holdings, Settings settings, Position start) {
@@ -85,7 +94,7 @@ final class Session {
     history = keeper;
   }
 
-  /** How wide the terminal is now. */
+  /** How wide the terminal is now; more than any line needs if the output goes to a file. */
   int columns() {
     return columns.getAsInt();
   }
@@ -153,7 +162,22 @@ final class Session {
 
   void remember(ReportRecipe made, Result<ComparisonReport> compared) {
     recipe = Optional.of(made);
+    numbered = null;
+    wereValuesAskedFor = made.request().exhibitBytes() && !settings.showsValues();
     result = Optional.of(compared);
+  }
+
+  /** Whether the last comparison was given {@code --show-values} itself, and not by {@code set}. */
+  boolean wereValuesAskedFor() {
+    return wereValuesAskedFor;
+  }
+
+  /** The findings of the last comparison with their numbers; none before the first. */
+  List<Comparisons.Numbered> numbered() {
+    if (numbered == null) {
+      numbered = result.map(Comparisons::numbered).orElse(List.of());
+    }
+    return numbered;
   }
 
   /** The finding that was last looked at; empty before the first. */
@@ -161,8 +185,19 @@ final class Session {
     return finding;
   }
 
-  void choose(Finding chosen) {
+  /** Goes to a finding. */
+  void choose(Finding chosen, Position place) {
     finding = Optional.of(chosen);
+    placeOfFinding = place;
+    position = place;
+  }
+
+  /** That finding, as long as the user has not gone to another partition or offset. */
+  Optional<Finding> findingHere() {
+    return finding.filter(
+        any ->
+            placeOfFinding.partition().equals(position.partition())
+                && placeOfFinding.offset().equals(position.offset()));
   }
 
   /** The directories under examination: nothing may be written there, whatever command it is. */
@@ -175,8 +210,43 @@ final class Session {
     return isOver;
   }
 
-  void end() {
+  /** Somebody sits there who can answer questions. */
+  void askWith(UnaryOperator<String> user) {
+    asker = Optional.of(user);
+  }
+
+  /** Ends the session, unless that would lose notes and the user prefers to stay. */
+  void leave() {
+    int unsaved = record.unsavedNotes();
+    String loss = Phrases.count(unsaved, "note is", "notes are") + " not saved";
+    if (unsaved > 0 && asker.isPresent()) {
+      console.out().flush();
+      String answer = asker.get().apply(loss + " ('export FILE' saves notes). Leave? [y/N] ");
+      isOver = answer.strip().matches("(?i)y|yes");
+      return;
+    }
+    if (unsaved > 0) {
+      console.advise(
+          "logdiff: "
+              + loss
+              + ". A note takes the rest of its line, so put 'export FILE' on a line of its own.");
+    }
     isOver = true;
+  }
+
+  /** Runs a command whose output goes to a file. */
+  int writingTo(OutputStream file, IntSupplier command) {
+    Console usual = console;
+    IntSupplier usualColumns = columns;
+    console = usual.into(file);
+    columns = console.printable()::lineColumns;
+    try {
+      return command.getAsInt();
+    } finally {
+      console.out().flush();
+      console = usual;
+      columns = usualColumns;
+    }
   }
 
   /**
@@ -238,13 +308,15 @@ final class Session {
     return new LogSteps(place(replica), console::wantsResults);
   }
 
+  /** All replicas of the partition, also if the user has gone to one of them. */
+  List<HeldReplica> allReplicas() throws NotHere {
+    return holdings.ofPartition(replicas().get(0).partition());
+  }
+
   /** All replicas of the partition, around an offset. */
   Neighbourhood around(long offset, int before, int after) throws NotHere {
-    if (position.partition().isEmpty()) {
-      replicas();
-    }
     List<Neighbourhood.Place> all = new ArrayList<>();
-    for (HeldReplica replica : holdings.ofPartition(position.partition().orElseThrow())) {
+    for (HeldReplica replica : allReplicas()) {
       all.add(
           new Neighbourhood.Place(replica.broker(), replica.directory(), replica.storedLogStart()));
     }

@@ -34,7 +34,8 @@ abstract class SessionCommand implements Callable<Integer> {
   @Override
   public final Integer call() {
     Settings usual = session.settings();
-    session.use(settings(usual));
+    Settings own = settings(usual);
+    session.use(own);
     try {
       return run();
     } catch (NotHere e) {
@@ -42,7 +43,9 @@ abstract class SessionCommand implements Callable<Integer> {
     } catch (IOException e) {
       return complain(Unreadable.why(e));
     } finally {
-      session.use(usual);
+      if (session.settings().equals(own)) { // else the command was 'set'
+        session.use(usual);
+      }
     }
   }
 

@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -42,14 +46,16 @@ final class SessionDefaults {
     }
     refuseToWriteIntoEvidence(parsed);
     List<String> whole = new ArrayList<>(List.of(words.get(0)));
-    whole.addAll(settings(parsed));
+    whole.addAll(settings(words.get(0), parsed));
     whole.addAll(partition(words.get(0), parsed));
     whole.addAll(words.subList(1, words.size()));
     int given = parsed.matchedPositionals().size();
     whole.addAll(
-        given == 0 && parsed.hasMatchedOption("--transactional-id")
-            ? session.holdings().arguments()
-            : directories(words.get(0), given));
+        parsed.hasMatchedOption("--bootstrap-server") && words.get(0).equals("txns")
+            ? List.of()
+            : given == 0 && parsed.hasMatchedOption("--transactional-id")
+                ? session.holdings().arguments()
+                : directories(words.get(0), given));
     if (words.equals(List.of("explain"))) {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
@@ -77,7 +83,7 @@ final class SessionDefaults {
     return Optional.ofNullable(matched == null ? null : matched.getValue());
   }
 
-  private List<String> settings(ParseResult parsed) {
+  private List<String> settings(String command, ParseResult parsed) {
     List<String> words = new ArrayList<>();
     Settings settings = session.settings();
     if (settings.showsKeys() && isOpen(parsed, "--show-keys")) {
@@ -86,11 +92,45 @@ final class SessionDefaults {
     if (settings.showsValues() && isOpen(parsed, "--show-values")) {
       words.add("--show-values");
     }
+    // inspect shows the values if it is given any decoding but these.
+    boolean mayDecode =
+        settings.showsValues()
+            || parsed.hasMatchedOption("--show-values")
+            || settings.decoding() == Decoder.NONE;
+    if (settings.decoding() != Decoder.AUTO
+        && mayDecode
+        && command.equals("inspect")
+        && isOpen(parsed, "--decode")) {
+      words.addAll(List.of("--decode", Phrases.name(settings.decoding())));
+    }
+    if (isOpen(parsed, SchemaOptions.SCHEMAS) && settings.decoding().isAutomatic()) {
+      words.addAll(schemas(command, parsed));
+    }
     if (settings.at().isPresent() && isOpen(parsed, "--at")) {
       words.addAll(List.of("--at", settings.at().get().toString()));
     }
     if (settings.color() != ColorMode.AUTO && isOpen(parsed, "--color")) {
       words.addAll(List.of("--color", settings.color().name().toLowerCase(Locale.ROOT)));
+    }
+    return words;
+  }
+
+  /** inspect is given only partition directories, and _schemas may be on another broker. */
+  private List<String> schemas(String command, ParseResult parsed) {
+    Settings settings = session.settings();
+    List<String> words = new ArrayList<>();
+    if (!parsed.hasMatchedOption("--key-message") && !parsed.hasMatchedOption("--value-message")) {
+      words.addAll(settings.schemas().arguments());
+    }
+    boolean readsRecords =
+        settings.showsKeys()
+            || settings.showsValues()
+            || Stream.of("--show-keys", "--show-values", "--grep", "--key")
+                .anyMatch(option -> parsed.hasMatchedOption(option));
+    if (command.equals("inspect") && readsRecords) {
+      for (Path replica : settings.decoder().schemaReplicas()) {
+        words.addAll(List.of(SchemaOptions.SCHEMAS, replica.toString()));
+      }
     }
     return words;
   }
@@ -125,10 +165,29 @@ final class SessionDefaults {
       case "compare", "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
       case "verify-evidence", "key" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
-      case "txns", "clean", "start", "usage" ->
+      case "txns" ->
+          given > 0
+              ? List.of()
+              : session.position().broker().isEmpty()
+                  ? session.holdings().arguments()
+                  : List.of(session.holdings().argument(broker()));
+      case "clean" ->
           given == 0 ? List.of(session.holdings().argument(session.replica().broker())) : List.of();
+      case "start", "usage" ->
+          given == 0 ? List.of(session.holdings().argument(broker())) : List.of();
       default -> List.of();
     };
+  }
+
+  /** The broker of the position, or the only one. */
+  private String broker() throws NotHere {
+    List<String> all = session.holdings().brokers();
+    return session
+        .position()
+        .broker()
+        .or(() -> all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty())
+        .orElseThrow(
+            () -> new NotHere("no broker is selected; cd to one, for example: cd " + all.get(0)));
   }
 
   /** The file, partition directories or log dirs of the position. */

@@ -19,6 +19,7 @@ public final class SessionRecord {
   private final Map<String, Position> marks = new LinkedHashMap<>();
   private final List<Note> notes = new ArrayList<>();
   private long notKept;
+  private int savedNotes;
 
   /**
    * What the user wrote.
@@ -58,6 +59,15 @@ public final class SessionRecord {
 
   void note(Position position, String text) {
     notes.add(new Note(Instant.now(), position.toString(), text));
+  }
+
+  /** An export has all notes so far. */
+  void saved() {
+    savedNotes = notes.size();
+  }
+
+  int unsavedNotes() {
+    return notes.size() - savedNotes;
   }
 
   /** Batches that were looked at, in order. */

@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.logdiff.cli.console.Console;
 
 /** Takes a session's commands from arguments or from a stream. */
@@ -31,6 +32,9 @@ final class Shell {
         }
       }
     }
+    if (!session.isOver()) {
+      session.leave();
+    }
     return status;
   }
 
@@ -44,6 +48,9 @@ final class Shell {
     int status = SessionCommand.DONE;
     BufferedReader in =
         new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
+    if (isPrompting) {
+      session.askWith(question -> ask(in, question));
+    }
     while (!session.isOver()) {
       if (isPrompting) {
         prompt();
@@ -51,17 +58,24 @@ final class Shell {
       isWaiting = true;
       String line = read(in);
       isWaiting = false;
-      if (line == null) {
-        break;
-      }
       console.interruption().clear();
-      status = base.graver(status, runner.line(line));
-    }
-    if (isPrompting && !session.isOver()) {
-      console.out().println();
-      console.out().flush();
+      if (line != null) {
+        status = base.graver(status, runner.line(line));
+      } else {
+        if (isPrompting) {
+          console.out().println();
+          console.out().flush();
+        }
+        session.leave();
+      }
     }
     return status;
+  }
+
+  private String ask(BufferedReader in, String question) {
+    session.console().out().print(question);
+    session.console().out().flush();
+    return Objects.requireNonNullElse(read(in), "yes");
   }
 
   private void prompt() {

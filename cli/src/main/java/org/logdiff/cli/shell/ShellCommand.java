@@ -8,9 +8,12 @@ import java.util.function.Function;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.ColorWord;
 import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.SchemaOptions;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Parameters;
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff shell DIR... [-c COMMANDS]... [--place PLACE] [--show-keys]",
-      "                     [--show-values] [--at TIME] [--echo] [--color WHEN]"
+      "                     [--show-values] [--schemas PATH] [--at TIME] [--echo] ..."
     },
     parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
@@ -77,6 +80,8 @@ public final class ShellCommand extends ConsoleCommand {
   @Option(names = "--show-values", description = "Show values, in all commands.")
   private boolean showValues;
 
+  @Mixin private SchemaOptions schemas;
+
   @Option(
       names = "--at",
       paramLabel = "TIME",
@@ -110,7 +115,14 @@ public final class ShellCommand extends ConsoleCommand {
     return new ShellStart(
             console,
             programCommands.apply(spec),
-            new Settings(showKeys, showValues, color, Optional.ofNullable(at)),
+            new Settings(
+                showKeys,
+                showValues,
+                Decoder.AUTO,
+                new Settings.Schemas(
+                    schemas.decoder(console, brokers(directories)), schemas.arguments()),
+                color,
+                Optional.ofNullable(at)),
             echo)
         .run(directories, brokers(directories), place, commands);
   }

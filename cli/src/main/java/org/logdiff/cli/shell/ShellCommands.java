@@ -17,12 +17,13 @@ public final class ShellCommands {
     OWN.put("around", (session, runner) -> new AroundCommand(session));
     OWN.put("why", (session, runner) -> new WhyCommand(session));
     OWN.put("txn", (session, runner) -> new TxnCommand(session));
-    OWN.put("next", (session, runner) -> new NextCommand(session));
-    OWN.put("prev", (session, runner) -> new PrevCommand(session));
+    OWN.put("next", (session, runner) -> new StepCommand.Next(session));
+    OWN.put("prev", (session, runner) -> new StepCommand.Previous(session));
     OWN.put("goto", (session, runner) -> new GotoCommand(session));
     OWN.put("find", (session, runner) -> new FindCommand(session));
     OWN.put("show", ShowCommand::new);
     OWN.put("hex", HexCommand::new);
+    OWN.put("set", (session, runner) -> new SetCommand(session));
     OWN.put("ls", (session, runner) -> new LsCommand(session));
     OWN.put("cd", (session, runner) -> new CdCommand(session));
     OWN.put("mark", (session, runner) -> new MarkCommand(session));

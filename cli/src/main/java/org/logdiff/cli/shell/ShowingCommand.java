@@ -2,10 +2,13 @@ package org.logdiff.cli.shell;
 
 import picocli.CommandLine.Option;
 
-/** A command of the shell that shows records, and so can show their keys. */
+/** A command of the shell that shows records, and so can show their keys and values. */
 abstract class ShowingCommand extends SessionCommand {
   @Option(names = "--show-keys", description = "Show keys, for this command only.")
   private boolean showsKeys;
+
+  @Option(names = "--show-values", description = "Show values, for this command only.")
+  private boolean showsValues;
 
   ShowingCommand(Session session) {
     super(session);
@@ -13,7 +16,6 @@ abstract class ShowingCommand extends SessionCommand {
 
   @Override
   final Settings settings(Settings usual) {
-    return new Settings(
-        showsKeys || usual.showsKeys(), usual.showsValues(), usual.color(), usual.at());
+    return usual.showing(showsKeys || usual.showsKeys(), showsValues || usual.showsValues());
   }
 }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
@@ -30,30 +33,57 @@ final class Steps {
    */
   Optional<Found> nearest(boolean isBackward, Function<LogSteps, Optional<LogEntry>> step)
       throws NotHere {
-    Comparator<Found> byOffset = Comparator.comparingLong(found -> found.entry().offset());
-    return session.replicas().stream()
-        .flatMap(replica -> found(replica, step).stream())
-        .min(isBackward ? byOffset.reversed() : byOffset);
+    Optional<Found> nearest = Optional.empty();
+    try (SearchProgress progress = new SearchProgress(session, isBackward)) {
+      for (HeldReplica replica : session.replicas()) {
+        LogSteps log = progress.steps(replica, nearest.map(found -> found.entry().offset()));
+        Optional<Found> own = step.apply(log).map(entry -> new Found(replica, entry));
+        finish(log, own.isEmpty());
+        nearest = Stream.concat(nearest.stream(), own.stream()).min(order(isBackward));
+      }
+    }
+    return nearest;
   }
 
-  private Optional<Found> found(HeldReplica replica, Function<LogSteps, Optional<LogEntry>> step) {
-    LogSteps steps = session.steps(replica);
-    Optional<LogEntry> entry = step.apply(steps);
-    session.complainOfUnread(steps.failures());
-    isUnread |= entry.isEmpty() && !steps.failures().isEmpty();
+  /** The nearest entries on any of the replicas, the nearest first, and one for each offset. */
+  List<Found> several(boolean isBackward, int most, Function<LogSteps, List<LogEntry>> step)
+      throws NotHere {
+    Set<Found> all = new TreeSet<>(order(isBackward));
+    for (HeldReplica replica : session.replicas()) {
+      LogSteps log = session.steps(replica);
+      List<LogEntry> entries = step.apply(log);
+      finish(log, entries.isEmpty());
+      entries.forEach(entry -> all.add(new Found(replica, entry)));
+    }
+    return all.stream().limit(most).toList();
+  }
+
+  private static Comparator<Found> order(boolean isBackward) {
+    Comparator<Found> byOffset = Comparator.comparingLong(found -> found.entry().offset());
+    return isBackward ? byOffset.reversed() : byOffset;
+  }
+
+  private void finish(LogSteps log, boolean isNothingFound) {
+    session.complainOfUnread(log.failures());
+    isUnread |= isNothingFound && !log.failures().isEmpty();
     session.console().interruption().check(); // what was not found may only not be read
-    return entry.map(e -> new Found(replica, e));
   }
 
   /** Goes to what was found and shows it; or says that there is none. */
   int go(Optional<Found> found, String otherwise) throws NotHere, IOException {
-    if (found.isEmpty() && isUnread) {
+    return go(found.stream().toList(), otherwise);
+  }
+
+  /** Goes to the last of some entries, and shows them all. */
+  int go(List<Found> passed, String otherwise) throws NotHere, IOException {
+    if (passed.isEmpty() && isUnread) {
       return SessionCommand.NOT_DONE; // and it has been said why
-    } else if (found.isEmpty()) {
+    } else if (passed.isEmpty()) {
       throw new NotHere(otherwise);
     }
-    session.see(found.get().replica(), found.get().entry());
-    new EntryView(session).show(found.get().entry());
+    Found last = passed.get(passed.size() - 1);
+    session.see(last.replica(), last.entry());
+    new EntryView(session).show(passed.stream().map(Found::entry).toList());
     return SessionCommand.DONE;
   }
 
@@ -64,7 +94,7 @@ final class Steps {
     session.move(session.position().at(offset));
     if (there.isPresent() && replicas.size() == 1) {
       session.record().see(replicas.get(0), there.get().entry());
-      new EntryView(session).show(there.get().entry());
+      new EntryView(session).show(List.of(there.get().entry()));
       return SessionCommand.DONE;
     }
     there.ifPresent(found -> session.record().see(found.replica(), found.entry()));

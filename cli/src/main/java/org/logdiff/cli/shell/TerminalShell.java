@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.History;
 import org.jline.reader.LineReader;
@@ -24,11 +22,6 @@ final class TerminalShell {
   private static final int HISTORY_LINES = 2000;
   private static final int WIDTH = 80;
   private static final int MOST_FAILURES = 5;
-
-  /** Commands, a bar after a blank and outside quotes, and a command line for sh. */
-  private static final Pattern PIPE =
-      Pattern.compile(
-          "(?!\\s*(?:note|mark)\\s)((?:[^'\"#|]++|'[^']*'|\"[^\"]*\"|(?<! )\\|)++)\\|\\s*(\\S.*)");
 
   private final Terminal terminal;
   private final Interruption interruption;
@@ -47,6 +40,7 @@ final class TerminalShell {
   int run(Session session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
     session.measureBy(this::width);
+    session.askWith(question -> ask(reader, question));
     session.keepHistory(() -> lines(reader.getHistory()));
     terminal.handle(Terminal.Signal.INT, signal -> interruption.request());
     Attributes cooked = terminal.getAttributes();
@@ -61,23 +55,38 @@ final class TerminalShell {
         Thread.interrupted(); // a Ctrl-C for the line that came too late
         interruption.clear();
         pager.begin();
-        Matcher piped = PIPE.matcher(line);
-        if (piped.matches()) {
-          pipe(session, runner, piped.group(1), piped.group(2));
-        } else {
-          runner.line(line);
+        Optional<CommandWords.Line> parsed = runner.parse(line, true);
+        if (parsed.isPresent() && parsed.get().program().isPresent()) {
+          pipe(session, runner, parsed.get());
+        } else if (parsed.isPresent()) {
+          runner.commands(parsed.get().commands());
         }
         pager.end();
       } catch (UserInterruptException e) {
         Thread.interrupted(); // nobody wants the line
       } catch (EndOfFileException e) {
-        session.end();
+        session.leave();
       } catch (IOError e) {
         failures++;
         recover(e, failures, cooked);
       }
     }
     return SessionCommand.DONE;
+  }
+
+  /** Ctrl-D says yes, so that a terminal that is gone cannot keep the shell alive. */
+  private static String ask(LineReader reader, String question) {
+    reader.setVariable(LineReader.DISABLE_HISTORY, true);
+    try {
+      return reader.readLine(question);
+    } catch (UserInterruptException e) {
+      Thread.interrupted();
+      return "no";
+    } catch (EndOfFileException e) {
+      return "yes";
+    } finally {
+      reader.setVariable(LineReader.DISABLE_HISTORY, false);
+    }
   }
 
   private int width() {
@@ -125,9 +134,9 @@ final class TerminalShell {
     return lines;
   }
 
-  private void pipe(Session session, LineRunner runner, String commands, String program) {
+  private void pipe(Session session, LineRunner runner, CommandWords.Line line) {
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-c", program)
+        new ProcessBuilder("sh", "-c", line.program().orElseThrow())
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().putIfAbsent("LESS", "R"); // so that less shows colours
@@ -135,7 +144,7 @@ final class TerminalShell {
       Process process = builder.start();
       try (OutputStream input = process.getOutputStream()) {
         pager.divert(input);
-        runner.line(commands);
+        runner.commands(line.commands());
       } catch (IOException e) {
         interruption.satisfy(); // it has seen enough
       }

@@ -1,40 +1,43 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
-import org.logdiff.analysis.TransactionListing;
-import org.logdiff.analysis.TransactionsRequest;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.inspect.LogEntry;
-import org.logdiff.analysis.plan.OpenTransactionResults;
-import org.logdiff.analysis.transaction.health.Fates;
-import org.logdiff.analysis.transaction.listing.ListedTransaction;
-import org.logdiff.analysis.transaction.listing.TransactionFilter;
-import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.cli.console.Detail;
-import org.logdiff.cli.console.ProgressLine;
-import org.logdiff.cli.option.BrokerArgument;
-import org.logdiff.cli.txns.TransactionsRenderer;
+import org.logdiff.analysis.inspect.LogSteps;
+import org.logdiff.analysis.inspect.browse.TransactionBatches;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordBatchHeader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Shows the transaction that an offset belongs to. */
+/** Shows one transaction on all replicas, with the entries of its coordinator. */
 @Command(
     name = "txn",
     description = {
-      "Shows the transaction that an offset belongs to.",
-      "The offset may be data or a transaction marker. Reads each replica's whole log, as"
-          + " txns does."
+      "Shows a transaction on all replicas, and in its coordinator's log.",
+      "After 'finding', it is the finding's transaction. Otherwise it is the transaction whose"
+          + " data or marker is at the offset, on any replica."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "txn [OFFSET]")
-final class TxnCommand extends SessionCommand {
-  private static final int MOST_LISTED = 100_000;
-
+final class TxnCommand extends ShowingCommand {
   @Parameters(arity = "0..1", paramLabel = "OFFSET", description = "Default: where you are.")
   private Long offset;
+
+  private final Map<String, LogSteps> logs = new LinkedHashMap<>();
+  private TopicPartition partition;
 
   TxnCommand(Session session) {
     super(session);
@@ -42,81 +45,141 @@ final class TxnCommand extends SessionCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    List<HeldReplica> replicas = session().replicas();
+    partition = session().replicas().get(0).partition();
     long asked = session().offset(offset);
+    Optional<Finding> chosen = offset == null ? session().findingHere() : Optional.empty();
     session().move(session().position().at(asked));
-    LogEntry entry =
-        new Steps(session())
-            .nearest(false, log -> log.at(asked))
-            .map(Steps.Found::entry)
-            .orElseThrow(() -> new NotHere("there is nothing at offset " + asked + " here"));
-    if (!entry.header().isTransactional()) {
-      throw new NotHere("offset " + asked + " is not part of a transaction");
-    }
-    TransactionFilter filter =
-        new TransactionFilter(false, false, OptionalLong.of(entry.header().producerId()));
-    int status = DONE;
-    boolean isFirst = true;
-    for (HeldReplica replica : replicas) {
-      if (!isFirst) {
-        session().console().out().println();
+    TransactionBatches batches;
+    List<Comparisons.Numbered> findings = List.of();
+    try (SearchProgress progress = new SearchProgress(session(), false)) {
+      for (HeldReplica replica : session().allReplicas()) {
+        logs.put(replica.broker(), progress.wholeLog(replica));
       }
-      isFirst = false;
-      status = show(list(replica, filter), filter, asked) ? status : NOT_DONE;
+      Optional<RecordBatchHeader> batch = batchToFollow(chosen, asked);
+      session().console().interruption().check();
+      if (batch.isPresent() || chosen.isEmpty()) {
+        RecordBatchHeader start = batch.orElseThrow(() -> noTransactionAt(asked));
+        batches = TransactionBatches.of(logs, start, new TreeSet<>());
+        if (logs.size() > 1 && (chosen.isPresent() || !isEverywhereWhole(batches))) {
+          List<Comparisons.Numbered> all =
+              new Comparisons(session()).findingsOf(partition.toString());
+          NavigableSet<Long> lost = lostMarkers(all, start.producerId());
+          batches = lost.isEmpty() ? batches : TransactionBatches.of(logs, start, lost);
+          findings = concerning(all, batches);
+        }
+      } else if (isOfTransaction(chosen.get())) {
+        batches = TransactionBatches.withoutBatches(logs, chosen.get().producerId());
+        findings =
+            session().numbered().stream()
+                .filter(each -> each.finding().equals(chosen.get()))
+                .toList();
+      } else {
+        session().say("This finding cites no record of a transaction.");
+        return DONE;
+      }
     }
-    return status;
+    logs.values().forEach(log -> session().complainOfUnread(log.failures()));
+    session().console().interruption().check();
+    new TransactionText(session(), partition, batches, findings).render();
+    return logs.values().stream().allMatch(log -> log.failures().isEmpty()) ? DONE : NOT_DONE;
   }
 
-  private TransactionsReport list(HeldReplica replica, TransactionFilter filter) {
-    try (ProgressLine progress = session().console().progress()) {
-      return TransactionListing.run(
-          new TransactionsRequest(
-              BrokerArgument.paths(session().holdings().argument(replica.broker())),
-              Optional.of(replica.partition().toString()),
-              filter,
-              MOST_LISTED),
-          progress);
+  /** A batch of the chosen finding, or at the offset, or of a finding about the offset. */
+  private Optional<RecordBatchHeader> batchToFollow(Optional<Finding> chosen, long asked)
+      throws NotHere {
+    if (chosen.isEmpty() && (logs.size() == 1 || entryAt(asked).isPresent())) {
+      return transactionalAt(asked);
     }
+    Comparisons comparisons = new Comparisons(session());
+    List<Comparisons.Numbered> findings =
+        chosen.isPresent()
+            ? List.of(new Comparisons.Numbered(0, partition.toString(), chosen.get()))
+            : comparisons.about(partition.toString(), asked).stream()
+                .filter(each -> placeOfLostMarker(each.finding()).isPresent())
+                .toList();
+    return findings.stream().flatMap(each -> batchOf(each).stream()).findFirst();
   }
 
-  private boolean show(TransactionsReport report, TransactionFilter filter, long asked)
-      throws IOException {
-    report.failures().forEach(session().console()::complain);
-    TransactionsReport one =
-        new TransactionsReport(
-            report.partition(),
-            report.replica(),
-            report.totals(),
-            report.transactions().stream()
-                .filter(transaction -> belongs(transaction, asked))
-                .toList(),
-            0,
-            report.standstill(),
-            report.coordinator(),
-            report.failures(),
-            report.notExamined(),
-            report.sibling(),
-            report.placement(),
-            new Fates(
-                report.fates().open(),
-                report.fates().aborts().stream()
+  private Optional<RecordBatchHeader> batchOf(Comparisons.Numbered numbered) {
+    Finding finding = numbered.finding();
+    return placeOfLostMarker(finding)
+        .flatMap(place -> TransactionBatches.dataBefore(logs.values(), finding.producerId(), place))
+        .or(
+            () ->
+                numbered.citedOffsets().stream()
+                    // The further batches of a key's finding only show where other logs go on.
+                    .limit(finding.key() != null ? 1 : Long.MAX_VALUE)
+                    .flatMap(cited -> transactionalAt(cited).stream())
                     .filter(
-                        abort ->
-                            abort.data().firstOffset() <= asked
-                                && asked <= abort.data().marker().offset())
-                    .toList()));
-    new TransactionsRenderer(
-            session().paint(), session().console().printable(), Detail.VERBOSE, MOST_LISTED)
-        .render(OpenTransactionResults.of(one), filter, session().console().out());
-    return report.failures().isEmpty();
+                        batch ->
+                            finding.key() != null
+                                || finding.producerId() == null
+                                || finding.producerId() == batch.producerId())
+                    .findFirst());
   }
 
-  private static boolean belongs(ListedTransaction transaction, long offset) {
-    boolean isData =
-        transaction
-            .data()
-            .map(data -> data.firstOffset() <= offset && offset <= data.lastOffset())
-            .orElse(false);
-    return isData || transaction.end().map(end -> end.offset() == offset).orElse(false);
+  private static boolean isOfTransaction(Finding finding) {
+    return finding.producerId() != null && KindTable.of(finding).lack().isMarker();
+  }
+
+  /** The offset of the marker that a finding says was lost, or the lowest that it can have had. */
+  static Optional<Long> placeOfLostMarker(Finding finding) {
+    if (!isOfTransaction(finding) || !KindTable.of(finding).isLoss()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(finding.offset())
+        .or(() -> finding.candidateOffsets().stream().map(OffsetRange::first).findFirst());
+  }
+
+  private static NavigableSet<Long> lostMarkers(
+      List<Comparisons.Numbered> findings, long producerId) {
+    return findings.stream()
+        .map(Comparisons.Numbered::finding)
+        .filter(finding -> Objects.equals(finding.producerId(), producerId))
+        .flatMap(finding -> placeOfLostMarker(finding).stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The findings that cite a batch of the transaction. */
+  private List<Comparisons.Numbered> concerning(
+      List<Comparisons.Numbered> findings, TransactionBatches batches) {
+    return findings.stream()
+        .filter(each -> Objects.equals(each.finding().producerId(), batches.producerId()))
+        .filter(each -> each.finding().key() == null || isOfTransaction(each.finding()))
+        .filter(
+            each ->
+                batches.data().isPresent()
+                    && batchOf(each)
+                        .filter(batch -> batches.data().get().contains(batch.baseOffset()))
+                        .isPresent())
+        .toList();
+  }
+
+  /** Then no replica has lost anything of it, and no comparison is needed. */
+  private static boolean isEverywhereWhole(TransactionBatches batches) {
+    return batches.parts().stream()
+        .allMatch(
+            part ->
+                part.marker().filter(LogEntry::isRecord).isPresent()
+                    && part.batches().equals(batches.parts().get(0).batches()));
+  }
+
+  /** The replica that the user has gone to is asked first, because diverged logs differ. */
+  private Optional<LogEntry> entryAt(long at) {
+    return Stream.concat(
+            session().position().broker().map(logs::get).stream(), logs.values().stream())
+        .flatMap(log -> log.at(at).stream())
+        .findFirst();
+  }
+
+  private Optional<RecordBatchHeader> transactionalAt(long at) {
+    return entryAt(at).map(LogEntry::header).filter(RecordBatchHeader::isTransactional);
+  }
+
+  private NotHere noTransactionAt(long at) {
+    return new NotHere(
+        entryAt(at).isPresent()
+            ? "offset " + at + " is not part of a transaction"
+            : "no replica has a batch at offset " + at + "; 'around' shows the nearest ones");
   }
 }

@@ -10,7 +10,6 @@ import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
-import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
@@ -51,12 +50,10 @@ final class WhyCommand extends SessionCommand {
     }
     if (session().holdings().ofPartition(replicas.get(0).partition()).size() > 1) {
       String partition = replicas.get(0).partition().toString();
-      ComparisonReport compared = new Comparisons(session()).reportOf(partition);
       text.findings(
           asked,
-          Comparisons.about(compared, partition, asked).stream()
-              .map(WhyCommand::numbered)
-              .toList());
+          new Comparisons(session())
+              .about(partition, asked).stream().map(WhyCommand::numbered).toList());
     }
     return status;
   }

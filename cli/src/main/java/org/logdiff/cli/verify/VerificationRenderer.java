@@ -66,7 +66,7 @@ public final class VerificationRenderer {
       case VERIFIED_WITHOUT_WORDING ->
           page.paragraph(
               2,
-              "The verdicts, findings, replicas and exhibits equal a new comparison. Do not rely on"
+              "The verdicts, findings, replicas and cited batches equal a new comparison. Do not rely on"
                   + " the report's sentences and commands; compare the replicas yourself for those.");
       case JUDGED_DIFFERENTLY ->
           page.paragraph(

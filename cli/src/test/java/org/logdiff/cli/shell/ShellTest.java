@@ -155,6 +155,8 @@ class ShellTest {
   @CsvSource({
     "export %s/x.json",
     "'explain --list --json %s/x.json'",
+    "findings > %s/x.txt",
+    "ls >> %s/leader-epoch-checkpoint",
     "diff --json %s/x.json",
     "diff samples/captured/healthy/kafka1 samples/captured/healthy/kafka2 --report %s/x.html",
     "diff --remedy-script %s/x.sh",
@@ -184,7 +186,7 @@ class ShellTest {
         Sessions.run(evidence, 3, "cd kafka1/foo-0; find damage; around 6; goto 6");
     assertTrue(result.out().contains("! damaged"), result.out());
     assertTrue(
-        result.out().lines().anyMatch(line -> line.matches("> +6 +\\? +data p2000 +data p2000")),
+        result.out().lines().anyMatch(line -> line.matches("> +6 +\\? +data +data .* p2000 .*")),
         result.out());
     assertTrue(result.out().contains("! kafka1: 79 bytes at position 166"), result.out());
   }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
+import org.logdiff.cli.compare.json.SessionJson;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.PartitionSummary;
@@ -57,6 +58,12 @@ public final class HtmlReport {
 
   /** Writes the page. */
   public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
+    render(result, List.of(), out);
+  }
+
+  /** Writes the page with the notes that somebody has taken in the shell. */
+  public void render(Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
+      throws IOException {
     ComparisonReport report = result.report();
     HtmlWriter html = new HtmlWriter(out, brokerNames);
     html.doctype();
@@ -81,6 +88,7 @@ public final class HtmlReport {
     failures(html, report.failures());
     new FirstScreen(html)
         .write(summary, sections == 0 ? null : ordered.get(0), findings, result.plan());
+    NotesSection.write(html, notes);
     if (unwell.size() > 1) {
       FleetSection.write(html, reports(unwell));
     }

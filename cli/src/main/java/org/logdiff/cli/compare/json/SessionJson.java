@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.output.json.ExhibitJson;
+import org.logdiff.cli.output.text.Times;
 
 /**
  * What somebody has seen and noted in a shell.
@@ -31,6 +32,11 @@ public record SessionJson(
   public record Note(String at, String place, String text) {
     public static Note of(Instant at, String place, String text) {
       return new Note(at.truncatedTo(ChronoUnit.MILLIS).toString(), place, text);
+    }
+
+    /** Where and when the note was taken, for people. */
+    public String origin() {
+      return (place.isEmpty() ? "" : place + ", ") + Times.readableIn(at);
     }
   }
 

@@ -97,6 +97,16 @@ public final class Causes {
     return paragraphs;
   }
 
+  /** The findings of one cause, and the cause in words. */
+  public record Group(Paragraph paragraph, List<PlacedFinding> findings) {}
+
+  /** All causes, the most urgent first. */
+  public List<Group> groups() {
+    return causes.stream()
+        .map(cause -> new Group(cause.paragraph(!isInOnePartition(), false), cause.findings()))
+        .toList();
+  }
+
   public int paragraphCount() {
     return told().size();
   }

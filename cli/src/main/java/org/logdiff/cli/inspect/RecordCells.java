@@ -1,0 +1,85 @@
+package org.logdiff.cli.inspect;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.analysis.replica.key.DecodedKey;
+import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.ShownBytes;
+import org.logdiff.format.batch.Record;
+import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.message.MessageReading;
+import org.logdiff.format.message.MessageText;
+import org.logdiff.format.message.RecordReading;
+
+/** A record's key and value for one line of a table, as far as the user has asked to see them. */
+public final class RecordCells {
+  /** Of the hash that stands for a key. */
+  public static final int HASH_COLUMNS = "sha256:".length() + 8;
+
+  private static final String GAP = "  ";
+
+  /** A message's kind, version and fields. Beside a key, the fields say more than the kind. */
+  private static final Pattern VERSION =
+      Pattern.compile("^(\\w+?)(?:Value|Record)? \\d+: (.*)", Pattern.DOTALL);
+
+  private final InspectionStyle style;
+  private final ShownBytes bytes;
+
+  public RecordCells(InspectionStyle style, ShownBytes bytes) {
+    this.style = style;
+    this.bytes = bytes;
+  }
+
+  /** Empty in an internal topic whose records have no keys. */
+  public String key(Item.LogRecord item) {
+    Optional<DecodedKey> decoded = item.reading().flatMap(DecodedKey::of);
+    if (decoded.isPresent()) {
+      return decoded.get().text();
+    }
+    return item.record()
+        .key()
+        .map(
+            key ->
+                style.showsKeys()
+                    ? bytes.shown(key, style.decoder().key(item))
+                    : KeyDigest.of(key).substring(0, HASH_COLUMNS))
+        .orElse(item.reading().isPresent() ? "" : "null");
+  }
+
+  public String value(Item.LogRecord item) {
+    Record record = item.record();
+    Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
+    StringBuilder text = new StringBuilder();
+    if (record.value().isEmpty()) {
+      text.append(item.kind() == RecordKind.TOMBSTONE ? "tombstone" : "null");
+      item.reading()
+          .flatMap(DecodedKey::of)
+          .ifPresent(key -> text.append(" of ").append(key.kind()));
+    } else if (message.isPresent()) {
+      text.append(
+          bytes.message(
+              VERSION
+                  .matcher(MessageText.of(message.get(), style.showsValues()))
+                  .replaceFirst(item.record().key().isPresent() ? "$2 ($1)" : "$1: $2")));
+    } else if (style.showsValues()) {
+      text.append(
+          item.decoded()
+              .filter(any -> !style.decodesPlainText())
+              .map(bytes::decoded)
+              .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item))));
+    } else {
+      text.append(Phrases.count(record.value().get().length(), "byte", "bytes"));
+    }
+    for (RecordHeader header : style.showsValues() ? record.headers() : List.<RecordHeader>of()) {
+      text.append(GAP)
+          .append(bytes.shown(header.key()))
+          .append('=')
+          .append(header.value().map(bytes::shown).orElse("null"));
+    }
+    return text.toString();
+  }
+}

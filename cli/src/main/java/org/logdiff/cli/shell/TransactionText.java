@@ -1,0 +1,309 @@
+package org.logdiff.cli.shell;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.inspect.Neighbourhood;
+import org.logdiff.analysis.inspect.browse.TransactionBatches;
+import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.witness.CoordinatorTransaction;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.output.text.NotExaminedLines;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordBatchHeader;
+
+/** One transaction for people: its records on all replicas, and its coordinator's entries. */
+final class TransactionText {
+  private static final int FIRST_RECORDS = 5;
+  private static final int MOST_ENTRIES = 8;
+
+  private final Session session;
+  private final Page page;
+  private final TopicPartition partition;
+  private final TransactionBatches transaction;
+  private final List<Comparisons.Numbered> findings;
+
+  /**
+   * @param findings those about this transaction
+   */
+  TransactionText(
+      Session session,
+      TopicPartition partition,
+      TransactionBatches transaction,
+      List<Comparisons.Numbered> findings) {
+    this.session = session;
+    this.page = new Page(session.console().out(), session.paint(), session.console().printable());
+    this.partition = partition;
+    this.transaction = transaction;
+    this.findings = findings;
+  }
+
+  void render() throws IOException, NotHere {
+    List<RecordBatchHeader> batches = transaction.batches();
+    page.heading(
+        0,
+        Style.STRONG,
+        "Transaction of producer %d%s in %s: %s."
+            .formatted(
+                transaction.producerId(),
+                batches.isEmpty() ? "" : ", epoch " + batches.get(0).producerEpoch() + ",",
+                partition,
+                transaction.data().map(Phrases::offsets).orElse("no replica has any of its data")));
+    for (Comparisons.Numbered each : findings) {
+      page.paragraph(
+          0, "Finding " + each.number() + ": " + Times.readableIn(each.finding().summary()) + ".");
+    }
+    if (mayBeSeveral()) {
+      page.paragraph(
+          0,
+          "A marker that no replica has any more may have been between these records, so they may"
+              + " belong to several transactions.");
+    }
+    Neighbourhood rows = rows();
+    if (!rows.rows().isEmpty()) {
+      session.say("");
+      new EntryView(session).show(rows);
+    }
+    page.blank();
+    for (TransactionBatches.Part part : transaction.parts()) {
+      // Without any batch, nothing says which of the producer's markers is this transaction's.
+      if (!rows.rows().isEmpty()) {
+        page.item(0, part.replica() + ": ", holding(part));
+      }
+    }
+    page.blank();
+    coordinator();
+  }
+
+  private boolean mayBeSeveral() {
+    return session.report().stream()
+        .flatMap(report -> report.partitions().stream())
+        .filter(compared -> compared.partition().equals(partition.toString()))
+        .flatMap(compared -> compared.transactions().listed().stream())
+        .anyMatch(
+            listed ->
+                listed.producerId() == transaction.producerId()
+                    && !listed.isCertainlyOne()
+                    && transaction.data().equals(Optional.of(listed.data())));
+  }
+
+  /** The first records, the last one, and the place of the marker. */
+  private Neighbourhood rows() throws NotHere {
+    List<Neighbourhood> read = new ArrayList<>();
+    Map<Long, Neighbourhood.Row> rows = new TreeMap<>();
+    for (long base :
+        transaction.batches().stream().map(RecordBatchHeader::baseOffset).distinct().toList()) {
+      if (rows.size() < FIRST_RECORDS) {
+        rowsAround(base, 0, FIRST_RECORDS, read)
+            .filter(row -> hasData(row) && rows.size() < FIRST_RECORDS)
+            .forEachOrdered(row -> rows.put(row.first(), row));
+      }
+    }
+    if (transaction.data().isPresent()) {
+      rowsAround(transaction.data().get().last() + 1, 1, 0, read)
+          .filter(this::hasData)
+          .findFirst()
+          .ifPresent(row -> rows.put(row.first(), row));
+    }
+    Set<Long> places = new TreeSet<>();
+    transaction.markerOffset().ifPresent(places::add);
+    findings.stream()
+        .filter(each -> each.finding().offset() != null)
+        .forEach(each -> TxnCommand.placeOfLostMarker(each.finding()).ifPresent(places::add));
+    for (long place : places) {
+      rowsAround(place, 0, 0, read).forEach(row -> rows.put(row.first(), row));
+    }
+    return new Neighbourhood(
+        session.offset(null),
+        transaction.parts().stream().map(TransactionBatches.Part::replica).toList(),
+        List.copyOf(rows.values()),
+        read.stream().flatMap(each -> each.damage().stream()).distinct().toList(),
+        read.stream().flatMap(each -> each.failures().stream()).distinct().toList());
+  }
+
+  private Stream<Neighbourhood.Row> rowsAround(
+      long offset, int before, int after, List<Neighbourhood> read) throws NotHere {
+    Neighbourhood found = session.around(offset, before, after);
+    read.add(found);
+    return found.rows().stream();
+  }
+
+  private boolean hasData(Neighbourhood.Row row) {
+    return transaction.data().filter(data -> data.contains(row.first())).isPresent()
+        && row.cells().stream()
+            .flatMap(cell -> cell.entry().stream())
+            .anyMatch(entry -> entry.header().producerId() == transaction.producerId());
+  }
+
+  private String holding(TransactionBatches.Part part) {
+    String data =
+        part.records() > 0
+            ? Phrases.count(part.records(), "record", "records")
+            : part.batches().isEmpty() ? "no records" : "only empty batches";
+    String marker =
+        part.marker()
+            .map(
+                entry ->
+                    (entry.isRecord()
+                            ? "the " + NeighbourhoodText.word(entry) + " marker"
+                            : "the marker's empty control batch")
+                        + " at offset "
+                        + entry.offset())
+            .orElse("no marker");
+    String end = "";
+    if (!part.batches().isEmpty() && part.marker().filter(LogEntry::isRecord).isEmpty()) {
+      end =
+          part.endedBy()
+              .map(
+                  later ->
+                      " The producer's next marker in this log is the %s at offset %d."
+                          .formatted(NeighbourhoodText.word(later), later.offset()))
+              .orElse(" No marker of the producer follows, so it is open in this log.");
+    }
+    return data
+        + " and "
+        + marker
+        + "."
+        + (part.hasDamage() ? " Part of this log cannot be read, and may hide more." : end);
+  }
+
+  private void coordinator() throws IOException {
+    List<Path> logDirs =
+        session.holdings().held().replicas().stream()
+            .filter(replica -> replica.partition().topic().equals(TransactionCoordinatorLog.TOPIC))
+            .map(HeldReplica::logDir)
+            .distinct()
+            .toList();
+    if (logDirs.isEmpty()) {
+      page.paragraph(
+          0,
+          "The directories have no __transaction_state, so the coordinator's entries are unknown.");
+      return;
+    }
+    long producerId = transaction.producerId();
+    TransactionCoordinatorLog log = TransactionCoordinatorLog.read(logDirs, id -> id == producerId);
+    List<CoordinatorEntry> all = log.of(producerId);
+    // The comparison has more evidence, so nothing is concluded that its finding does not cite.
+    Optional<CoordinatorOutcome> outcome =
+        outcome(log)
+            .filter(
+                found -> findings.isEmpty() || found.entries().stream().anyMatch(this::isCited));
+    Optional<CoordinatorTransaction> ended = endedWithMarker(log);
+    List<CoordinatorEntry> entries = all.stream().filter(this::isCited).toList();
+    String lead;
+    if (outcome.isPresent()) {
+      entries = outcome.get().entries();
+      lead =
+          Phrases.capital(outcome.get().statement())
+              + (outcome.get().basis() == CoordinatorOutcome.Basis.TIMES
+                  ? ", matched by timestamps"
+                  : "")
+              + ".";
+    } else if (!entries.isEmpty()) {
+      lead =
+          "The finding cites these entries of transactional id "
+              + all.get(0).transactionalId()
+              + ".";
+    } else if (ended.isPresent()) {
+      entries = ended.get().entries();
+      lead =
+          "The coordinator's entries for transactional id %s, matched by the marker's timestamp:"
+              .formatted(ended.get().transactionalId());
+    } else if (!all.isEmpty()) {
+      entries = all.subList(Math.max(0, all.size() - 3), all.size());
+      lead =
+          "The coordinator's log does not show how this transaction ended. These are the latest entries of transactional id "
+              + all.get(0).transactionalId()
+              + ", which may be about other transactions.";
+    } else {
+      lead =
+          "The given partitions of __transaction_state have no entry of producer "
+              + producerId
+              + ".";
+    }
+    page.paragraph(0, lead);
+    entries(entries);
+    for (String gap : new NotExaminedLines(log.notes()).open()) {
+      page.item(0, "Not examined: ", gap);
+    }
+  }
+
+  private Optional<CoordinatorOutcome> outcome(TransactionCoordinatorLog log) {
+    List<RecordBatchHeader> batches = transaction.batches();
+    if (batches.isEmpty()) {
+      return Optional.empty();
+    }
+    RecordBatchHeader first = batches.get(0);
+    // The cleaner stores a delete horizon in place of the first record's timestamp.
+    boolean hasFirstTime = !first.hasDeleteHorizon() && !first.isEmpty();
+    return log.outcomeOf(
+        transaction.producerId(),
+        first.producerEpoch(),
+        hasFirstTime ? first.baseTimestamp() : first.maxTimestamp(),
+        batches.get(batches.size() - 1).maxTimestamp(),
+        partition);
+  }
+
+  /** The only transaction whose markers the coordinator was writing at the time of this marker. */
+  private Optional<CoordinatorTransaction> endedWithMarker(TransactionCoordinatorLog log) {
+    List<Long> times =
+        transaction.parts().stream()
+            .flatMap(part -> part.marker().stream())
+            .map(marker -> marker.header().maxTimestamp())
+            .toList();
+    List<CoordinatorTransaction> matching =
+        log.transactionsOf(transaction.producerId()).stream()
+            .filter(
+                each ->
+                    !times.isEmpty()
+                        && each.markerTime()
+                            .filter(time -> time.includes(times.get(0)))
+                            .isPresent())
+            .toList();
+    return matching.size() == 1 ? Optional.of(matching.get(0)) : Optional.empty();
+  }
+
+  private boolean isCited(CoordinatorEntry entry) {
+    return findings.stream()
+        .flatMap(each -> each.finding().exhibits().stream())
+        .anyMatch(
+            exhibit ->
+                Objects.equals(exhibit.offset(), entry.offset())
+                    && exhibit.file().getParent().endsWith(entry.log().toString()));
+  }
+
+  private void entries(List<CoordinatorEntry> entries) throws IOException {
+    if (entries.isEmpty()) {
+      return;
+    }
+    List<List<String>> rows = new ArrayList<>();
+    for (CoordinatorEntry entry :
+        entries.subList(Math.max(0, entries.size() - MOST_ENTRIES), entries.size())) {
+      rows.add(
+          List.of(
+              "  " + entry.log() + "@" + entry.offset(),
+              Times.of(entry.timestampMs()),
+              entry.status() + ", epoch " + entry.producerEpoch()));
+    }
+    if (entries.size() > MOST_ENTRIES) {
+      page.paragraph(2, "(" + (entries.size() - MOST_ENTRIES) + " earlier entries are left out)");
+    }
+    new ListingText(session.console().out(), session.paint(), session.console().printable())
+        .table(rows);
+  }
+}

@@ -1,0 +1,217 @@
+package org.logdiff.cli.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** What people try first in the shell. */
+class BrowsingTest {
+  private static final String STUCK = "stuck-lso-aborted-tv2-killed";
+  private static final String NOTE = "it's lost; see #4711 <b>\"now\"</b> | a > b \\n `x`";
+
+  @TempDir Path folder;
+
+  private static String out(String sample, String... commands) {
+    Sessions.Result result = Sessions.run(sample, commands);
+    assertEquals(0, result.status(), result.err());
+    return result.out();
+  }
+
+  /** The offset of the row that the last side-by-side view points at. */
+  private static long here(String... commands) {
+    List<String> rows = out(STUCK, commands).lines().filter(line -> line.startsWith("> ")).toList();
+    return Long.parseLong(rows.get(rows.size() - 1).split(" +", -1)[1]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "goto 2; next 5, 22",
+    "goto 22; prev 4, 3",
+    "goto 24; next 100, 26",
+    "goto 22; goto -10, 12",
+    "goto -10, 17",
+    "goto 2; goto +20, 22",
+    "goto 2; goto -10, 0",
+    "goto 2026-11-30 22:19:40 UTC, 20",
+    "goto time 2026-11-30 22:19:37 to 22:19:45 UTC, 20",
+    "goto time '2026-11-30 22:19:34 UTC', 2",
+    "goto 2026-11-30T22:19:34.070Z, 3",
+    "goto end; goto 22:19:34.084, 4",
+    "find value ^never, 2",
+    "find value \\d{3}; find value \\d{3}, 3",
+    "find value /Street/ --back, 1",
+    "set decode hex; find value ^393939$, 3"
+  })
+  void aMoveEndsWhereItShould(String commands, long offset) {
+    assertEquals(offset, here("cd foo-0", commands));
+  }
+
+  @Test
+  void severalStepsOnOneReplicaShowEachRecord() {
+    String shown = out(STUCK, "cd kafka2/foo-0; goto 1 > /dev/null; next 3 --show-keys");
+    assertTrue(shown.matches("(?s).*\"ghost\".*\"balance\".*\"address\".*"), shown);
+  }
+
+  @Test
+  void theDataIsHiddenUntilItIsAskedFor() {
+    String hidden = out(STUCK, "cd foo-0; around 2; txn; show record; hex; findings");
+    assertFalse(hidden.contains("ghost") || hidden.contains("never committed"), hidden);
+    String keys = out(STUCK, "cd foo-0; set keys on; around 2");
+    assertTrue(keys.contains("\"ghost\"") && !keys.contains("never committed"), keys);
+    String both = out(STUCK, "cd foo-0; set keys; set values; around 2");
+    assertTrue(both.contains("22:19:34.011Z  p1  \"ghost\"  \"never committed\""), both);
+    String again = out(STUCK, "cd foo-0; set values; set values off; around 2; show record");
+    assertFalse(again.contains("never committed"), again);
+    String hex = out(STUCK, "cd foo-0; set values; set decode hex; show record 3");
+    assertTrue(hex.contains("393939"), hex);
+    assertFalse(out(STUCK, "cd foo-0; set decode hex; show record 3").contains("393939"));
+  }
+
+  @Test
+  void recordsOfInternalTopicsAreDecoded() {
+    String around = "cd __transaction_state-1; around 2";
+    assertTrue(out(STUCK, around).contains("transactionStatus=PrepareAbort"));
+    assertFalse(out(STUCK, "set decode off", around).contains("PrepareAbort"));
+  }
+
+  @Test
+  void openTransactionsNeedNoPartition() {
+    assertTrue(out(STUCK, "txns --open").contains("the last stable offset is 2"));
+    assertTrue(out(STUCK, "cd kafka2; txns --open").contains("payments"));
+  }
+
+  @Test
+  void aFormatMayEndItsLines() {
+    assertEquals("2\n3\n", out(STUCK, "cd kafka2/foo-0; inspect --offsets 2..3 -f %o\\n"));
+    assertEquals("2\t\n", out(STUCK, "cd kafka2/foo-0; inspect --offsets 2 -f \"%o\\t\\n\""));
+  }
+
+  @Test
+  void outputGoesToAFile() throws IOException {
+    Path file = folder.resolve("out.txt");
+    assertEquals("", out(STUCK, "findings > " + file, "cd foo-0; around 2 >> " + file));
+    assertEquals(out(STUCK, "findings", "cd foo-0; around 2"), Files.readString(file));
+    out(STUCK, "set > " + file);
+    assertEquals("keys off, values off, decode auto\n", Files.readString(file));
+  }
+
+  @Test
+  void aNoteIsKeptAsTypedInEveryExport() throws IOException {
+    Path json = folder.resolve("x.json");
+    Path html = folder.resolve("x.html");
+    Path markdown = folder.resolve("x.md");
+    Sessions.Result result =
+        Sessions.run(
+            STUCK,
+            "finding 1; note " + NOTE,
+            "export " + html,
+            "export " + markdown,
+            "export " + json);
+    assertEquals("", result.err());
+    assertEquals(
+        NOTE, new ObjectMapper().readTree(json.toFile()).at("/session/notes/0/text").asText());
+    String page = Files.readString(html);
+    assertTrue(
+        page.startsWith("<!DOCTYPE html>") && page.contains("lost; see #4711 &lt;b&gt;"), page);
+    assertFalse(page.contains("<b>"));
+    String summary = Files.readString(markdown);
+    assertTrue(
+        summary.startsWith("**logdiff: ") && summary.contains("`` " + NOTE + " ``"), summary);
+  }
+
+  @Test
+  void aScriptIsToldOfNotesThatItHasNotSaved() {
+    Sessions.Result result = Sessions.run(STUCK, "note one; export " + folder.resolve("x.json"));
+    assertTrue(result.err().contains("1 note is not saved"), result.err());
+  }
+
+  @Test
+  void anExportHasValuesOnlyWhileTheyAreShown() throws IOException {
+    Path file = folder.resolve("x.json");
+    for (String last : List.of("on", "off")) {
+      String first = last.equals("on") ? "off" : "on";
+      String said =
+          out(
+              STUCK,
+              "set values %s; finding 1; goto 3; set values %s".formatted(first, last),
+              "export " + file + " 1",
+              "verify-evidence " + file);
+      assertTrue(said.contains("The report is verified."), said);
+      assertEquals(
+          last.equals("on"),
+          new ObjectMapper()
+              .readTree(file.toFile()).findValues("bytes").stream().anyMatch(JsonNode::isTextual));
+    }
+  }
+
+  @Test
+  void findingsBeginWithTheVerdictAndNoTwoLinesAreAlike() {
+    List<String> lines = out("lost-in-streams-changelog", "findings --all").lines().toList();
+    assertTrue(lines.get(0).startsWith("Verdict: INCONSISTENT"), lines.get(0));
+    List<String> listed = lines.stream().filter(line -> line.matches(" +\\d+  .*")).toList();
+    assertTrue(listed.size() > 1, listed::toString);
+    for (int i = 0; i < listed.size(); i++) {
+      assertTrue(listed.get(i).strip().startsWith((i + 1) + "  "), listed.get(i));
+    }
+    assertEquals(listed.size(), listed.stream().map(line -> line.substring(5)).distinct().count());
+  }
+
+  static List<String> lostMarkers() {
+    return Effort.oneIn(
+        6,
+        0,
+        Samples.all().stream()
+            .map(Sample::name)
+            .filter(name -> name.matches("(lost-(abort|commit)-marker|stuck-lso).*"))
+            .filter(name -> !name.endsWith("-cleaned"))
+            .toList());
+  }
+
+  /** The data of the next transaction must not be taken for this one's. */
+  @ParameterizedTest
+  @MethodSource("lostMarkers")
+  void theTransactionOfAFindingHasTheFindingsOffsetsOnEveryReplica(String sample) {
+    String shown = out(sample, "cd foo-0; finding 1 > /dev/null; cd kafka1; txn");
+    Matcher finding =
+        Pattern.compile(
+                "Finding 1: .* (ABORT|COMMIT) marker .*for offsets (\\d+)-(\\d+), producer (\\d+)")
+            .matcher(shown);
+    assertTrue(finding.find(), shown);
+    assertTrue(
+        shown
+            .lines()
+            .findFirst()
+            .orElseThrow()
+            .matches(
+                "Transaction of producer %s, .*: offsets %s to %s\\."
+                    .formatted(finding.group(4), finding.group(2), finding.group(3))),
+        shown);
+    assertEquals(3, shown.lines().filter(line -> line.matches("kafka\\d: .*")).count(), shown);
+    assertTrue(shown.contains("COMPLETE_" + finding.group(1)), shown);
+  }
+
+  @Test
+  void aMarkerBelongsToTheDataAfterTheLostMarker() {
+    String shown = out("lost-abort-marker-tv0-killed", "cd kafka2/foo-0; txn 7");
+    assertTrue(
+        shown.startsWith("Transaction of producer 2000, epoch 0, in foo-0: offset 6."), shown);
+    assertTrue(shown.contains("COMPLETE_COMMIT") && !shown.contains("COMPLETE_ABORT"), shown);
+  }
+}
