@@ -104,7 +104,9 @@ class LauncherIT {
     for (String file : files) {
       assertTrue(Files.isRegularFile(distribution.resolve(file)), file);
     }
-    assertEquals(List.of(distribution.resolve("bin/logdiff")), list(distribution.resolve("bin")));
+    assertEquals(
+        List.of(distribution.resolve("bin/logdiff"), distribution.resolve("bin/logdiff.cmd")),
+        list(distribution.resolve("bin")));
     try (Stream<Path> samples = Files.list(distribution.resolve("samples/captured"))) {
       assertEquals(List.of(distribution.resolve(SAMPLE)), samples.toList());
     }
@@ -392,6 +394,41 @@ class LauncherIT {
     environment.remove("XDG_CACHE_HOME");
     assertVersion(launch("--version"));
     assertEquals(List.of(), list(current));
+  }
+
+  /** As in an Alpine image with bash: none of GNU's tools is on the PATH. */
+  @Test
+  void withTheToolsOfBusyBox() throws Exception {
+    Path tools = Files.createDirectory(folder.resolve("tools"));
+    String install = "busybox --install -s \"$0\" && ln -sf \"$BASH\" \"$0/bash\"";
+    assumeTrue(
+        run(List.of("bash", "-c", install, tools.toString()), environment, current).status() == 0,
+        "BusyBox is not installed");
+    environment.put("PATH", tools.toString());
+    environment.put("LOGDIFF_ARCHIVE", "now");
+    environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    assertFindsTheLoss(launch(distribution.resolve(SAMPLE).toString()));
+    assertTrue(
+        list(folder.resolve("cache")).stream().anyMatch(file -> file.endsWith("logdiff.jsa")));
+  }
+
+  @Test
+  void theJarRunsWithoutAnyShell() throws Exception {
+    assertFindsTheLoss(
+        run(
+            List.of(
+                JAVA_HOME.resolve("bin/java").toString(),
+                "-jar",
+                distribution.resolve("lib/logdiff-cli.jar").toString(),
+                distribution.resolve(SAMPLE).toString()),
+            Map.of(),
+            current));
+  }
+
+  private static void assertFindsTheLoss(Outcome outcome) {
+    assertEquals("", outcome.err());
+    assertEquals(1, outcome.status());
+    assertTrue(outcome.out().contains("missed a tombstone"), outcome.out());
   }
 
   @Test

@@ -64,8 +64,8 @@ final class Relocation {
       names.putIfAbsent(now.text("name"), name);
       reported.putIfAbsent(now.text("name"), name);
     }
-    String from = parent(now.text("directory"));
-    String to = parent(then.text("directory"));
+    String from = parent(withSlashes(now.text("directory")));
+    String to = parent(withSlashes(then.text("directory")));
     // Only the first replica in a log dir counts, so that the others must agree with it.
     if (from.isEmpty() || !met.add(from) || from.equals(to)) {
       return;
@@ -83,6 +83,11 @@ final class Relocation {
     }
   }
 
+  /** The report, or the verification, may have been made on Windows. */
+  private static String withSlashes(String text) {
+    return text.replace('\\', '/');
+  }
+
   private static String parent(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
@@ -97,7 +102,9 @@ final class Relocation {
   }
 
   /** Whether a text of the report says the same as one of today. */
-  boolean isSame(String then, String now) {
+  boolean isSame(String ofReport, String ofToday) {
+    String then = withSlashes(ofReport);
+    String now = withSlashes(ofToday);
     if (moved == null || !moved.matcher(now).find()) {
       return then.equals(now);
     }

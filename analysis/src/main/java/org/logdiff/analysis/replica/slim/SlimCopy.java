@@ -209,7 +209,10 @@ public final class SlimCopy {
     return type.cast(value);
   }
 
+  /** The manifest has slashes, on Windows too. */
   private String nameOf(Path path) {
-    return root.relativize(path.toAbsolutePath().normalize()).toString();
+    return root.relativize(path.toAbsolutePath().normalize())
+        .toString()
+        .replace(root.getFileSystem().getSeparator(), "/");
   }
 }

@@ -179,7 +179,8 @@ public final class HiddenNames {
   /** A name that may be a word too is one only where a path or a complaint goes on. */
   private void hideDirectory(String path, String name) {
     if (!path.isEmpty() && !path.matches("[./]+")) {
-      String behind = path.contains("/") ? "(?![A-Za-z0-9_-])" : "(?=[/:])";
+      String behind =
+          path.contains("/") || path.contains("\\") ? "(?![A-Za-z0-9_-])" : "(?=[/\\\\:])";
       directories.put(Pattern.compile("(?<![A-Za-z0-9._/-])" + Pattern.quote(path) + behind), name);
     }
   }
