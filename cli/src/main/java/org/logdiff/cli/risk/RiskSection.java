@@ -304,9 +304,7 @@ final class RiskSection {
     page.paragraph(2, finding.summary());
     if (finding.key() != null) {
       page.item(
-          2,
-          "Key: ",
-          keys.of(risk.partition(), finding.key()) + keys.howToShow(finding.key().bytes()));
+          2, "Key: ", keys.of(risk.partition(), finding) + keys.howToShow(finding.key().bytes()));
     }
   }
 

@@ -14,6 +14,11 @@ import org.logdiff.format.batch.RecordHeader;
  * @param data the whole key or value if the id is in a header, and otherwise null
  */
 record Envelope(SchemaId id, ByteBuffer afterId, ByteBuffer data) {
+  /** Earlier times would hide the first ids of Confluent Cloud, which counts from 100,001. */
+  private static final long YEAR_2024_MS = 1_704_067_200_000L;
+
+  private static final long YEAR_2050_MS = 2_524_608_000_000L;
+
   /**
    * The last header of that name overrides a prefix, as in Confluent's {@code
    * DualSchemaIdDeserializer} (8.x).
@@ -39,6 +44,17 @@ record Envelope(SchemaId id, ByteBuffer afterId, ByteBuffer data) {
   /** The payload of Avro and of JSON Schema, which have no message indexes. */
   ByteBuffer payload() {
     return (isInHeader() ? data : afterId).slice();
+  }
+
+  /**
+   * Whether the data begins with a recent time in milliseconds, as the values of Kafka Streams'
+   * suppression buffers do. Such a time reads as a schema id a little above 100,000.
+   */
+  boolean beginsWithTime() {
+    return !isInHeader()
+        && afterId.limit() >= Long.BYTES
+        && afterId.getLong(0) >= YEAR_2024_MS
+        && afterId.getLong(0) < YEAR_2050_MS;
   }
 
   /** Eight bytes may just as well be a number, as Kafka's {@code LongSerializer} writes it. */

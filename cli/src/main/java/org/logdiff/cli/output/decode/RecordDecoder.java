@@ -97,12 +97,22 @@ public final class RecordDecoder {
   }
 
   private Decoded decode(Part part, Item.LogRecord item, Optional<Bytes> data) {
-    return schemas == null
-            || data.isEmpty()
-            || item.batch().isControl()
-            || item.reading().isPresent()
-        ? Decoded.NOTHING
-        : decode(part, RecordFilter.topicOf(item.file()), data.get(), item.record().headers());
+    if (schemas == null
+        || data.isEmpty()
+        || item.batch().isControl()
+        || item.reading().isPresent()) {
+      return Decoded.NOTHING;
+    }
+    Bytes bytes = data.get();
+    List<RecordHeader> headers = item.record().headers();
+    return mayHaveSchema(part, !headers.isEmpty(), bytes.length() > 0 ? bytes.at(0) : -1)
+        ? decode(part, RecordFilter.topicOf(item.file()), bytes, headers)
+        : plainJson(bytes);
+  }
+
+  /** Spares most plain records any further work. */
+  private boolean mayHaveSchema(Part part, boolean hasHeaders, byte first) {
+    return hasHeaders || SchemaId.isMagic(first) || types.of(part).isPresent();
   }
 
   /**
@@ -114,9 +124,7 @@ public final class RecordDecoder {
     int length = part == Part.KEY ? record.keyLength() : record.valueLength();
     if (schemas == null
         || length < 0
-        || !(record.hasHeaders()
-            || types.of(part).isPresent()
-            || (length > 0 && SchemaId.isMagic(record.array()[at])))) {
+        || !mayHaveSchema(part, record.hasHeaders(), length > 0 ? record.array()[at] : -1)) {
       return Decoded.NOTHING;
     }
     return translate(

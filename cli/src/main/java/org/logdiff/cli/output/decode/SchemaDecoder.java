@@ -131,7 +131,7 @@ final class SchemaDecoder {
                   + only.getKey()
                   + number.map(it -> ", or the 64-bit number " + it).orElse(""));
     }
-    if (number.isPresent()) {
+    if (number.isPresent() || envelope.beginsWithTime()) {
       return Decoded.NOTHING;
     }
     advise();
@@ -167,8 +167,8 @@ final class SchemaDecoder {
     if (!hasAdvised.getAndSet(true)) {
       warnings.accept(
           (survey().schemaReplicas().isEmpty() && given.catalog().isEmpty()
-                  ? "some records have a schema id, but the directories have no partition of _schemas"
-                  : "some records have an unknown schema id")
+                  ? "some records seem to have a schema id, but the directories have no partition of _schemas"
+                  : "some records seem to have an unknown schema id")
               + "; give the registry's _schemas partition or schema files with --schemas PATH");
     }
   }

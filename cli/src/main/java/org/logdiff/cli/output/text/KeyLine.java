@@ -35,17 +35,26 @@ public final class KeyLine {
 
   /** The key of a finding that has one. Its schema id may be in a header of the evidence. */
   public String of(Finding finding) {
-    Bytes key = finding.key().bytes();
+    return of(finding.key(), finding.exhibits());
+  }
+
+  /** The same for a finding whose key of an internal topic is not decoded yet. */
+  public String of(String partition, Finding finding) {
+    return of(disclosure.inPartition(partition, finding.key()), finding.exhibits());
+  }
+
+  private String of(KeyEvidence evidence, List<Exhibit> exhibits) {
+    Bytes key = evidence.bytes();
     if (disclosure.shows(key) && disclosure.decoder() != RecordDecoder.NONE) {
-      for (Exhibit exhibit : finding.exhibits()) {
+      for (Exhibit exhibit : exhibits) {
         Optional<Record> record =
             ExhibitRecords.first(exhibit, each -> each.key().equals(Optional.of(key)));
         if (record.isPresent()) {
-          return of(finding.key(), RecordFilter.topicOf(exhibit.file()), record.get().headers());
+          return of(evidence, RecordFilter.topicOf(exhibit.file()), record.get().headers());
         }
       }
     }
-    return of(finding.key());
+    return of(evidence);
   }
 
   public String of(KeyEvidence key) {

@@ -19,15 +19,21 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.key.Salt;
+import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 /**
  * Decoding in the commands. Broker 2 has missed the tombstones of two Avro keys, one of which has
  * its schema's GUID in a header. Only broker 3 has the topic _schemas.
  */
+@Tag(Effort.SLOW)
 class DecodingCommandsTest {
   private static final List<JsonNode> ORDERS = Serialized.records("orders");
   private static final String KEY = ORDERS.get(0).at("/key/json").asText();
@@ -246,6 +252,47 @@ class DecodingCommandsTest {
         "Key: " + KEY + " (4 bytes",
         VALUE.replace("<b>", "&lt;b&gt;"));
     assertFalse(html.contains("<b>"));
+  }
+
+  @Test
+  void oneKeyIsDecodedByItsHashButNotInARedactedReport() throws IOException {
+    Bytes key = Bytes.copyOf(Serialized.bytes(ORDERS.get(0).get("key")));
+    assertEquals(
+        1,
+        count(out(1, cluster, "-p", "orders-0", "--verbose", "--reveal", KeyDigest.of(key)), KEY));
+    Path secret = Files.writeString(results.resolve("secret"), "sixteen bytes or more");
+    String hash = Salt.PREFIX + Salt.read(secret, any -> {}).digest(key.toArray());
+    String redacted =
+        out(1, cluster, "-p", "orders-0", "--verbose", "--redact", secret, "--reveal", hash);
+    assertHas(redacted, "Key: \"\\x00");
+    assertFalse(redacted.contains("region"));
+  }
+
+  @Test
+  void riskAndUsageDecodeTheKeysThatTheyName() throws IOException {
+    SimpleRecord value = Serialized.record(ORDERS.get(0));
+    SimpleRecord tombstone = new SimpleRecord(value.timestamp(), value.key(), null);
+    for (int node = 1; node <= 2; node++) {
+      Path logDir = Files.createDirectories(results.resolve("kafka" + node));
+      Files.copy(
+          cluster.resolve("kafka" + node + "/meta.properties"), logDir.resolve("meta.properties"));
+      Serialized.write(
+          logDir.resolve("orders-0"),
+          node == 1 ? List.of(value, value, tombstone) : List.of(value));
+    }
+    List<Object> options =
+        List.of("-k", "--verbose", "--config", "cleanup.policy=compact", "--schemas", cluster);
+    for (List<Object> command :
+        List.<List<Object>>of(
+            List.of("risk", results), List.of("usage", results.resolve("kafka1"), "--deep"))) {
+      TestConsole test = TestConsole.pipe();
+      Program.run(
+          test.console,
+          Stream.concat(command.stream(), options.stream())
+              .map(Object::toString)
+              .toArray(String[]::new));
+      assertHas(test.out() + test.err(), KEY + " (9 bytes, Avro");
+    }
   }
 
   @Test

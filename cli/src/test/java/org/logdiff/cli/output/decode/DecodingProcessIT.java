@@ -16,13 +16,16 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.Main;
+import org.logdiff.samples.Effort;
 
 /** What only a JVM of its own shows: the classes that it loads, its heap, and archives. */
 @Timeout(600)
+@Tag(Effort.SLOW)
 class DecodingProcessIT {
   private static final String AVRO = " org.apache.avro.";
   private static final String PROTOBUF = " com.google.protobuf.";

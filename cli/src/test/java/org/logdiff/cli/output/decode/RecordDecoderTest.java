@@ -307,6 +307,7 @@ class RecordDecoderTest {
             "00",
             "000000000000002a",
             "0000019b76daa87b",
+            "0000019b76daa87b0000000000000281",
             "0000000001312d00",
             "00f1e2d3c4b5a69788")) {
       assertEquals(Decoded.NOTHING, decode(decoder, hex), hex);
