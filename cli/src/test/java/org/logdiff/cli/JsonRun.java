@@ -23,6 +23,7 @@ final class JsonRun {
             .toArray(String[]::new));
     JsonNode document = new ObjectMapper().readTree(test.out());
     requireStoredNames("", document);
+    OperationsTest.requireOperationsOfSentences(document);
     return document;
   }
 

@@ -2,7 +2,9 @@ package org.logdiff.analysis.assess;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.KafkaUuid;
 
 /**
  * Something that goes wrong when a broker starts.
@@ -12,6 +14,9 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param seen what is there, in words
  * @param details a line for each directory or node, if it is about several
  * @param restore null unless the evidence shows which metadata or settings to put back
+ * @param directories the names of the unserved directories that the details describe, if any
+ * @param topicId the id that the metadata has for the directory's topic; null if it is unknown or
+ *     does not matter
  */
 public record Hazard(
     Cause cause,
@@ -19,12 +24,29 @@ public record Hazard(
     OffsetRange offsets,
     String seen,
     List<String> details,
-    Restore restore) {
-  /** Precedes, in {@link #seen}, the topic id that a directory should have. */
-  public static final String TOPIC_ID_IN_METADATA = "; the topic id in the metadata is ";
-
+    Restore restore,
+    List<String> directories,
+    String topicId) {
   public Hazard {
     details = details == null ? List.of() : List.copyOf(details); // null in older slim copies
+    // Older slim copies have these names only at the beginning of the details.
+    directories =
+        directories != null
+            ? List.copyOf(directories)
+            : details.stream()
+                .filter(line -> line.contains(":"))
+                .map(line -> line.substring(0, line.indexOf(':')))
+                .toList();
+  }
+
+  public Hazard(
+      Cause cause,
+      Path path,
+      OffsetRange offsets,
+      String seen,
+      List<String> details,
+      Restore restore) {
+    this(cause, path, offsets, seen, details, restore, List.of(), null);
   }
 
   public Hazard(Cause cause, Path path, OffsetRange offsets, String seen) {
@@ -38,7 +60,31 @@ public record Hazard(
   /** The same hazard with the lines of a properties file that remove it. */
   public Hazard withSettings(String... lines) {
     return new Hazard(
-        cause, path, offsets, seen, details, new Restore(null, List.of(), List.of(lines)));
+        cause,
+        path,
+        offsets,
+        seen,
+        details,
+        new Restore(null, List.of(), List.of(lines)),
+        directories,
+        topicId);
+  }
+
+  /** The same hazard with the id that its directory should have, if the metadata shows it. */
+  public Hazard withTopicId(Optional<KafkaUuid> known) {
+    return known
+        .map(
+            id ->
+                new Hazard(
+                    cause,
+                    path,
+                    offsets,
+                    seen + "; the topic id in the metadata is " + id,
+                    details,
+                    restore,
+                    directories,
+                    id.toString()))
+        .orElse(this);
   }
 
   /** Whether it is about directories that are named -delete. */

@@ -3,6 +3,8 @@ package org.logdiff.analysis.plan;
 import java.util.List;
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 
 /** One thing to do, for all partitions that need it. Only the planner makes one. */
 public final class Action {
@@ -43,6 +45,34 @@ public final class Action {
     return isRebuild && targets.stream().noneMatch(target -> target.sources().isEmpty())
         ? OptionalLong.of(targets.stream().mapToLong(Target::largestSourceBytes).sum())
         : OptionalLong.empty();
+  }
+
+  /** The starts, stops and waits that it needs, in order. */
+  public List<Operation> operations() {
+    return Operations.of(this);
+  }
+
+  /** Whether it is done because the controllers' quorum is in danger, which concerns all nodes. */
+  public boolean isForQuorum() {
+    return findings().stream()
+        .anyMatch(
+            finding ->
+                finding.kind() == FindingKind.QUORUM_LOSES_METADATA
+                    || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
+  }
+
+  /** Whether a later step starts its broker. An alternative to a rebuild has to do that itself. */
+  public boolean leavesBrokerStopped() {
+    return phase == Phase.REPAIR_FILES;
+  }
+
+  /** What becomes of the partition directories that its findings name. */
+  public Directories directories() {
+    return new Directories(findings());
+  }
+
+  private List<Finding> findings() {
+    return targets.stream().flatMap(target -> target.findings().stream()).toList();
   }
 
   /** Those of any of its targets. */

@@ -25,6 +25,10 @@ public sealed interface ActionType permits ClusterAction, FileAction, Note, Spac
 
   /** As in {@code move-leadership}. It is public, and never changes. */
   default String id() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return id(name());
+  }
+
+  static String id(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

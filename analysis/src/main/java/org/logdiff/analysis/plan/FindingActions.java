@@ -381,9 +381,7 @@ final class FindingActions {
           .toArray(String[]::new);
     }
     if (type == SAVE_DISCARDED_DIRECTORIES) {
-      return hazard.details().stream()
-          .map(line -> line.substring(0, line.indexOf(':')))
-          .toArray(String[]::new);
+      return hazard.directories().toArray(String[]::new);
     }
     if (hazard == null ? finding.exhibits().isEmpty() : !hazard.details().isEmpty()) {
       return new String[0];

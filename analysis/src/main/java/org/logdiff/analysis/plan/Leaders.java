@@ -31,6 +31,19 @@ public record Leaders(Assessment assessment) {
         .anyMatch(candidate -> !assessment.placement().isOutOfIsr(candidate.broker()));
   }
 
+  /** The candidates that a move of the leadership elects: one, unless the order is unknown. */
+  public List<AssessedReplica> next() {
+    List<Integer> order = order();
+    return candidates().stream()
+        .filter(replica -> order.isEmpty() || order.get(0).equals(replica.broker().nodeId()))
+        .toList();
+  }
+
+  /** The next leaders, if they have to get into the ISR first. */
+  public List<AssessedReplica> awaited() {
+    return hasCandidateInIsr() ? List.of() : next();
+  }
+
   /** Whether a replica that is not a candidate leads, or can come to lead by preference. */
   boolean mustMove() {
     Placement placement = assessment.placement();

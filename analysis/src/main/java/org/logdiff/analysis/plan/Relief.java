@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,5 +53,15 @@ public record Relief(
         recordsStillKept,
         Collections.unmodifiableMap(all),
         remarks);
+  }
+
+  /** Where partitions want different sizes, the largest does for all. */
+  public static Map<String, String> settingsFor(List<Target> targets) {
+    Comparator<String> asNumbers =
+        Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+    return targets.stream()
+        .map(target -> target.relief().settings())
+        .max(Comparator.comparing(Object::toString, asNumbers))
+        .orElseThrow();
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 
@@ -27,7 +28,7 @@ public record Replacement(
     long logBytes,
     Origin origin,
     boolean hasTopicId,
-    List<Broker> brokers,
+    List<Copy> brokers,
     Optional<List<Integer>> nodesNotGiven,
     List<String> objections,
     boolean resetsCleaner,
@@ -45,9 +46,24 @@ public record Replacement(
   /**
    * @param logBytes that its {@code .log} files must have, or records would be replaced unseen
    */
-  public record Broker(String name, long logBytes) {}
+  public record Copy(Broker broker, long logBytes) {}
 
   public Topic topic() {
     return origin.topic();
+  }
+
+  /** Whether it replaces an empty directory, which a broker has made in place of the old one. */
+  public boolean replacesEmptyDirectory() {
+    return topic() != Topic.SAME || origin.isSetAside();
+  }
+
+  /** The brokers that are stopped to get it. */
+  public Nodes nodes() {
+    return replacesEmptyDirectory() ? Nodes.REPLICAS : salvagedNodes();
+  }
+
+  /** The brokers whose copies were read, and are replaced. */
+  public Nodes salvagedNodes() {
+    return Nodes.of(brokers.stream().map(Copy::broker).toList());
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -451,11 +452,13 @@ public final class Salvage {
     boolean isForAll =
         !destination.isNewTopic()
             && (!draft.lost.isEmpty() || !draft.markers.restored().isEmpty() || restoresDeleted);
-    List<Replacement.Broker> brokers = new ArrayList<>();
+    List<Replacement.Copy> brokers = new ArrayList<>();
     boolean replacesItself = !destination.isNewTopic() && !given.isSetAside();
     brokers.add(
-        new Replacement.Broker(
-            given.logDirs().isEmpty() ? "its broker" : given.name(),
+        new Replacement.Copy(
+            new Broker(
+                given.logDirs().isEmpty() ? "its broker" : given.name(),
+                given.nodeId().orElse(null)),
             replacesItself ? given.extent().stored().sizeBytes() : 0));
     List<String> objections = new ArrayList<>();
     if (start.hazards().stream().anyMatch(Salvage::isFatal)) {
@@ -481,7 +484,9 @@ public final class Salvage {
       Optional<Long> extra = extraOffset(draft, other);
       if (isForAll) {
         brokers.add(
-            new Replacement.Broker(other.name(), other.given().extent().stored().sizeBytes()));
+            new Replacement.Copy(
+                new Broker(other.name(), other.given().nodeId().orElse(null)),
+                other.given().extent().stored().sizeBytes()));
         if (extra.isPresent()) {
           objections.add(
               other.name() + " has a batch at offset " + extra.get() + " that it lacks.");

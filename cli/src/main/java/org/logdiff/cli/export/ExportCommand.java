@@ -13,8 +13,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.ExportWords;
+import org.logdiff.analysis.plan.ExportedFile;
+import org.logdiff.analysis.plan.RescuePlanner;
+import org.logdiff.analysis.plan.RescueStep;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.rescue.Export;
@@ -293,14 +295,14 @@ public final class ExportCommand extends ConsoleCommand {
   private ExitStatus tell(Optional<TopicExport> topicExport) {
     List<ExportTarget.Result> results = target.results();
     List<ExportReport> reports = results.stream().map(ExportTarget.Result::report).toList();
-    List<Advice> steps =
-        ExportWords.of(
+    List<RescueStep> steps =
+        RescuePlanner.ofExport(
             results.stream().map(ExportTarget.Result::file).toList(),
             !isForProducer()
-                ? ExportWords.Producer.NONE
+                ? ExportedFile.Producer.NONE
                 : form.equals(KCAT)
-                    ? ExportWords.Producer.KCAT
-                    : ExportWords.Producer.CONSOLE_PRODUCER,
+                    ? ExportedFile.Producer.KCAT
+                    : ExportedFile.Producer.CONSOLE_PRODUCER,
             withDeleted);
     Optional<TopicExportReport> whole =
         topicExport.map(
@@ -324,9 +326,9 @@ public final class ExportCommand extends ConsoleCommand {
                   ExportRenderer renderer =
                       new ExportRenderer(to, paint, console.printable(), isForProducer());
                   if (whole.isPresent()) {
-                    renderer.render(whole.get(), steps);
+                    renderer.render(whole.get(), PlanWords.of(steps));
                   } else {
-                    renderer.render(reports.get(0), steps);
+                    renderer.render(reports.get(0), PlanWords.of(steps));
                   }
                   to.flush();
                 });

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.analysis.plan.words.ExportWords;
+import org.logdiff.analysis.plan.ExportedFile;
 import org.logdiff.analysis.rescue.Export;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.cli.console.Console;
@@ -31,7 +31,7 @@ final class ExportTarget {
   private boolean isRead = true;
 
   /** Of one partition. */
-  record Result(ExportReport report, ExportWords.ExportedFile file) {}
+  record Result(ExportReport report, ExportedFile file) {}
 
   /** Writes the records of one partition. */
   interface PartitionWriter {
@@ -120,7 +120,7 @@ final class ExportTarget {
     results.add(
         new Result(
             report,
-            new ExportWords.ExportedFile(
+            new ExportedFile(
                 file,
                 report.partition(),
                 report.origin(),

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.RescueWords;
+import org.logdiff.analysis.plan.RescuePlanner;
+import org.logdiff.analysis.plan.RescueStep;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.rescue.Outcome;
@@ -143,8 +144,8 @@ public final class SalvageCommand extends ConsoleCommand {
   }
 
   private ExitStatus tell(SalvageReport report) {
-    List<Advice> steps = RescueWords.of(report.replacement(), keepsStopped);
-    List<Advice> withoutDowntime = RescueWords.withoutDowntime(report.replacement());
+    List<RescueStep> steps = RescuePlanner.ofSalvage(report.replacement(), keepsStopped);
+    List<RescueStep> withoutDowntime = RescuePlanner.withoutDowntime(report.replacement());
     boolean isTold =
         form.write(
             console,
@@ -155,7 +156,7 @@ public final class SalvageCommand extends ConsoleCommand {
                     json),
             text ->
                 new SalvageRenderer(text, form.paint(console), console.printable())
-                    .render(report, withoutDowntime, steps));
+                    .render(report, PlanWords.of(withoutDowntime), PlanWords.of(steps)));
     boolean isFaulty =
         report.hasLoss()
             || !report.errors().isEmpty()

@@ -23,6 +23,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -285,20 +286,17 @@ public final class LogDirStart {
     boolean hasNoId =
         ReadOnlyFile.describe(entry.directory().resolve(PartitionMetadata.FILE_NAME)) == null;
     return new Hazard(
-        entry.location() == Location.STRAY_DIRECTORY
-            ? Hazard.Cause.STRAY_HOLDS_RECORDS
-            : Hazard.Cause.DELETE_DIRECTORY_HOLDS_RECORDS,
-        entry.directory(),
-        entry.offsets(),
-        "it holds %s (%s)%s; %s%s"
-            .formatted(
-                partition,
-                PartitionCopy.of(entry.directory(), partition).extent(),
-                hasNoId ? " and has no partition.metadata" : "",
-                entry.why(),
-                metadata
-                    .topic(partition.topic())
-                    .map(topic -> Hazard.TOPIC_ID_IN_METADATA + topic.topicId())
-                    .orElse("")));
+            entry.location() == Location.STRAY_DIRECTORY
+                ? Hazard.Cause.STRAY_HOLDS_RECORDS
+                : Hazard.Cause.DELETE_DIRECTORY_HOLDS_RECORDS,
+            entry.directory(),
+            entry.offsets(),
+            "it holds %s (%s)%s; %s"
+                .formatted(
+                    partition,
+                    PartitionCopy.of(entry.directory(), partition).extent(),
+                    hasNoId ? " and has no partition.metadata" : "",
+                    entry.why()))
+        .withTopicId(metadata.topic(partition.topic()).map(TopicHistory::topicId));
   }
 }

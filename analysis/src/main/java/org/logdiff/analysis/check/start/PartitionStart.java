@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -288,18 +289,14 @@ public record PartitionStart(
   /** A replica of a topic that was deleted, or one that was reassigned, is meant to go. */
   private Optional<Hazard> strayByMistake(
       Path directory, TopicPartition partition, Optional<KafkaUuid> topicId, OffsetRange offsets) {
-    String known =
-        metadata
-            .topic(partition.topic())
-            .map(topic -> Hazard.TOPIC_ID_IN_METADATA + topic.topicId())
-            .orElse("");
     return topicId.flatMap(metadata::topic).isPresent()
         ? Optional.empty()
         : Optional.of(
             new Hazard(
-                topicId.isEmpty() ? Hazard.Cause.NO_TOPIC_ID : Hazard.Cause.OTHER_TOPIC_ID,
-                directory.resolve(PartitionMetadata.FILE_NAME),
-                offsets,
-                topicId.map(id -> "it has topic id " + id).orElse("it is missing") + known));
+                    topicId.isEmpty() ? Hazard.Cause.NO_TOPIC_ID : Hazard.Cause.OTHER_TOPIC_ID,
+                    directory.resolve(PartitionMetadata.FILE_NAME),
+                    offsets,
+                    topicId.map(id -> "it has topic id " + id).orElse("it is missing"))
+                .withTopicId(metadata.topic(partition.topic()).map(TopicHistory::topicId)));
   }
 }

@@ -146,8 +146,8 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
 
   private static boolean isListedIn(Hazard hazard, Finding leftover) {
     return leftover.exhibits().stream()
-        .map(exhibit -> exhibit.file().getFileName() + ":")
-        .anyMatch(name -> hazard.details().stream().anyMatch(line -> line.startsWith(name)));
+        .map(exhibit -> String.valueOf(exhibit.file().getFileName()))
+        .anyMatch(hazard.directories()::contains);
   }
 
   private static boolean isAbout(Finding finding, Hazard hazard) {

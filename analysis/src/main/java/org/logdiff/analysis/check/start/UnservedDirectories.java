@@ -111,6 +111,10 @@ final class UnservedDirectories {
                           all.size() == 1 ? "directory" : "directories",
                           deletedAt(all)),
                   all.stream().map(each -> describe(each.count())).toList(),
+                  null,
+                  all.stream()
+                      .map(each -> each.count().directory().getFileName().toString())
+                      .toList(),
                   null));
         });
     return hazards;

@@ -1,6 +1,11 @@
 package org.logdiff.analysis.plan.words;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Operation;
 
 /**
  * An action in words.
@@ -8,18 +13,45 @@ import java.util.List;
  * @param title an imperative sentence without its full stop
  * @param instructions in order
  * @param risk what it costs, or what can go wrong; null for nothing
+ * @param spelledOut for a type of operation, the index of the instruction that asks for it
  */
-public record Advice(String title, List<Instruction> instructions, String risk) {
+public record Advice(
+    String title,
+    List<Instruction> instructions,
+    String risk,
+    Map<Operation.Type, Integer> spelledOut) {
   public Advice {
     instructions = List.copyOf(instructions);
+    spelledOut = Map.copyOf(spelledOut);
   }
 
   /**
    * @param text whole sentences; it ends with a colon if commands follow
+   * @param hosts where the commands that need a log dir run; null for the action's own broker
+   * @param logDir the log dir that the commands are for, as it was read; null for the one that has
+   *     the files that they name
    */
-  public record Instruction(String text, List<Command> commands) {
+  public record Instruction(String text, List<Command> commands, Nodes hosts, Path logDir) {
     public Instruction {
       commands = List.copyOf(commands);
     }
+
+    Instruction(String text, List<Command> commands) {
+      this(text, commands, null, null);
+    }
+  }
+
+  /**
+   * For each of a step's operations, the index of the instruction whose commands follow it. An
+   * operation that no instruction spells out follows the one before it at once.
+   */
+  public List<Integer> placesOf(List<Operation> operations) {
+    List<Integer> places = new ArrayList<>();
+    int place = 0;
+    for (Operation operation : operations) {
+      place = spelledOut.getOrDefault(operation.type(), place);
+      places.add(place);
+    }
+    return places;
   }
 }

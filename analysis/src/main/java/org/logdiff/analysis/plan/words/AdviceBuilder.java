@@ -1,12 +1,18 @@
 package org.logdiff.analysis.plan.words;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Operation;
 
 /** Advice in the making. */
 final class AdviceBuilder {
   private final String title;
   private final List<Advice.Instruction> instructions = new ArrayList<>();
+  private final Map<Operation.Type, Integer> spelledOut = new EnumMap<>(Operation.Type.class);
 
   AdviceBuilder(String title) {
     this.title = title;
@@ -28,8 +34,35 @@ final class AdviceBuilder {
     return this;
   }
 
+  /**
+   * The instruction that was said last asks for these operations of the planner, before its
+   * commands.
+   */
+  AdviceBuilder asking(Operation.Type... types) {
+    for (Operation.Type type : types) {
+      spelledOut.put(type, instructions.size() - 1);
+    }
+    return this;
+  }
+
+  /** The commands of the instruction that was said last run on these brokers' hosts. */
+  AdviceBuilder on(Nodes hosts) {
+    return placed(hosts, null);
+  }
+
+  /** The commands of the instruction that was said last are for this log dir. */
+  AdviceBuilder in(Path logDir) {
+    return placed(null, logDir);
+  }
+
+  private AdviceBuilder placed(Nodes hosts, Path logDir) {
+    Advice.Instruction last = instructions.remove(instructions.size() - 1);
+    instructions.add(new Advice.Instruction(last.text(), last.commands(), hosts, logDir));
+    return this;
+  }
+
   Advice risk(String risk) {
-    return new Advice(title, instructions, risk);
+    return new Advice(title, instructions, risk, spelledOut);
   }
 
   Advice build() {

@@ -1,5 +1,8 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
@@ -14,11 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
@@ -64,6 +68,7 @@ record ClusterWords(Subject subject) {
                               "the directories from each log dir that has any of them")
                           + ". A slim copy is not a backup.",
                       BrokerFiles.copy(subject.directories()))
+                  .on(Nodes.REPLICAS)
                   .build();
       case EXPORT_RECORDS -> exportRecords();
       case CATCH_UP -> catchUp();
@@ -229,11 +234,7 @@ record ClusterWords(Subject subject) {
   }
 
   private boolean isOfQuorum() {
-    return subject.findings().stream()
-        .anyMatch(
-            finding ->
-                finding.kind() == FindingKind.QUORUM_LOSES_METADATA
-                    || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
+    return subject.alike().stream().anyMatch(Action::isForQuorum);
   }
 
   private Advice copyAgain() {
@@ -318,6 +319,7 @@ record ClusterWords(Subject subject) {
         .say(
             "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
+        .asking(SIMULATE_START)
         .say(
             (untilMs == Long.MAX_VALUE
                     ? ""
@@ -326,6 +328,7 @@ record ClusterWords(Subject subject) {
                         + " on. ")
                 + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))
+        .asking(START, WAIT_UNTIL_IN_ISR)
         .build();
   }
 
@@ -347,19 +350,24 @@ record ClusterWords(Subject subject) {
                                 : ""))
             .say(
                 "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
-                BrokerFiles.SIMULATE_START);
+                BrokerFiles.SIMULATE_START)
+            .asking(SIMULATE_START);
     Map<TopicPartition, List<Integer>> absent = absentOnlyReplicas();
     if (absent.isEmpty()) {
-      advice.say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.");
+      advice
+          .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
+          .asking(START, WAIT_UNTIL_IN_ISR);
     } else {
       String file = "only-replicas.json";
       advice
           .say(subject.checks(COPIES_SAVED) + " Then start it.")
+          .asking(START)
           .say(
               "If a log dir was replaced, the partitions that it held can stay without a leader. Elect their only replicas once the broker runs.",
               TOOLS.writeAssignment(file, absent),
               TOOLS.electPreferred(file))
-          .say("Wait until the broker has caught up.");
+          .say("Wait until the broker has caught up.")
+          .asking(WAIT_UNTIL_IN_ISR);
     }
     return advice.risk(
         truncates
@@ -367,20 +375,11 @@ record ClusterWords(Subject subject) {
             : null);
   }
 
-  /**
-   * When it unfences a broker, the controller does not elect a replica whose log dir is gone. Nor
-   * does it when the broker then reports the replica in another log dir (seen on Kafka 4.4.0).
-   */
   private Map<TopicPartition, List<Integer>> absentOnlyReplicas() {
     Integer node = subject.action().broker() == null ? null : subject.action().broker().nodeId();
     Map<TopicPartition, List<Integer>> absent = new TreeMap<>();
     for (Target target : subject.targets()) {
-      if (node != null
-          && target.assessment().hasOneReplica()
-          && target.findings().stream()
-              .map(finding -> finding.detail().hazard())
-              .anyMatch(
-                  hazard -> hazard != null && hazard.cause() == Hazard.Cause.ABSENT_REPLICA)) {
+      if (node != null && target.needsElection()) {
         Subject.topicPartition(target).forEach(partition -> absent.put(partition, List.of(node)));
       }
     }

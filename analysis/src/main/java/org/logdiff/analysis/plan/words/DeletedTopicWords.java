@@ -1,10 +1,14 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Origin;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
@@ -23,6 +27,7 @@ final class DeletedTopicWords {
             Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + newBackup(topic) + " &&")
                 .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
                 .and(MOVE_FOUND + ")"))
+        .on(Nodes.REPLICAS)
         .build();
   }
 
@@ -60,7 +65,9 @@ final class DeletedTopicWords {
         .say(
             "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
             BrokerFiles.SIMULATE_START)
+        .asking(SIMULATE_START)
         .say("Start the brokers that are stopped.")
+        .asking(START)
         .say(
             "Keep the topic's producers and consumers stopped, and create it. "
                 + (isKnown

@@ -1,40 +1,26 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.STOP;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.plan.Directories;
 import org.logdiff.analysis.replica.slim.SlimCopies;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** The words for moving whole partition directories. Each step names the directories. */
 record DirectoryWords(Subject subject) {
   private static final int NAMED = 3;
-  private static final Pattern TOPIC_ID =
-      Pattern.compile(Pattern.quote(Hazard.TOPIC_ID_IN_METADATA) + "([\\w-]{22})");
 
   Advice moveDuplicate() {
-    List<Path> older = new ArrayList<>();
-    List<String> undecided = new ArrayList<>();
-    for (Finding finding : subject.findings()) {
-      List<Path> copies = directoriesOf(finding);
-      if (finding.detail().has(Detail.Fact.FIRST_WAS_USED_LAST)) {
-        older.addAll(copies.subList(1, copies.size()));
-      } else {
-        undecided.add(Words.or(shown(copies)));
-      }
-    }
+    Directories directories = subject.action().directories();
+    List<Path> older = directories.olderDuplicates();
+    List<String> undecided =
+        directories.undecidedDuplicates().stream().map(copies -> Words.or(shown(copies))).toList();
     AdviceBuilder advice =
         stopped(
             older.isEmpty()
@@ -49,11 +35,13 @@ record DirectoryWords(Subject subject) {
                     + subject.broker()
                     + " away, and keep it: its records may be nowhere else");
     for (Path directory : older) {
-      advice.say(
-          "The other directory was in use last and stays, as the other replicas follow its leader epochs. With BROKER_LOG_DIR set to the log dir "
-              + shownLogDir(directory)
-              + ", move this one away.",
-          BrokerFiles.moveAway(List.of(directory.getFileName().toString())));
+      advice
+          .say(
+              "The other directory was in use last and stays, as the other replicas follow its leader epochs. With BROKER_LOG_DIR set to the log dir "
+                  + shownLogDir(directory)
+                  + ", move this one away.",
+              BrokerFiles.moveAway(List.of(directory.getFileName().toString())))
+          .in(SlimCopies.originalOf(directory).getParent());
     }
     undecided.forEach(
         copies ->
@@ -75,7 +63,7 @@ record DirectoryWords(Subject subject) {
   }
 
   Advice moveOfOtherTopic() {
-    boolean isOne = subject.findings().stream().allMatch(each -> directoriesOf(each).size() == 1);
+    boolean isOne = subject.findings().stream().allMatch(each -> Directories.of(each).size() == 1);
     return stopped(
             isOne
                 ? "Move "
@@ -96,17 +84,18 @@ record DirectoryWords(Subject subject) {
   Advice restoreStray() {
     List<Command> commands = new ArrayList<>();
     for (Finding finding : subject.findings()) {
-      String stray = directoriesOf(finding).get(0).getFileName().toString();
+      String stray = Directories.of(finding).get(0).getFileName().toString();
       PartitionDirectoryName.parse(stray)
           .map(name -> name.partition().toString())
           .ifPresent(
               partition -> {
                 commands.add(BrokerFiles.putInPlace(stray, partition));
-                topicIdOf(finding)
+                Directories.topicIdToWrite(finding)
                     .ifPresent(id -> commands.add(BrokerFiles.writeTopicId(partition, id)));
               });
     }
-    boolean hasIds = subject.findings().stream().allMatch(each -> topicIdOf(each).isPresent());
+    boolean hasIds =
+        subject.findings().stream().allMatch(each -> Directories.topicIdToWrite(each).isPresent());
     return new AdviceBuilder(
             "Keep " + named() + " on " + subject.broker() + ", and put it back if needed")
         .say(
@@ -116,6 +105,7 @@ record DirectoryWords(Subject subject) {
                 + subject.checks(BROKER_STOPPED)
                 + " Move the directory in use out of the log dir, and give its name to the directory that has the records.",
             commands)
+        .asking(STOP)
         .say(hasIds ? "" : FileWords.WRITE_TOPIC_ID)
         .risk(
             "Records that were written to the directory in use are no longer served. Read them from the moved directory with logdiff export. "
@@ -128,19 +118,10 @@ record DirectoryWords(Subject subject) {
         .flatMap(
             target ->
                 target.findings().stream()
-                    .flatMap(finding -> topicIdOf(finding).stream())
+                    .flatMap(finding -> Directories.topicIdToWrite(finding).stream())
                     .limit(1)
                     .map(id -> BrokerFiles.writeTopicId(target.partition(), id)))
         .toList();
-  }
-
-  /** Only where the directory has none: another id means the records of another topic. */
-  private static Optional<String> topicIdOf(Finding finding) {
-    return Optional.ofNullable(finding.detail().hazard())
-        .filter(hazard -> hazard.cause() != Hazard.Cause.OTHER_TOPIC_ID)
-        .map(hazard -> TOPIC_ID.matcher(hazard.seen()))
-        .filter(Matcher::find)
-        .map(found -> found.group(1));
   }
 
   private AdviceBuilder stopped(String title) {
@@ -149,22 +130,8 @@ record DirectoryWords(Subject subject) {
 
   private String named() {
     return Words.some(
-        shown(subject.findings().stream().flatMap(each -> directoriesOf(each).stream()).toList()),
+        shown(subject.findings().stream().flatMap(each -> Directories.of(each).stream()).toList()),
         NAMED);
-  }
-
-  private static List<Path> directoriesOf(Finding finding) {
-    Hazard hazard = finding.detail().hazard();
-    Stream<Path> paths =
-        hazard == null
-            ? finding.exhibits().stream().map(Exhibit::file)
-            : hazard.cause() == Hazard.Cause.DUPLICATE_DIRECTORY
-                ? hazard.details().stream().map(Path::of)
-                : Stream.of(hazard.path());
-    return paths
-        .map(path -> path.endsWith(PartitionMetadata.FILE_NAME) ? path.getParent() : path)
-        .distinct()
-        .toList();
   }
 
   /** Each with the name of its log dir, as in {@code d1/foo-0}. */

@@ -1,18 +1,20 @@
 package org.logdiff.analysis.plan.words;
 
-import java.nio.file.Path;
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import org.logdiff.analysis.plan.Origin;
+import org.logdiff.analysis.plan.ExportedFile;
+import org.logdiff.analysis.plan.ExportedFile.Producer;
+import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Replacement;
-import org.logdiff.format.TopicPartition;
+import org.logdiff.analysis.plan.RescueStep;
 
 /** How exported records get back into their topics. No broker has to be stopped for that. */
-public final class ExportWords {
+final class ExportWords {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
   /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
@@ -21,82 +23,25 @@ public final class ExportWords {
   /** What both producers take by default, less room for a batch's header. */
   private static final int USUAL_RECORD_BYTES = 990_000;
 
-  /** The program that can produce a file. */
-  public enum Producer {
-    KCAT,
-    CONSOLE_PRODUCER,
-    /** The file is JSON, or has a format of the user's. */
-    NONE
-  }
-
-  /**
-   * A file with the records of one partition.
-   *
-   * @param file null if they went to standard output
-   * @param partition empty if it is not known
-   * @param settings of the program that reads it, as its options take them
-   * @param isComplete whether that program's form could carry all records
-   */
-  public record ExportedFile(
-      Path file,
-      Optional<TopicPartition> partition,
-      Origin origin,
-      List<String> settings,
-      long records,
-      int largestRecordBytes,
-      boolean isComplete) {
-    String topic() {
-      return partition.map(TopicPartition::topic).orElse("");
-    }
-  }
-
   private ExportWords() {}
 
-  /**
-   * The steps, in order.
-   *
-   * @param wantsDeleted whether the user has asked for deleted records
-   */
-  public static List<Advice> of(List<ExportedFile> all, Producer producer, boolean wantsDeleted) {
-    Map<String, Origin> topics = new TreeMap<>();
-    all.forEach(file -> topics.putIfAbsent(file.topic(), file.origin()));
-    List<Advice> steps = new ArrayList<>();
-    topics.forEach(
-        (topic, origin) -> {
-          if (origin.needsSaving()) {
-            steps.add(DeletedTopicWords.save(topic));
-          }
-        });
-    if (producer == Producer.NONE || all.stream().allMatch(file -> file.records() == 0)) {
-      return steps;
-    }
-    if (all.stream().anyMatch(file -> file.topic().startsWith("__"))) {
-      return List.of(
+  static Advice of(RescueStep.OfExport step) {
+    List<ExportedFile> files = step.files();
+    return switch (step.action()) {
+      case DO_NOT_PRODUCE_INTERNAL_RECORDS ->
           new AdviceBuilder("Do not produce these records")
               .say("Only Kafka's own coordinators may write to its internal topics.")
-              .build());
-    }
-    if (wantsDeleted && all.stream().allMatch(file -> file.origin().isServed())) {
-      return List.of(
+              .build();
+      case DO_NOT_PRODUCE_SERVED_RECORDS ->
           new AdviceBuilder("Do not produce these records: none of them is deleted")
               .say(
                   "They are all in live segments, perhaps because the deleted segments have been put back. Consumers would get them twice. If the cluster does lack them, export again without --with-deleted.")
-              .build());
-    }
-    if (!all.stream().allMatch(ExportedFile::isComplete)) {
-      steps.add(incomplete());
-    }
-    topics.forEach(
-        (topic, origin) -> {
-          if (origin.topic() == Replacement.Topic.DELETED) {
-            steps.add(DeletedTopicWords.create(topic, origin, Map.of()));
-          } else if (origin.hasDeletedRecords() && !topic.isEmpty()) {
-            steps.add(startWithoutDeleted(topic, all));
-            steps.add(retention(topic));
-          }
-        });
-    steps.add(produce(all.stream().filter(file -> file.records() > 0).toList(), producer));
-    return steps;
+              .build();
+      case ACCEPT_REFUSED_RECORDS -> incomplete();
+      case MOVE_DELETED_SEGMENTS -> startWithoutDeleted(files.get(0).topic(), files);
+      case CHECK_RETENTION -> retention(files.get(0).topic());
+      case PRODUCE_RECORDS -> produce(files, step.producer());
+    };
   }
 
   private static Advice incomplete() {
@@ -108,20 +53,21 @@ public final class ExportWords {
         .build();
   }
 
-  /** The plan of {@code logdiff start} would put the segments back, beside the produced records. */
   private static Advice startWithoutDeleted(String topic, List<ExportedFile> all) {
     return new AdviceBuilder(
             "If a broker that has " + topic + " is stopped, move its .deleted files away first")
         .say(
             "Run this on each such broker. If the files were put back too, consumers would get the records twice.",
             all.stream()
-                .filter(file -> file.topic().equals(topic))
                 .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
                 .toList())
+        .on(Nodes.STOPPED)
         .say(
             "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
             BrokerFiles.SIMULATE_START)
+        .asking(SIMULATE_START)
         .say("Start the brokers that are stopped.")
+        .asking(START)
         .build();
   }
 

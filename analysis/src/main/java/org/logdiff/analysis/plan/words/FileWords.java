@@ -1,5 +1,7 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
+import static org.logdiff.analysis.plan.Operation.Type.STOP;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 import static org.logdiff.analysis.plan.Precondition.QUORUM_RUNS_WITHOUT_NODE;
 
@@ -8,7 +10,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
-import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
 
@@ -34,6 +35,7 @@ record FileWords(Subject subject) {
               .say(
                   subject.checks(BROKER_STOPPED)
                       + " In its __cluster_metadata-0, replace all files but quorum-state with those of that copy.")
+              .asking(STOP)
               .say(
                   "If no node and no backup has one, the topics must be created again over their directories; see docs/start.md.")
               .risk(
@@ -145,7 +147,10 @@ record FileWords(Subject subject) {
                                       "logdiff salvage " + BrokerFiles.LOG_DIR,
                                       "-p " + Shell.word(name),
                                       "--out \"${BACKUP_DIR:?}\"/" + Shell.word("salvaged/" + name))
-                                  .and(isStartedLater() ? List.of("--keep-stopped") : List.of()))
+                                  .and(
+                                      subject.action().leavesBrokerStopped()
+                                          ? List.of("--keep-stopped")
+                                          : List.of()))
                       .toList())
               .build();
       case MOVE_PRODUCER_SNAPSHOT ->
@@ -176,11 +181,6 @@ record FileWords(Subject subject) {
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
     };
-  }
-
-  /** As an alternative to a rebuild, the action has to start the broker itself. */
-  private boolean isStartedLater() {
-    return subject.action().phase() == Phase.REPAIR_FILES;
   }
 
   private boolean mayHaveOtherReplicas() {
@@ -274,6 +274,7 @@ record FileWords(Subject subject) {
     }
     return advice
         .say("Run logdiff start --beside again for each node, and start the voters first.")
+        .asking(START_WHEN_SAFE)
         .risk(KEEP_METADATA);
   }
 }

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.START;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 
 import java.util.List;
@@ -71,6 +73,7 @@ record NodeWords(Subject subject) {
         .say(
             "If its old disk is only unmounted, mount that disk instead. Otherwise start the other voters and this node, and wait until the quorum has a leader and lists this node as an observer without lag.",
             TOOLS.describeQuorum())
+        .asking(START, WAIT_UNTIL_OBSERVER)
         .say(
             "Remove the voter with the old directory id. With controller.quorum.auto.join.enable=true, the node does this and the next step by itself.",
             TOOLS.removeController(subject.action().broker().nodeId(), formerId))

@@ -11,6 +11,7 @@ import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 
@@ -33,6 +34,23 @@ public final class PlanWords {
 
   public static Advice of(Action action) {
     return of(new Subject(action));
+  }
+
+  public static Advice of(RescueStep step) {
+    if (step instanceof RescueStep.SaveDeletedTopic save) {
+      return DeletedTopicWords.save(save.topic());
+    }
+    if (step instanceof RescueStep.CreateTopic create) {
+      return DeletedTopicWords.create(create.topic(), create.origin(), create.overrides());
+    }
+    return step instanceof RescueStep.OfExport export
+        ? ExportWords.of(export)
+        : RescueWords.of((RescueStep.OfSalvage) step);
+  }
+
+  /** The steps of {@code export} or {@code salvage}. */
+  public static List<Advice> of(List<RescueStep> steps) {
+    return steps.stream().map(step -> of(step)).toList();
   }
 
   private static Advice of(Subject subject) {

@@ -1,5 +1,12 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
+import static org.logdiff.analysis.plan.Operation.Type.STOP;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_DIRECTORY_DROPPED;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OUT_OF_ISR_AND_ELR;
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.BROKER_RUNS;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
@@ -22,7 +29,6 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -36,14 +42,11 @@ record RebuildWords(Subject subject) {
 
   Advice moveLeadership() {
     List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().lacking()));
-    List<Broker> next = subject.brokers(RebuildWords::newLeader);
+    List<Broker> next = subject.brokers(target -> target.leaders().next());
     boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
     String file = "leaders.json";
     boolean isToOne = next.size() == 1 && isKnown;
-    List<String> away =
-        Subject.names(
-            subject.brokers(
-                target -> target.leaders().hasCandidateInIsr() ? List.of() : newLeader(target)));
+    List<String> away = Subject.names(subject.brokers(target -> target.leaders().awaited()));
     String title =
         (away.isEmpty()
                 ? "Move"
@@ -59,6 +62,7 @@ record RebuildWords(Subject subject) {
             away.isEmpty()
                 ? ""
                 : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start says that this is safe. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+        .asking(START_WHEN_SAFE)
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
@@ -73,13 +77,6 @@ record RebuildWords(Subject subject) {
             subject.targets().stream().allMatch(target -> !target.sources().isEmpty())
                 ? null
                 : "Where no replica is known to be correct, this follows the most likely cause. It loses no record, and can be undone.");
-  }
-
-  private static List<AssessedReplica> newLeader(Target target) {
-    List<Integer> order = target.leaders().order();
-    return target.leaders().candidates().stream()
-        .filter(replica -> order.isEmpty() || order.get(0).equals(replica.broker().nodeId()))
-        .toList();
   }
 
   private static boolean isPlaced(Target target) {
@@ -169,10 +166,12 @@ record RebuildWords(Subject subject) {
                 + " Otherwise it keeps its old log."
                 + (node == null ? "" : " Wait until this prints nothing."),
             node == null ? List.of() : List.of(TOOLS.listDirectories(node, partitions)))
+        .asking(WAIT_UNTIL_DIRECTORY_DROPPED)
         .say(
             "Add it again." + bytes() + byHand("its id last"),
             reassign("with-" + id + ".json", target -> target.leaders().order()))
         .say("Wait until it is back in the ISR.", describe())
+        .asking(WAIT_UNTIL_IN_ISR)
         .say(
             "To limit the rate of copying, run the script of --plan-script with --throttle BYTES_PER_SECOND. It removes the throttle afterwards.")
         .risk(
@@ -194,11 +193,13 @@ record RebuildWords(Subject subject) {
                 + " if it runs. "
                 + subject.checks(BROKER_STOPPED)
                 + " The leader must still be the same.")
+        .asking(STOP)
         .say(
             "Simulate its start, since it starts with all its partitions. If that reports anything about others than "
                 + subject.partitions()
                 + ", follow its plan for them first. The command compares only the compacted partitions with the running brokers. To compare all partitions, give copies of the other brokers after --beside instead.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
+        .asking(SIMULATE_START)
         .say(
             "On its host, move "
                 + subject.one(
@@ -211,7 +212,9 @@ record RebuildWords(Subject subject) {
                 + subject.one("directory", "directories")
                 + " back: it could be elected with an empty log, and the others would truncate theirs. Then start it as it is, and rebuild it by reassignment.",
             describe())
+        .asking(WAIT_UNTIL_OUT_OF_ISR_AND_ELR)
         .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
+        .asking(START, WAIT_UNTIL_IN_ISR)
         .risk(
             "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away.");
   }

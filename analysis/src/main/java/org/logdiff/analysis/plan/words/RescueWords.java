@@ -1,11 +1,17 @@
 package org.logdiff.analysis.plan.words;
 
-import java.util.ArrayList;
+import static org.logdiff.analysis.plan.Operation.Type.KEEP_STOPPED;
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_RUNNING;
+
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.plan.RescuePlanner;
+import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 
@@ -42,78 +48,63 @@ public final class RescueWords {
             count > 1 ? ", and likewise for the other " + (count - 1) : "");
   }
 
-  /** The way that stops no broker; empty if there is none. */
-  public static List<Advice> withoutDowntime(Replacement replacement) {
-    if (replacement.export().isEmpty()) {
-      return List.of();
-    }
+  static Advice of(RescueStep.OfSalvage step) {
+    RescueWords words = new RescueWords(step.replacement());
+    return switch (step.action()) {
+      case EXPORT_INSTEAD -> words.exportInstead();
+      case DO_NOT_REPLACE -> words.doNotReplace();
+      case DECIDE_ON_DELETED_SEGMENTS ->
+          words.deletedLeftOut(step.replacement().deletedLeftOut().orElseThrow());
+      case CHECK_OTHER_COPIES -> words.otherReplicas();
+      case TURN_RETENTION_OFF -> words.turnRetentionOff();
+      case REPLACE_DIRECTORY -> words.replace();
+      case START_REPLACED_BROKERS, LEAVE_STOPPED ->
+          words.start(step.operations().stream().map(Operation::type).toList());
+    };
+  }
+
+  private Advice exportInstead() {
     boolean isWholeTopic = replacement.export().contains("--topic");
     String out =
         (isWholeTopic ? replacement.partition().topic() : replacement.partition().toString())
             + "-export/";
-    return List.of(
-        new AdviceBuilder("Export the records, and follow the steps that the export prints")
-            .say(
-                (replacement.topic() == Replacement.Topic.DELETED
-                        ? "Those steps create the topic again, and produce"
-                        : "Those steps produce")
-                    + " the records, which get new offsets and timestamps. Export before a stopped"
-                    + " broker is started. If the records have headers, use --as console-producer."
-                    + (isWholeTopic
-                        ? " One export is enough for the whole topic. Add the old directories of its other partitions, if they are in other log dirs."
-                        : ""),
-                Command.of("logdiff export")
-                    .and(replacement.export().stream().map(Shell::word).toList())
-                    .and("--as kcat", "--out " + Shell.path(out)))
-            .build());
+    return new AdviceBuilder("Export the records, and follow the steps that the export prints")
+        .say(
+            (replacement.topic() == Replacement.Topic.DELETED
+                    ? "Those steps create the topic again, and produce"
+                    : "Those steps produce")
+                + " the records, which get new offsets and timestamps. Export before a stopped"
+                + " broker is started. If the records have headers, use --as console-producer."
+                + (isWholeTopic
+                    ? " One export is enough for the whole topic. Add the old directories of its other partitions, if they are in other log dirs."
+                    : ""),
+            Command.of("logdiff export")
+                .and(replacement.export().stream().map(Shell::word).toList())
+                .and("--as kcat", "--out " + Shell.path(out)))
+        .build();
   }
 
-  /**
-   * The steps that put the directory in place, in order.
-   *
-   * @param keepsStopped whether another plan starts the broker, after further repairs
-   */
-  public static List<Advice> of(Replacement replacement, boolean keepsStopped) {
-    return new RescueWords(replacement).steps(keepsStopped);
+  private Advice doNotReplace() {
+    return new AdviceBuilder("Do not put the new directory in place")
+        .say(String.join(" ", replacement.objections()))
+        .say(
+            "Compare the replicas with logdiff and follow its plan, or salvage the better"
+                + " replica. logdiff export reads the records of the new directory.")
+        .build();
   }
 
-  private List<Advice> steps(boolean keepsStopped) {
-    if (!replacement.objections().isEmpty()) {
-      return List.of(
-          new AdviceBuilder("Do not put the new directory in place")
-              .say(String.join(" ", replacement.objections()))
-              .say(
-                  "Compare the replicas with logdiff and follow its plan, or salvage the better"
-                      + " replica. logdiff export reads the records of the new directory.")
-              .build());
-    }
-    List<Advice> steps = new ArrayList<>();
-    replacement.deletedLeftOut().map(this::deletedLeftOut).ifPresent(steps::add);
-    if (replacement.nodesNotGiven().map(nodes -> !nodes.isEmpty()).orElse(true)) {
-      steps.add(otherReplicas());
-    }
-    if (replacement.origin().needsSaving()) {
-      steps.add(DeletedTopicWords.save(topic));
-    }
-    if (replacement.topic() == Replacement.Topic.DELETED) {
-      steps.add(DeletedTopicWords.create(topic, replacement.origin(), noRetention()));
-    } else if (replacement.expires()) {
-      steps.add(
-          new AdviceBuilder("Turn retention off for " + topic)
-              .say(
-                  "If a broker is running, note the topic's settings, and change them.",
-                  TOOLS.describeConfig(List.of(topic)),
-                  TOOLS.alterConfig(List.of(topic), noRetention(), List.of()))
-              .say(
-                  "If none is running, do not start one with the old directory; the last step turns"
-                      + " retention off. A broker first checks retention 30 seconds after its start."
-                      + " From Kafka 3.9 on, log.initial.task.delay.ms=3600000 in server.properties"
-                      + " makes that an hour.")
-              .build());
-    }
-    steps.add(replace());
-    steps.add(start(keepsStopped));
-    return steps;
+  private Advice turnRetentionOff() {
+    return new AdviceBuilder("Turn retention off for " + topic)
+        .say(
+            "If a broker is running, note the topic's settings, and change them.",
+            TOOLS.describeConfig(List.of(topic)),
+            TOOLS.alterConfig(List.of(topic), RescuePlanner.noRetention(), List.of()))
+        .say(
+            "If none is running, do not start one with the old directory; the last step turns"
+                + " retention off. A broker first checks retention 30 seconds after its start."
+                + " From Kafka 3.9 on, log.initial.task.delay.ms=3600000 in server.properties"
+                + " makes that an hour.")
+        .build();
   }
 
   private Advice otherReplicas() {
@@ -146,14 +137,11 @@ public final class RescueWords {
         .build();
   }
 
-  private static Map<String, String> noRetention() {
-    return new TreeMap<>(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
-  }
-
   private Advice replace() {
     boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
-    List<String> brokers = replacement.brokers().stream().map(Replacement.Broker::name).toList();
-    boolean isEmptyThere = isNewTopic || replacement.origin().isSetAside();
+    List<String> brokers =
+        replacement.brokers().stream().map(copy -> copy.broker().name()).toList();
+    boolean isEmptyThere = replacement.replacesEmptyDirectory();
     AdviceBuilder advice =
         new AdviceBuilder(
             isEmptyThere
@@ -168,29 +156,37 @@ public final class RescueWords {
       advice.say("Salvage the topic's other partitions first, so that one stop is enough for all.");
     }
     if (isEmptyThere) {
-      advice.say("Run this on each," + how, swap(0));
+      advice.say("Run this on each," + how, swap(0)).on(replacement.nodes());
     } else {
-      for (Replacement.Broker broker : replacement.brokers()) {
-        boolean isFirst = broker.name().equals(brokers.get(0));
-        advice.say(
-            isFirst ? "Run this on " + broker.name() + how : "Likewise on " + broker.name() + ".",
-            swap(broker.logBytes()));
+      for (Replacement.Copy copy : replacement.brokers()) {
+        String broker = copy.broker().name();
+        advice
+            .say(
+                broker.equals(brokers.get(0))
+                    ? "Run this on " + broker + how
+                    : "Likewise on " + broker + ".",
+                swap(copy.logBytes()))
+            .on(Nodes.of(copy.broker()));
       }
     }
     String where = brokers.size() > 1 ? "on each" : "there";
     if (replacement.resetsCleaner()) {
-      advice.say(
-          "Make the cleaner start over "
-              + where
-              + ", or it could remove a tombstone and keep its value.",
-          reset("cleaner-offset-checkpoint"));
+      advice
+          .say(
+              "Make the cleaner start over "
+                  + where
+                  + ", or it could remove a tombstone and keep its value.",
+              reset("cleaner-offset-checkpoint"))
+          .on(replacement.salvagedNodes());
     }
     if (replacement.origin().hasDeletedRecords() && !isNewTopic) {
-      advice.say(
-          "Reset the stored log start offset "
-              + where
-              + ", or the broker deletes the records again.",
-          reset("log-start-offset-checkpoint"));
+      advice
+          .say(
+              "Reset the stored log start offset "
+                  + where
+                  + ", or the broker deletes the records again.",
+              reset("log-start-offset-checkpoint"))
+          .on(replacement.salvagedNodes());
     }
     return advice.risk(downtime(isEmptyThere));
   }
@@ -237,7 +233,7 @@ public final class RescueWords {
         Command.of("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
             .and("old=;", "before=" + files + ";")
             .and(hasLogBytes(directory, logBytes));
-    if (replacement.topic() != Replacement.Topic.SAME || replacement.origin().isSetAside()) {
+    if (replacement.replacesEmptyDirectory()) {
       // A log whose records have all expired is empty too, but its offsets have been given out.
       command = command.and("test -f " + directory + "/" + "0".repeat(20) + ".log &&");
     }
@@ -265,11 +261,12 @@ public final class RescueWords {
     return "test \"$(wc -c " + directory + "/*.log | awk 'END {print $1}')\" = " + bytes + " &&";
   }
 
-  private Advice start(boolean keepsStopped) {
+  private Advice start(List<Operation.Type> operations) {
+    boolean keepsStopped = operations.contains(KEEP_STOPPED);
     boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
     boolean hasNoId = !replacement.hasTopicId() && !isNewTopic;
-    String own = replacement.brokers().get(0).name();
-    boolean startsOthers = replacement.brokers().size() > 1;
+    String own = replacement.brokers().get(0).broker().name();
+
     AdviceBuilder advice =
         new AdviceBuilder(
                 keepsStopped
@@ -285,22 +282,28 @@ public final class RescueWords {
           .say(
               "Once all have the new directory, check each. " + BrokerFiles.BEFORE_START,
               BrokerFiles.SIMULATE_START)
-          .say("Start the brokers.");
+          .asking(SIMULATE_START)
+          .say("Start the brokers.")
+          .asking(START);
     } else {
-      if (startsOthers) {
+      if (operations.contains(START)) {
         advice
             .say(
                 "Check each of the other brokers. " + BrokerFiles.BEFORE_START,
                 BrokerFiles.SIMULATE_START)
-            .say("Start the brokers that are stopped, but none that the plan keeps stopped.");
+            .asking(SIMULATE_START)
+            .say("Start the brokers that are stopped, but none that the plan keeps stopped.")
+            .asking(START);
       }
       advice.say(
           "A later step of that plan starts " + own + ", when its other partitions are ready too.");
     }
-    if (replacement.expires() && replacement.topic() != Replacement.Topic.DELETED) {
-      advice.say(
-          "If retention is not turned off yet, do that as soon as a broker runs.",
-          TOOLS.alterConfig(List.of(topic), noRetention(), List.of()));
+    if (operations.contains(WAIT_UNTIL_RUNNING)) {
+      advice
+          .say(
+              "If retention is not turned off yet, do that as soon as a broker runs.",
+              TOOLS.alterConfig(List.of(topic), RescuePlanner.noRetention(), List.of()))
+          .asking(WAIT_UNTIL_RUNNING);
     }
     return advice
         .say(

@@ -1,8 +1,11 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
+import static org.logdiff.analysis.plan.Operation.Type.STOP;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +68,9 @@ final class SpaceWords {
                       : CHECK_START
                           + " With --known it does not report the moved segments as lost.",
                   BrokerFiles.simulateStartWithout(subject.findings(), "moved-segments"))
+              .asking(SIMULATE_START)
               .say("Start the broker only when logdiff start ends with exit status 0.")
+              .asking(START_WHEN_SAFE)
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
@@ -83,8 +88,11 @@ final class SpaceWords {
               .say(
                   "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
               .say("Stop the broker with a clean shutdown.")
+              .asking(STOP)
               .say(CHECK_START, BrokerFiles.SIMULATE_START)
+              .asking(SIMULATE_START)
               .say("Start the broker only when logdiff start ends with exit status 0.")
+              .asking(START_WHEN_SAFE)
               .risk(
                   DELETED_FOR_GOOD
                       + " A partition with no other in-sync replica is offline while the broker is stopped.");
@@ -116,7 +124,9 @@ final class SpaceWords {
                   "Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
               .say(CHECK_START, BrokerFiles.SIMULATE_START)
+              .asking(SIMULATE_START)
               .say("Start the broker only when logdiff start ends with exit status 0.")
+              .asking(START_WHEN_SAFE)
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
           new AdviceBuilder(
@@ -213,10 +223,11 @@ final class SpaceWords {
               .say(
                   "Check that the broker's heap has room for "
                       + Figures.bytes(
-                          Long.parseLong(largest(subject.targets()).values().iterator().next()))
+                          Long.parseLong(
+                              Relief.settingsFor(subject.targets()).values().iterator().next()))
                       + ".",
                   TOOLS.alterBrokerConfig(
-                      subject.action().broker().nodeId(), largest(subject.targets())))
+                      subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
               .risk("A broker whose heap is too small for the buffer fails.");
       case DELETE_RECORDS -> deleteRecords();
       case ENABLE_DELETION ->
@@ -256,7 +267,9 @@ final class SpaceWords {
           .say(
               "logdiff start does not see the files that a step has moved. To get their records back, give the new folder to logdiff export with --with-deleted, and follow the steps that it prints.");
     } else {
-      advice.say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START);
+      advice
+          .say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START)
+          .asking(SIMULATE_START);
     }
     return advice.risk(
         "Do not delete these files. A broker that runs erases .deleted files and -delete directories within a minute.");
@@ -368,7 +381,9 @@ final class SpaceWords {
     Map<Map<String, String>, List<String>> alike = new LinkedHashMap<>();
     byTopic.forEach(
         (topic, targets) ->
-            alike.computeIfAbsent(largest(targets), none -> new ArrayList<>()).add(topic));
+            alike
+                .computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>())
+                .add(topic));
     return new AdviceBuilder(title)
         .say(subject.checks(Precondition.values()))
         .say(how)
@@ -379,16 +394,6 @@ final class SpaceWords {
                 .toList());
   }
 
-  /** Where partitions want different sizes, the largest does for all. */
-  private static Map<String, String> largest(List<Target> targets) {
-    Comparator<String> asNumbers =
-        Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
-    return targets.stream()
-        .map(target -> target.relief().settings())
-        .max(Comparator.comparing(Object::toString, asNumbers))
-        .orElseThrow();
-  }
-
   private AdviceBuilder move(String title, String why) {
     AdviceBuilder advice =
         new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
@@ -396,14 +401,18 @@ final class SpaceWords {
     logDirs()
         .forEach(
             (logDir, targets) ->
-                advice.say(
-                    "This frees %s in the log dir that was read as %s. BROKER_LOG_DIR must be that log dir, and BACKUP_DIR must be on another volume."
-                        .formatted(
-                            Figures.bytes(
-                                targets.stream().mapToLong(each -> each.relief().bytes()).sum()),
-                            logDir),
-                    BrokerFiles.moveAway(
-                        targets.stream().flatMap(each -> each.files().stream()).toList())));
+                advice
+                    .say(
+                        "This frees %s in the log dir that was read as %s. BROKER_LOG_DIR must be that log dir, and BACKUP_DIR must be on another volume."
+                            .formatted(
+                                Figures.bytes(
+                                    targets.stream()
+                                        .mapToLong(each -> each.relief().bytes())
+                                        .sum()),
+                                logDir),
+                        BrokerFiles.moveAway(
+                            targets.stream().flatMap(each -> each.files().stream()).toList()))
+                    .in(logDir));
     return advice;
   }
 

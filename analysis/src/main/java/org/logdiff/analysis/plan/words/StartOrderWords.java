@@ -1,5 +1,8 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START_IN_ORDER;
+
 import java.util.List;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
@@ -14,7 +17,7 @@ record StartOrderWords(Subject subject) {
     List<Assessment> partitions = subject.targets().stream().map(Target::assessment).toList();
     boolean isUnclean = partitions.stream().anyMatch(Assessment::allowsUncleanElection);
     List<Broker> ifUnclean = StartOrder.ifUnclean(partitions);
-    List<Broker> order = isUnclean ? ifUnclean : StartOrder.of(partitions);
+    List<Broker> order = subject.nodes(START_IN_ORDER).brokers();
     String losing = where(each -> StartOrder.losesRecordsIfUnclean(each, ifUnclean));
     String losingForCertain =
         where(
@@ -80,6 +83,7 @@ record StartOrderWords(Subject subject) {
         .say(
             "Simulate the start of each broker on its host. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START)
+        .asking(SIMULATE_START)
         .say(
             "Start separate controllers or ZooKeeper first. If the brokers are also controllers, nobody is elected until a majority of them runs, so start that many together, in this order. Start each further broker only when the brokers before it have finished starting. This shows who was elected.",
             KafkaTools.WITH_VARIABLES.describe(
@@ -88,6 +92,7 @@ record StartOrderWords(Subject subject) {
                     .map(Assessment::topic)
                     .distinct()
                     .toList()))
+        .asking(START_IN_ORDER)
         .build();
   }
 

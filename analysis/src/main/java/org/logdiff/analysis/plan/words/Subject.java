@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
@@ -85,6 +87,15 @@ record Subject(Action action, List<Action> alike) {
 
   List<String> files() {
     return targets().stream().flatMap(target -> target.files().stream()).distinct().toList();
+  }
+
+  /** The nodes for which the planner has chosen an operation. */
+  Nodes nodes(Operation.Type type) {
+    return action.operations().stream()
+        .filter(operation -> operation.type() == type)
+        .findFirst()
+        .orElseThrow()
+        .nodes();
   }
 
   /** The directories of its partitions in a log dir. */

@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.assess.AssessedReplica;
@@ -90,7 +91,8 @@ public record PlanJson(
       String title,
       List<InstructionJson> instructions,
       String risk,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations) {
     static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
       return actions.stream().map(action -> of(action, keys)).toList();
     }
@@ -107,14 +109,10 @@ public record PlanJson(
               .map(each -> new PreconditionJson(each.id(), PlanWords.of(each, action)))
               .toList(),
           advice.title(),
-          advice.instructions().stream()
-              .map(
-                  each ->
-                      new InstructionJson(
-                          each.text(), each.commands().stream().map(Command::text).toList()))
-              .toList(),
+          advice.instructions().stream().map(InstructionJson::of).toList(),
           advice.risk(),
-          action.bytesToCopy().stream().boxed().findFirst().orElse(null));
+          action.bytesToCopy().stream().boxed().findFirst().orElse(null),
+          OperationJson.of(action.operations(), advice));
     }
   }
 
@@ -168,5 +166,17 @@ public record PlanJson(
 
   record PreconditionJson(String type, String text) {}
 
-  record InstructionJson(String text, List<String> commands) {}
+  record InstructionJson(
+      String text,
+      List<String> commands,
+      @JsonInclude(JsonInclude.Include.NON_NULL) OperationJson.NodesJson hosts,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Path logDir) {
+    static InstructionJson of(Advice.Instruction instruction) {
+      return new InstructionJson(
+          instruction.text(),
+          instruction.commands().stream().map(Command::text).toList(),
+          instruction.hosts() == null ? null : OperationJson.NodesJson.of(instruction.hosts()),
+          instruction.logDir());
+    }
+  }
 }

@@ -1,10 +1,12 @@
 package org.logdiff.cli.output.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.NotExamined;
@@ -21,12 +23,12 @@ public final class RescueJson {
 
   private RescueJson() {}
 
-  public static Map<String, Object> of(ExportReport report, List<Advice> steps, ToolJson tool) {
+  public static Map<String, Object> of(ExportReport report, List<RescueStep> steps, ToolJson tool) {
     return withSteps(withExport(head("logdiff-export/1", tool), report), steps);
   }
 
   public static Map<String, Object> of(
-      TopicExportReport report, List<Advice> steps, ToolJson tool) {
+      TopicExportReport report, List<RescueStep> steps, ToolJson tool) {
     Map<String, Object> json = head("logdiff-topic-export/1", tool);
     json.put("records", report.records());
     json.put("complete", report.isComplete());
@@ -62,7 +64,10 @@ public final class RescueJson {
   }
 
   public static Map<String, Object> of(
-      SalvageReport report, List<Advice> withoutDowntime, List<Advice> steps, ToolJson tool) {
+      SalvageReport report,
+      List<RescueStep> withoutDowntime,
+      List<RescueStep> steps,
+      ToolJson tool) {
     Map<String, Object> json = head("logdiff-salvage/1", tool);
     json.put("source", report.source().toString());
     json.put("partition", report.replacement().partition().toString());
@@ -95,13 +100,13 @@ public final class RescueJson {
     json.put("topicState", Names.hyphenated(report.replacement().topic()));
     tail(json, report.holes(), report.omissions(), report.open(), report.notExamined());
     json.put("stepsWithoutDowntime", withoutDowntime.stream().map(StepJson::of).toList());
-    json.put("variablesWithoutDowntime", PlanWords.variables(withoutDowntime));
+    json.put("variablesWithoutDowntime", PlanWords.variables(PlanWords.of(withoutDowntime)));
     return withSteps(json, steps);
   }
 
-  private static Map<String, Object> withSteps(Map<String, Object> json, List<Advice> steps) {
+  private static Map<String, Object> withSteps(Map<String, Object> json, List<RescueStep> steps) {
     json.put("steps", steps.stream().map(StepJson::of).toList());
-    json.put("variables", PlanWords.variables(steps));
+    json.put("variables", PlanWords.variables(PlanWords.of(steps)));
     return json;
   }
 
@@ -188,18 +193,25 @@ public final class RescueJson {
 
   record UnendedJson(long producerId, OffsetRange offsets, String outcome, String why) {}
 
-  record StepJson(String title, List<PlanJson.InstructionJson> instructions, String risk) {
-    static StepJson of(Advice advice) {
+  record StepJson(
+      String title,
+      List<PlanJson.InstructionJson> instructions,
+      String risk,
+      String type,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String partition,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations) {
+    static StepJson of(RescueStep step) {
+      Advice advice = PlanWords.of(step);
       return new StepJson(
           advice.title(),
-          advice.instructions().stream()
-              .map(
-                  each ->
-                      new PlanJson.InstructionJson(
-                          each.text(),
-                          each.commands().stream().map(command -> command.text()).toList()))
-              .toList(),
-          advice.risk());
+          advice.instructions().stream().map(PlanJson.InstructionJson::of).toList(),
+          advice.risk(),
+          step.id(),
+          step instanceof RescueStep.OfSalvage salvage
+                  && salvage.action() == RescueStep.SalvageAction.REPLACE_DIRECTORY
+              ? salvage.replacement().partition().toString()
+              : null,
+          OperationJson.of(step.operations(), advice));
     }
   }
 }

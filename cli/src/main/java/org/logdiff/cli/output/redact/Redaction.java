@@ -439,7 +439,9 @@ public final class Redaction {
                 : new Hazard.Restore(
                     of(restore.from()),
                     restore.to().stream().map(this::of).toList(),
-                    texts(restore.identities()))));
+                    texts(restore.identities())),
+            texts(hazard.directories()),
+            hazard.topicId()));
   }
 
   private Path of(Path path) {

@@ -307,7 +307,7 @@ final class Operator {
   }
 
   void markDone(Step step) {
-    if (!step.type().isEmpty() && !REPEATED.contains(step.type())) {
+    if (step.isAction() && !REPEATED.contains(step.type())) {
       done.add(identity(step));
     }
   }

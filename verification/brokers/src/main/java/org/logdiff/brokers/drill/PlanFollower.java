@@ -1,11 +1,13 @@
 package org.logdiff.brokers.drill;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,34 +16,11 @@ import org.logdiff.brokers.server.Server;
 
 /**
  * Carries out the steps of one answer to the letter. It runs every command, and starts, stops or
- * waits where a sentence says so. It knows nothing of the mishap.
+ * waits where a step has such an operation. It reads no sentence, and knows nothing of the mishap.
  */
 final class PlanFollower {
-  private static final Pattern STOP =
-      Pattern.compile(
-          "^(Stop (kafka\\d|broker|every broker|the broker|all )|Check that [^(]* is stopped)");
-  private static final Pattern START =
-      Pattern.compile(
-          "(^Start|[Tt]hen start|, and start) (kafka\\d|broker \\d|it\\b|the broker|the stopped|the voters)");
-  private static final Pattern BROKER = Pattern.compile("(?:start|then) (?:broker |kafka)(\\d)");
-  private static final Pattern RESTART =
-      Pattern.compile("^Restart (kafka\\d|broker \\d|the broker)");
-  private static final Pattern WAIT_FOR_ISR =
-      Pattern.compile("[Ww]ait until .*(in the ISR|caught up)");
-
-  /** A sentence for a case that a drill never is in. */
-  private static final Pattern NOT_FOR_NOW =
-      Pattern.compile("^(If the deletion was meant|Then start it as it is|Otherwise)");
-
-  private static final Pattern ALL_BROKERS =
-      Pattern.compile(
-          "\\b(each|every broker|the brokers|all nodes|these brokers|stopped brokers)\\b");
-
   /** The options that answer a plan's question. The likeliest answer is true in every drill. */
   private static final Pattern ANSWER = Pattern.compile("( --no-unclean-election| --away \\S+)+");
-
-  private static final Pattern NAMED_LOG_DIR =
-      Pattern.compile("log dir that was read as (\\S+)\\.");
 
   private final Scene scene;
   private final Cluster cluster;
@@ -70,101 +49,84 @@ final class PlanFollower {
       byHand.run();
       operator.forgetAnswers();
     }
-    if (step.type().equals("keep-stopped")) {
-      operator.keptStopped.addAll(brokersOf(step, step.title()));
-      return;
-    }
-    if (step.type().equals("start-in-order")) {
-      Matcher named = BROKER.matcher(step.title());
-      while (named.find()) {
-        operator.startUnlessRefused(
-            List.of(cluster.brokers.get(Integer.parseInt(named.group(1)) - 1)));
+    decideFirst(step);
+    List<Step.Instruction> instructions = step.instructions();
+    // A step that only keeps a broker stopped may have no instruction.
+    for (int i = 0; i < Math.max(1, instructions.size()) && !operator.isDone(step); i++) {
+      List<Step.Operation> operations = step.operationsAt(i);
+      for (Step.Operation operation : operations) {
+        carryOut(step, operation);
       }
-      return;
+      for (String command :
+          i < instructions.size() ? instructions.get(i).commands() : List.<String>of()) {
+        run(step, instructions.get(i), operations, command);
+      }
     }
-    if (step.title().matches("Leave .* stopped, .*")) {
-      operator.keptStopped.addAll(brokersOf(step, step.title()));
-    }
-    if (step.title().startsWith("Produce the records")) {
+    decideLast(step);
+  }
+
+  /** What the operator does at the beginning of the steps that leave a choice. */
+  private void decideFirst(Step step) throws Exception {
+    if (step.type().equals("produce-records")) {
       // Producing takes a running broker, so the operator goes by "May I start this broker?".
       operator.startStoppedBrokers();
     }
-    boolean startsLast = START.matcher(step.title()).find() && !step.title().startsWith("Start");
-    if (!startsLast && !step.type().equals("start-broker")) {
-      obey(step, step.title());
-    }
-    for (Step.Instruction instruction : step.instructions()) {
-      // "See that the start is safe, then start the broker" comes before its command.
-      boolean checksFirst =
-          instruction.commands().stream().anyMatch(command -> command.startsWith("logdiff start"));
-      if (!checksFirst) {
-        obey(step, instruction);
-      }
-      for (String command : instruction.commands()) {
-        run(step, instruction, command);
-      }
-      if (operator.isDone(step)) {
-        return; // the check has led to a plan that had this action too
-      }
-      if (checksFirst) {
-        obey(step, instruction);
-      }
-    }
-    if (startsLast) {
-      obey(step, step.title().substring(step.title().indexOf(',') + 1));
-    }
-  }
-
-  private void obey(Step step, Step.Instruction instruction) throws Exception {
-    for (String sentence : instruction.sentences()) {
-      obey(step, sentence);
-    }
-  }
-
-  private void obey(Step step, String sentence) throws Exception {
-    if (NOT_FOR_NOW.matcher(sentence).find()) {
-      return;
-    }
-    if (sentence.contains(BrokerSettings.FIRST_CHECK + "=3600000")
+    if (List.of("raise-retention", "turn-retention-off").contains(step.type())
         && cluster.running().isEmpty()
         && !scene.isExpiryIntended) {
       cluster.broker.settings.put(BrokerSettings.FIRST_CHECK, "3600000");
     }
-    if (sentence.startsWith("Start the broker only when logdiff start")) {
-      operator.mayIStart(brokersOf(step, sentence).get(0));
-      return;
+  }
+
+  /** These steps end with the offer to give their findings to {@code --known}. */
+  private void decideLast(Step step) throws Exception {
+    if (step.type().equals("restore-missing-files")
+        || (step.type().equals("raise-retention")
+            && (scene.isExpiryIntended || cluster.running().isEmpty()))) {
+      operator.acceptLosses(brokerOf(step), step.partitions());
     }
-    if (sentence.startsWith("To accept the loss")
-        || (sentence.startsWith("If the deletion is intended") && scene.isExpiryIntended)
-        || (sentence.startsWith("The simulation does not consider that delay")
-            && cluster.running().isEmpty())) {
-      operator.acceptLosses(brokersOf(step, sentence).get(0), step.partitions());
-      return;
+  }
+
+  private void carryOut(Step step, Step.Operation operation) throws Exception {
+    List<Server> brokers = brokersOf(step, operation.nodes());
+    switch (operation.type()) {
+      case "keep-stopped" -> operator.keptStopped.addAll(brokers);
+      case "stop" -> stop(brokers);
+      case "start" -> operator.startUnlessRefused(brokers);
+      case "start-in-order" -> {
+        for (Server broker : brokers) {
+          operator.startUnlessRefused(List.of(broker));
+        }
+      }
+      case "start-when-safe" -> {
+        if (operation.nodes().has("listed")) {
+          operator.mayIStart(brokers.get(0));
+        } else {
+          operator.startUnlessRefused(
+              brokers); // the plan has examined them, and must not be refused
+        }
+      }
+      case "wait-until-in-isr", "wait-until-observer" -> cluster.awaitInSync();
+      case "wait-until-out-of-isr-and-elr" -> {
+        awaitOutOfIsr(step, brokers.get(0));
+        if (cluster.setup.zooKeeper()) {
+          // The saved description may still have the broker in the ISR.
+          scene.terminal.describeTopics();
+        }
+      }
+      case "simulate-start", "wait-until-running", "wait-until-directory-dropped" -> {
+        // These are done with the instruction's commands.
+      }
+      default -> throw new IllegalStateException("unknown operation: " + operation.type());
     }
-    List<Server> brokers = new ArrayList<>(brokersOf(step, sentence));
-    boolean restarts = RESTART.matcher(sentence).find();
-    if ((restarts || STOP.matcher(sentence).find())
-        && brokers.stream().anyMatch(Server::isRunning)) {
+  }
+
+  private void stop(List<Server> brokers) throws Exception {
+    if (brokers.stream().anyMatch(Server::isRunning)) {
       cluster.awaitInSync();
       scene.terminal.note("stops " + brokers.stream().map(Server::name).toList());
       cluster.stop(brokers);
       operator.forgetAnswers();
-    }
-    if (sentence.contains("has left both the ISR and the ELR")) {
-      awaitOutOfIsr(step, brokers.get(0));
-      if (cluster.setup.zooKeeper()) {
-        scene.terminal
-            .describeTopics(); // the saved description may still have the broker in the ISR
-      }
-    }
-    if (restarts || START.matcher(sentence).find()) {
-      if (sentence.matches(".*none that th(is|e) plan keeps stopped.*")) {
-        brokers.removeAll(operator.keptStopped);
-      }
-      operator.startUnlessRefused(brokers);
-    }
-    if (WAIT_FOR_ISR.matcher(sentence).find()) {
-      cluster.awaitInSync();
     }
   }
 
@@ -182,22 +144,48 @@ final class PlanFollower {
         || (partition.elr() != null && Cluster.ids(partition.elr()).contains(broker.id));
   }
 
-  /** Those that the words name, else the one that the step is about, else broker 1. */
-  private List<Server> brokersOf(Step step, String words) {
-    List<Server> named =
-        cluster.brokers.stream()
-            .filter(each -> Pattern.compile("(kafka|[Bb]roker )" + each.id).matcher(words).find())
-            .toList();
-    if (!named.isEmpty()) {
-      return named;
-    }
-    if (ALL_BROKERS.matcher(words).find()) {
-      return cluster.brokers;
-    }
-    return List.of(step.nodeId() > 0 ? cluster.brokers.get(step.nodeId() - 1) : cluster.broker);
+  /** In a drill, a replica or a controller can be on any broker. */
+  private List<Server> brokersOf(Step step, JsonNode nodes) {
+    return switch (nodes.path("scope").asText()) {
+      case "" -> List.of(brokerOf(step));
+      case "listed" ->
+          nodes
+              .path("listed")
+              .valueStream()
+              .map(node -> broker(node.path("nodeId").asInt(-1)))
+              .toList();
+      case "all", "replicas" -> cluster.brokers;
+      case "stopped" -> cluster.brokers.stream().filter(each -> !each.isRunning()).toList();
+      case "stopped-and-not-kept" ->
+          cluster.brokers.stream()
+              .filter(each -> !each.isRunning() && !operator.keptStopped.contains(each))
+              .toList();
+      default -> throw new IllegalStateException("unknown nodes: " + nodes);
+    };
   }
 
-  private void run(Step step, Step.Instruction instruction, String command) throws Exception {
+  private Server brokerOf(Step step) {
+    return broker(step.nodeId());
+  }
+
+  /** A broker whose id the evidence does not show is the one that the mishap has hit. */
+  private Server broker(int nodeId) {
+    return nodeId > 0 ? cluster.brokers.get(nodeId - 1) : cluster.broker;
+  }
+
+  private static Optional<Step.Operation> find(List<Step.Operation> operations, String type) {
+    return operations.stream().filter(operation -> operation.type().equals(type)).findFirst();
+  }
+
+  /**
+   * @param operations those of the command's instruction
+   */
+  private void run(
+      Step step, Step.Instruction instruction, List<Step.Operation> operations, String command)
+      throws Exception {
+    if (step.type().equals("start-in-order")) {
+      return; // each start is checked when the broker's turn comes
+    }
     if (command.startsWith("logdiff start")) {
       if (command.contains(" --known ")) {
         operator.mute(command.replaceFirst(".* --known ", ""));
@@ -206,43 +194,37 @@ final class PlanFollower {
       if (answer.find()) {
         operator.answer(answer.group());
       }
-      boolean isForAll = instruction.text().matches(".*\\b[Cc]heck each.*");
-      List<Server> checked =
-          new ArrayList<>(isForAll ? cluster.brokers : brokersOf(step, step.title()));
-      if (instruction.text().contains("each of the other brokers")) {
-        checked.removeAll(operator.keptStopped);
-      }
-      for (Server broker : checked) {
-        checkStart(
-            broker,
-            instruction.text().contains("about others than") ? step.partitions() : List.of());
+      // A question repeats the operator's own command, which is for the step's broker.
+      JsonNode nodes =
+          find(operations, "simulate-start").map(Step.Operation::nodes).orElse(instruction.hosts());
+      for (Server broker : brokersOf(step, nodes)) {
+        checkStart(broker, step.type().equals("rebuild-on-disk") ? step.partitions() : List.of());
       }
     } else if (command.contains("BROKER_LOG_DIRS")) {
-      Server broker = brokersOf(step, step.title()).get(0);
-      runOnHost(broker, broker.logDirs().get(0), instruction, command);
+      Server broker = brokerOf(step);
+      runOnHost(broker, broker.logDirs().get(0), command);
     } else if (command.contains("BROKER_LOG_DIR")) {
-      List<Server> brokers = brokersOf(step, instruction.text());
+      List<Server> brokers = brokersOf(step, instruction.hosts());
       List<Path> logDirs = logDirsFor(brokers, step, instruction, command);
       for (Server broker : brokers) {
         for (Path logDir : broker.logDirs()) {
           if (logDirs.contains(logDir)) {
-            runOnHost(broker, logDir, instruction, command);
+            runOnHost(broker, logDir, command);
           }
         }
       }
-    } else if (instruction.text().contains("as soon as a broker runs")
-        && cluster.running().isEmpty()) {
+    } else if (find(operations, "wait-until-running").isPresent() && cluster.running().isEmpty()) {
       operator.afterNextStart(() -> runOnce(command, Map.of()));
     } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
       scene.terminal.note("no broker runs for: " + command);
       scene.expect(
-          command.contains("--describe") || instruction.text().startsWith("If a broker is running"),
+          command.contains("--describe") || step.type().equals("turn-retention-off"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
-    } else if (instruction.text().contains("Wait until this prints nothing")) {
+    } else if (find(operations, "wait-until-directory-dropped").isPresent()) {
       cluster.await(
           "this prints nothing: " + command,
           () -> scene.terminal.run(command, Map.of()).printed().isBlank());
-    } else if (instruction.text().contains("Add the old directories")) {
+    } else if (step.type().equals("export-instead") && command.contains(" --topic ")) {
       exportWholeTopic(command);
     } else if (command.contains("${PARTITIONS")) {
       // "Give it as many partitions as it had."
@@ -300,15 +282,14 @@ final class PlanFollower {
   private List<Path> logDirsFor(
       List<Server> brokers, Step step, Step.Instruction instruction, String command)
       throws IOException {
-    Matcher named = NAMED_LOG_DIR.matcher(instruction.text());
-    if (named.find()) {
-      return List.of(cluster.directory.resolve(named.group(1)));
+    if (!instruction.logDir().isEmpty()) {
+      return List.of(cluster.directory.resolve(instruction.logDir()));
     }
     List<Path> entries = new ArrayList<>();
     for (Server broker : brokers) {
       entries.addAll(LogFiles.entries(broker));
     }
-    for (String words : List.of(command, String.join(" ", step.partitions()), step.title())) {
+    for (String words : List.of(command, String.join(" ", step.partitions()))) {
       for (boolean isExact : List.of(true, false)) {
         List<Path> holders =
             entries.stream()
@@ -335,8 +316,7 @@ final class PlanFollower {
             .find();
   }
 
-  private void runOnHost(Server broker, Path logDir, Step.Instruction instruction, String command)
-      throws Exception {
+  private void runOnHost(Server broker, Path logDir, String command) throws Exception {
     Map<String, String> variables = new HashMap<>();
     variables.put("BROKER_LOG_DIR", logDir.toString());
     variables.put(
@@ -349,7 +329,7 @@ final class PlanFollower {
           scene.terminal.run("ulimit -f 1; " + command, variables).status() != 0,
           "the command that copies the directory ends with 0 on a full disk");
     }
-    boolean wantsOthers = command.startsWith("logdiff") && instruction.text().contains("--beside");
+    boolean wantsOthers = command.startsWith("logdiff salvage");
     runOnce(command + (wantsOthers ? operator.beside(broker) : ""), variables);
   }
 

@@ -3,19 +3,27 @@ package org.logdiff.brokers.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-/** One action of a plan, or one step of {@code export} or {@code salvage}. */
+/** One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences. */
 record Step(JsonNode json) {
-  record Instruction(String text, List<String> commands) {
-    List<String> sentences() {
-      return List.of(text.split("(?<=[.:]) (?=[A-Z])", -1));
-    }
-  }
+  /**
+   * @param hosts missing if the commands run on the step's own broker
+   * @param logDir empty if the commands are for the log dir that has the files that they name
+   */
+  record Instruction(List<String> commands, JsonNode hosts, String logDir) {}
 
-  /** The id of the action; empty for a step that has none. */
+  /** A start, a stop or a wait. */
+  record Operation(String type, JsonNode nodes) {}
+
   String type() {
     return json.path("type").asText();
   }
 
+  /** Whether it is an action of a plan, which another plan may have too. */
+  boolean isAction() {
+    return json.has("targets");
+  }
+
+  /** For the transcript. */
   String title() {
     return json.path("title").asText();
   }
@@ -26,7 +34,9 @@ record Step(JsonNode json) {
   }
 
   List<String> partitions() {
-    return json.path("targets").valueStream().map(each -> each.path("partition").asText()).toList();
+    return json.has("partition")
+        ? List.of(json.get("partition").asText())
+        : json.path("targets").valueStream().map(each -> each.path("partition").asText()).toList();
   }
 
   List<Instruction> instructions() {
@@ -35,8 +45,18 @@ record Step(JsonNode json) {
         .map(
             each ->
                 new Instruction(
-                    each.path("text").asText(),
-                    each.path("commands").valueStream().map(JsonNode::asText).toList()))
+                    each.path("commands").valueStream().map(JsonNode::asText).toList(),
+                    each.path("hosts"),
+                    each.path("logDir").asText()))
+        .toList();
+  }
+
+  /** The operations that come before the commands of an instruction. */
+  List<Operation> operationsAt(int instruction) {
+    return json.path("operations")
+        .valueStream()
+        .filter(each -> each.path("instruction").asInt() == instruction)
+        .map(each -> new Operation(each.path("type").asText(), each.path("nodes")))
         .toList();
   }
 }

@@ -1,0 +1,41 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import org.logdiff.analysis.assess.Broker;
+
+/**
+ * The nodes that a part of a step is for.
+ *
+ * @param brokers empty unless the scope is {@link Scope#LISTED}
+ */
+public record Nodes(Scope scope, List<Broker> brokers) {
+  public static final Nodes ALL = new Nodes(Scope.ALL, List.of());
+  public static final Nodes REPLICAS = new Nodes(Scope.REPLICAS, List.of());
+  public static final Nodes STOPPED = new Nodes(Scope.STOPPED, List.of());
+  public static final Nodes STOPPED_AND_NOT_KEPT = new Nodes(Scope.STOPPED_AND_NOT_KEPT, List.of());
+
+  /** The evidence does not always show which nodes there are, or which of them run. */
+  public enum Scope {
+    LISTED,
+    /** Every broker and controller. */
+    ALL,
+    /** Every broker that has a replica of the step's partitions or topic. */
+    REPLICAS,
+    /** The brokers that are not running at the time. */
+    STOPPED,
+    /** The same, without the brokers that the plan keeps stopped. */
+    STOPPED_AND_NOT_KEPT
+  }
+
+  public Nodes {
+    brokers = List.copyOf(brokers);
+  }
+
+  public static Nodes of(Broker broker) {
+    return of(List.of(broker));
+  }
+
+  public static Nodes of(List<Broker> brokers) {
+    return new Nodes(Scope.LISTED, brokers);
+  }
+}

@@ -1,0 +1,99 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.Operation.Type.KEEP_STOPPED;
+import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
+import static org.logdiff.analysis.plan.Operation.Type.START;
+import static org.logdiff.analysis.plan.Operation.Type.START_IN_ORDER;
+import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
+import static org.logdiff.analysis.plan.Operation.Type.STOP;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_DIRECTORY_DROPPED;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
+import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OUT_OF_ISR_AND_ELR;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+
+/** Decides which nodes an action stops, starts and waits for. */
+final class Operations {
+  private final Action action;
+
+  private Operations(Action action) {
+    this.action = action;
+  }
+
+  static List<Operation> of(Action action) {
+    Operations operations = new Operations(action);
+    if (action.type() instanceof ClusterAction type) {
+      return operations.of(type);
+    }
+    if (action.type() instanceof FileAction type) {
+      return operations.of(type);
+    }
+    if (action.type() instanceof SpaceAction type) {
+      return operations.of(type);
+    }
+    return action.type() == Note.USE_LAST_RELEASE ? operations.own(START) : List.of();
+  }
+
+  private List<Operation> of(ClusterAction type) {
+    return switch (type) {
+      case KEEP_STOPPED ->
+          action.isForQuorum() ? List.of(KEEP_STOPPED.of(Nodes.ALL)) : own(KEEP_STOPPED);
+      case START_IN_ORDER -> startInOrder();
+      case MOVE_LEADERSHIP ->
+          action.targets().stream().anyMatch(target -> !target.leaders().awaited().isEmpty())
+              ? List.of(START_WHEN_SAFE.of(Nodes.STOPPED_AND_NOT_KEPT))
+              : List.of();
+      case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
+      case REBUILD_BY_REASSIGNMENT -> own(WAIT_UNTIL_DIRECTORY_DROPPED, WAIT_UNTIL_IN_ISR);
+      case REBUILD_ON_DISK ->
+          own(STOP, SIMULATE_START, WAIT_UNTIL_OUT_OF_ISR_AND_ELR, START, WAIT_UNTIL_IN_ISR);
+      case START_BROKER -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
+      case REPLACE_VOTER -> List.of(START.of(Nodes.ALL), WAIT_UNTIL_OBSERVER.of(own()));
+      default -> stopIfRequired();
+    };
+  }
+
+  private List<Operation> of(FileAction type) {
+    return switch (type) {
+      case RESTORE_QUORUM -> List.of(STOP.of(Nodes.ALL), START_WHEN_SAFE.of(Nodes.ALL));
+      case RECREATE_TOPICS ->
+          action.directories().keptByStart().isEmpty() ? List.of() : own(SIMULATE_START, START);
+      default -> stopIfRequired();
+    };
+  }
+
+  private List<Operation> of(SpaceAction type) {
+    return switch (type) {
+      case MAKE_ROOM, RESTART_FOR_RETENTION -> own(STOP, SIMULATE_START, START_WHEN_SAFE);
+      case ENLARGE_VOLUME -> own(SIMULATE_START, START_WHEN_SAFE);
+      case CHECK_UNSERVED_RECORDS ->
+          own(action.phase() == Phase.KEEP_STOPPED ? KEEP_STOPPED : SIMULATE_START);
+      default -> stopIfRequired();
+    };
+  }
+
+  private List<Operation> stopIfRequired() {
+    return action.preconditions().contains(Precondition.BROKER_STOPPED) ? own(STOP) : List.of();
+  }
+
+  private List<Operation> startInOrder() {
+    List<Assessment> partitions = action.targets().stream().map(Target::assessment).toList();
+    Nodes order =
+        Nodes.of(
+            partitions.stream().anyMatch(Assessment::allowsUncleanElection)
+                ? StartOrder.ifUnclean(partitions)
+                : StartOrder.of(partitions));
+    return List.of(SIMULATE_START.of(order), START_IN_ORDER.of(order));
+  }
+
+  private List<Operation> own(Operation.Type... types) {
+    return Stream.of(types).map(type -> type.of(own())).toList();
+  }
+
+  private Nodes own() {
+    return action.broker() == null ? Nodes.REPLICAS : Nodes.of(action.broker());
+  }
+}

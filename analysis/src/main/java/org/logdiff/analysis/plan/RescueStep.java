@@ -1,0 +1,91 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One step that gets exported or salvaged records back into the cluster. Only {@link RescuePlanner}
+ * makes one. The ids of the steps are public in the JSON, and never change.
+ */
+public sealed interface RescueStep {
+  /** As in {@code create-topic}. */
+  String id();
+
+  /** The starts, stops and waits of the step, in order. */
+  default List<Operation> operations() {
+    return List.of();
+  }
+
+  /** Moves the {@code -delete} directories of a topic to where no broker erases them. */
+  record SaveDeletedTopic(String topic) implements RescueStep {
+    @Override
+    public String id() {
+      return "save-deleted-topic";
+    }
+  }
+
+  /**
+   * @param overrides settings that the topic gets in place of its own
+   */
+  record CreateTopic(String topic, Origin origin, Map<String, String> overrides)
+      implements RescueStep {
+    @Override
+    public String id() {
+      return "create-topic";
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return RescuePlanner.start(Nodes.STOPPED);
+    }
+  }
+
+  /**
+   * A step of {@code export}.
+   *
+   * @param files that the step is about
+   */
+  record OfExport(
+      ExportAction action,
+      List<ExportedFile> files,
+      ExportedFile.Producer producer,
+      List<Operation> operations)
+      implements RescueStep {
+    @Override
+    public String id() {
+      return ActionType.id(action.name());
+    }
+  }
+
+  /** A step of {@code salvage}. */
+  record OfSalvage(SalvageAction action, Replacement replacement, List<Operation> operations)
+      implements RescueStep {
+    @Override
+    public String id() {
+      return ActionType.id(action.name());
+    }
+  }
+
+  /** What is done with exported records. */
+  enum ExportAction {
+    DO_NOT_PRODUCE_INTERNAL_RECORDS,
+    DO_NOT_PRODUCE_SERVED_RECORDS,
+    ACCEPT_REFUSED_RECORDS,
+    MOVE_DELETED_SEGMENTS,
+    CHECK_RETENTION,
+    PRODUCE_RECORDS
+  }
+
+  /** What is done with a salvaged directory. */
+  enum SalvageAction {
+    EXPORT_INSTEAD,
+    DO_NOT_REPLACE,
+    DECIDE_ON_DELETED_SEGMENTS,
+    CHECK_OTHER_COPIES,
+    TURN_RETENTION_OFF,
+    REPLACE_DIRECTORY,
+    START_REPLACED_BROKERS,
+    /** Another plan starts the broker, after further repairs. */
+    LEAVE_STOPPED
+  }
+}
