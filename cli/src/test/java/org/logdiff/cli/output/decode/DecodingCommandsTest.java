@@ -255,6 +255,29 @@ class DecodingCommandsTest {
   }
 
   @Test
+  void theShellDecodesWithTheSchemasOfAnotherBroker() {
+    String start = "cd kafka2/orders-0; ";
+    for (String commands :
+        List.of(
+            "goto 1",
+            "find value DE",
+            "find key /eu/",
+            "find header __key_schema_id",
+            "inspect --offsets 0",
+            "key /eu/")) {
+      assertHas(
+          out(0, "shell", cluster, "-k", "--show-values", "-c", start + commands), KEY, VALUE);
+      String hidden = out(0, "shell", cluster, "-c", start + commands);
+      assertFalse(hidden.contains("region") || hidden.contains("customer"), hidden);
+    }
+    assertHas(out(0, "shell", cluster, "-k", "-c", start + "goto 0; around"), "{\"region\"");
+    assertHas(out(0, "shell", cluster, "-k", "-c", "findings; finding 1"), KEY);
+    assertHas(out(0, "shell", cluster, "-c", start + "inspect --offsets 0..1 -f %o\\n"), "0\n1\n");
+    assertHas(
+        out(0, "shell", cluster, "-c", start + "inspect --offsets 0..1 -f \"%o\\n\""), "0\n1\n");
+  }
+
+  @Test
   void oneKeyIsDecodedByItsHashButNotInARedactedReport() throws IOException {
     Bytes key = Bytes.copyOf(Serialized.bytes(ORDERS.get(0).get("key")));
     assertEquals(
