@@ -11,11 +11,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.Progress;
 
-/** Each top-level package of {@code analysis} uses only the packages that come before it. */
+/**
+ * Each top-level package of {@code analysis} uses only the packages that come before it, and so
+ * does each package of {@code compare}.
+ */
 class PackageOrderTest {
   private static final String ANALYSIS = "org.logdiff.analysis";
 
-  /** The entry points, which are in the package {@code org.logdiff.analysis} itself. */
+  /** The classes that are in the parent package itself. */
   private static final String ROOT = "the root";
 
   private static final List<String> ORDER =
@@ -37,30 +40,66 @@ class PackageOrderTest {
           "rescue",
           "collect");
 
+  private static final String COMPARE = ANALYSIS + ".compare";
+
+  /** As the table in the {@code package-info.java} of {@code compare} has them. */
+  private static final List<String> ORDER_IN_COMPARE =
+      List.of(
+          "outline",
+          "scan",
+          "evidence",
+          "cluster",
+          "served",
+          "diagnosis",
+          "finding",
+          ROOT,
+          "coverage",
+          "reader",
+          "impact",
+          "risk",
+          "job");
+
+  @Test
+  void theOrderInCompareHasEveryPackage() {
+    assertEquals(
+        new TreeSet<>(ORDER_IN_COMPARE),
+        ProgramClasses.ALL.stream()
+            .filter(type -> isIn(COMPARE, type))
+            .map(type -> below(COMPARE, type))
+            .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  @Test
+  void noStageOfTheComparisonUsesALaterOne() {
+    assertEquals(Set.of(), usesOfLaterPackages(COMPARE, ORDER_IN_COMPARE));
+  }
+
   @Test
   void theOrderHasEveryPackage() {
     assertEquals(
         new TreeSet<>(ORDER),
         ProgramClasses.ALL.stream()
-            .filter(PackageOrderTest::isOfAnalysis)
+            .filter(type -> isIn(ANALYSIS, type))
             .map(PackageOrderTest::top)
             .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   @Test
   void noPackageUsesALaterOne() {
-    Set<String> wrong =
-        ProgramClasses.ALL.stream()
-            .filter(PackageOrderTest::isOfAnalysis)
-            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-            .filter(use -> isOfAnalysis(use.getTargetClass()) && !isRequiredByReleasedApi(use))
-            .filter(
-                use ->
-                    ORDER.indexOf(top(use.getTargetClass()))
-                        > ORDER.indexOf(top(use.getOriginClass())))
-            .map(use -> use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(Set.of(), wrong);
+    assertEquals(Set.of(), usesOfLaterPackages(ANALYSIS, ORDER));
+  }
+
+  private static Set<String> usesOfLaterPackages(String parent, List<String> order) {
+    return ProgramClasses.ALL.stream()
+        .filter(type -> isIn(parent, type))
+        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+        .filter(use -> isIn(parent, use.getTargetClass()) && !isRequiredByReleasedApi(use))
+        .filter(
+            use ->
+                order.indexOf(below(parent, use.getTargetClass()))
+                    > order.indexOf(below(parent, use.getOriginClass())))
+        .map(use -> use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**
@@ -73,12 +112,16 @@ class PackageOrderTest {
         || use.getTargetClass().getName().startsWith(Progress.class.getName());
   }
 
-  private static boolean isOfAnalysis(JavaClass type) {
-    return type.getPackageName().startsWith(ANALYSIS);
+  private static boolean isIn(String parent, JavaClass type) {
+    return type.getPackageName().startsWith(parent);
   }
 
   private static String top(JavaClass type) {
-    String below = type.getPackageName().substring(ANALYSIS.length());
+    return below(ANALYSIS, type);
+  }
+
+  private static String below(String parent, JavaClass type) {
+    String below = type.getPackageName().substring(parent.length());
     return below.isEmpty() ? ROOT : below.substring(1).replaceFirst("[.].*", "");
   }
 }
