@@ -30,6 +30,9 @@ final class Pager extends OutputStream {
 
     int rows();
 
+    /** From now on keys are read one by one, and are not echoed. */
+    default void seize() {}
+
     /** Waits for a key; negative if there will be none. */
     int key();
 
@@ -182,6 +185,7 @@ final class Pager extends OutputStream {
   /** Returns when rows are wanted that have not come yet. */
   private void ask() throws IOException {
     for (int next = kept.size(); rowsLeft == 0; ) {
+      screen.seize(); // a key may be pressed as soon as the question is on the screen
       show(MORE);
       int key = screen.key();
       measure(); // somebody may have pulled at the window meanwhile

@@ -52,10 +52,10 @@ final class Shell {
       session.askWith(question -> ask(in, question));
     }
     while (!session.isOver()) {
+      isWaiting = true; // before the prompt, after which a Ctrl-C may come at once
       if (isPrompting) {
         prompt();
       }
-      isWaiting = true;
       String line = read(in);
       isWaiting = false;
       console.interruption().clear();

@@ -33,13 +33,22 @@ final class TerminalScreen implements Pager.Screen {
     return terminal.getHeight();
   }
 
+  /** It stays so until the command ends, because changing the terminal takes a process. */
+  @Override
+  public void seize() {
+    try {
+      if (before == null) {
+        before = terminal.enterRawMode();
+      }
+    } catch (IOError e) { // Ctrl-C has reached that process too
+      interruption.request();
+    }
+  }
+
   /** Negative if the user wants the command to end. */
   @Override
   public int key() {
     try {
-      if (before == null) { // and it stays so until the command ends: to change it takes a process
-        before = terminal.enterRawMode();
-      }
       NonBlockingReader keys = terminal.reader();
       while (!interruption.isRequested()) {
         int key = keys.read(KEY_WAIT_MS);
@@ -47,9 +56,6 @@ final class TerminalScreen implements Pager.Screen {
           return key;
         }
       }
-      return -1;
-    } catch (IOError e) { // Ctrl-C has reached that process too
-      interruption.request();
       return -1;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

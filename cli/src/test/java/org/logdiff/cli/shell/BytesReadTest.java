@@ -24,6 +24,8 @@ class BytesReadTest {
         "goto end",
         "goto 60000; next; prev",
         "goto 60000; around",
+        "goto -10; prev 50; next 5",
+        "goto 60000; find value .; find value . --back",
         "goto 60000; show batch",
         "goto 60000; hex",
         "cd kafka1; prev; prev",

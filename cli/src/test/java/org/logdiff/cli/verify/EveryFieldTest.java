@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.verify.Verification.Outcome;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -48,6 +50,7 @@ class EveryFieldTest {
   /** A field of a report, and its JSON pointer without the array indexes. */
   private record Field(JsonPointer pointer, String path) {}
 
+  @Tag(Effort.SLOW)
   @ParameterizedTest
   @CsvSource({
     "lost-tombstone, --show-keys --show-values --manifest",
@@ -139,7 +142,7 @@ class EveryFieldTest {
         .skip(1)
         .filter(
             field ->
-                System.getProperty("logdiff.thorough") != null
+                Effort.of(0, 1) == 1
                     || paths.add(field.path() + report.at(field.pointer()).getNodeType()))
         .toList();
   }
