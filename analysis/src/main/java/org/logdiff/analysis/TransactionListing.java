@@ -3,7 +3,6 @@ package org.logdiff.analysis;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Fates;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -98,12 +98,11 @@ public final class TransactionListing {
   private void list(ReplicaChoice choice) {
     partition = Optional.of(choice.source().partition().toString());
     try {
-      long readAtMs = System.currentTimeMillis();
       Optional<Replica> opened = ReplicaOpener.open(choice.source(), notes, failures);
       if (opened.isEmpty()) {
         return;
       }
-      try (Replica replica = opened.get()) {
+      try (Replica replica = opened.get().untilNextStart()) {
         TransactionPass pass = new TransactionPass(replica);
         found =
             Optional.of(
@@ -111,7 +110,7 @@ public final class TransactionListing {
                     replica, request.filter(), request.listed(), progressOf(replica), pass, notes));
         Totals totals = found.get().totals();
         if (totals.open() > 0 || (totals.aborted() > 0 && !isOnlyOpen())) {
-          askCoordinator(choice, replica, pass, readAtMs);
+          askCoordinator(choice, replica, pass);
         }
       }
     } catch (IOException e) {
@@ -130,22 +129,22 @@ public final class TransactionListing {
     return request.filter().open() && !request.filter().aborted();
   }
 
-  private void askCoordinator(
-      ReplicaChoice choice, Replica replica, TransactionPass pass, long readAtMs)
+  private void askCoordinator(ReplicaChoice choice, Replica replica, TransactionPass pass)
       throws IOException {
     TopicPartition held = choice.source().partition();
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
             found.orElseThrow().standstill().isPresent() ? choice.logDirs() : List.of(),
-            new HashSet<>(List.of(held.topic(), TransactionCoordinatorLog.TOPIC)));
+            Set.of(held.topic()));
     placement = Placement.of(held, metadata, GivenConfig.NONE);
-    ReplicaFacts facts = pass.finish(readAtMs, Outlooks.inSyncUntilMs(placement, replica.nodeId()));
+    ReplicaFacts facts =
+        pass.finish(new CopyTimes(choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);
     Outlooks outlooks =
         new Outlooks(
             Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
-            facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet()),
-            metadata,
+            facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet())::contains,
             others.statePartitions(),
+            others.running(),
             names);
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {

@@ -120,7 +120,7 @@ class RepairsTest {
     Finding finding =
         new FindingBuilder(kind, "1", "kafka2", "")
             .at(0)
-            .detail(Detail.ofOpenTransaction(false, false, false))
+            .detail(Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.ABANDONED))
             .build();
     RepairCheck check =
         new RepairCheck(

@@ -169,7 +169,9 @@ class FindingPageStepsTest {
                     .map(file -> new Exhibit("broker 2", Path.of(file), 0, 0, 0L, ""))
                     .toList())
             .detail(
-                Detail.ofOpenTransaction(isHanging, isHanging, false)
+                Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.ABANDONED)
+                    .with(Detail.Fact.MARKER_WAS_WRITTEN, isHanging)
+                    .with(Detail.Fact.COMMITTED, isHanging)
                     .with(Detail.Fact.FIRST_WAS_USED_LAST, true))
             .readings(
                 kind == FindingKind.MISSING_SEGMENT

@@ -169,7 +169,7 @@ class TxnsCommandTest {
     copy(CAPTURED.resolve("stuck-lso-tv2-killed/kafka2/foo-0"), "foo-0");
     assertEquals(0, run(temporary.resolve("foo-0").toString(), "--open"));
     assertTrue(test.out().contains("1 transaction is open"), test::out);
-    assertTrue(test.out().contains("have no __transaction_state"), test::out);
+    assertTrue(test.out().contains("partitions of __transaction_state were not read"), test::out);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -60,6 +61,9 @@ public final class ClusterFetch implements AutoCloseable {
 
   /** Notes are only written once they are complete, since a later part can change their text. */
   private boolean hasMoreParts;
+
+  /** What {@link #fetchTransactionState} has to fetch; null if that topic is fetched first. */
+  private List<ListedPartition> postponedState;
 
   ClusterFetch(
       Brokers brokers,
@@ -284,9 +288,45 @@ public final class ClusterFetch implements AutoCloseable {
   }
 
   /**
-   * Fetches partitions of a coordinators' topic that are only evidence. They are read before the
-   * selected partitions: a coordinator's log that is newer would call a transaction complete whose
-   * marker no fetched replica has yet.
+   * Leaves {@code __transaction_state} to {@link #fetchTransactionState}. Only a coordinator's log
+   * that is newer than the data shows whether an open transaction is running.
+   */
+  public void postponeTransactionState() {
+    postponedState = List.of();
+  }
+
+  /** After the selected partitions: fetches what was postponed. */
+  public void fetchTransactionState() throws IOException {
+    String topic = CoordinatorTopics.TRANSACTION_STATE;
+    try {
+      copyEvidence(topic, postponedState, true);
+    } catch (ScratchSpace.FullException e) {
+      omissions.add(
+          "some partitions of " + topic,
+          "they do not fit on the disk: " + scratch.limit() + "; " + scratch.wayOut(),
+          false);
+    }
+    writeManifests();
+  }
+
+  /**
+   * What a broker reports about the producers of a selected partition at this moment. Empty if the
+   * broker does not answer, or its replica is not in the ISR.
+   */
+  public Optional<List<FetchedReplica.Producer>> producersNow(TopicPartition name, int node) {
+    try {
+      Optional<Brokers.Partition> partition =
+          copies.describe(name).filter(each -> each.isr().contains(node));
+      return partition.isEmpty() ? Optional.empty() : brokers.producers(node, partition.get());
+    } catch (Refusal e) {
+      return Optional.empty(); // the times of the fetches decide then
+    }
+  }
+
+  /**
+   * Fetches partitions of a coordinators' topic that are only evidence. For a comparison they are
+   * read before the selected partitions: a coordinator's log that is newer would call a transaction
+   * complete whose marker no fetched replica has yet.
    */
   void fetchEvidence(String topic, List<ListedPartition> partitions) throws IOException {
     if (plan.withCoordinators()
@@ -294,6 +334,15 @@ public final class ClusterFetch implements AutoCloseable {
         && listing.coordinators().stream().noneMatch(each -> each.name().topic().equals(topic))) {
       omissions.withoutCoordinator(topic);
     }
+    if (postponedState != null && topic.equals(CoordinatorTopics.TRANSACTION_STATE)) {
+      postponedState = partitions;
+    } else {
+      copyEvidence(topic, partitions, false);
+    }
+  }
+
+  private void copyEvidence(String topic, List<ListedPartition> partitions, boolean needsLeader)
+      throws IOException {
     ReplicaCopies.Request request =
         new ReplicaCopies.Request(
             CoordinatorTopics.replicasOf(topic), OffsetWindow.ALL, Long.MAX_VALUE, true);
@@ -306,6 +355,13 @@ public final class ClusterFetch implements AutoCloseable {
             omissions.withoutCoordinator(topic);
           } else if (result.filter(each -> each.read().isEmpty()).isPresent()) {
             omissions.add("some partitions of " + topic, "no broker served them", false);
+          } else if (needsLeader
+              && result
+                  .filter(each -> !each.read().contains(each.described().leader()))
+                  .isPresent()) {
+            // A follower serves up to its own high watermark, which can be behind the leader's.
+            copies.delete(partition.name());
+            omissions.add("some partitions of " + topic, "their leaders did not serve them", false);
           }
         });
   }

@@ -123,6 +123,11 @@ final class ReplicaCopies {
     }
   }
 
+  /** Empty if the partition no longer exists. */
+  Optional<Brokers.Partition> describe(TopicPartition partition) throws Refusal {
+    return descriptions.recent(partition).partition();
+  }
+
   private void count(int bytes, Request request) throws IOException {
     fetchedBytes.addAndGet(bytes);
     progress.fetched(donePartitions.get(), plannedBytes.addAndGet(request.isPlanned() ? bytes : 0));

@@ -25,7 +25,15 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */
     COMMITTED,
-    /** Nothing shows that the open transaction is overdue. */
+    /** The files do not show whether the open transaction was committed, or came late. */
+    MAY_BE_COMMITTED,
+    /** No coordinator will ever end the open transaction. No abort is planned without this. */
+    ABANDONED,
+    /** All replicas were read, and have the transaction open. */
+    OPEN_ON_ALL_REPLICAS,
+    /** The producer runs a later transaction, whose marker will end the open one too. */
+    JOINS_LATER_TRANSACTION,
+    /** The coordinator runs the open transaction, and is not late. */
     MAY_BE_RUNNING,
     /** The coordinator runs the open transaction, and should have ended it by now. */
     COORDINATOR_IS_LATE,
@@ -61,15 +69,6 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
 
   public static Detail of(Hazard hazard) {
     return new Detail(hazard, Set.of());
-  }
-
-  /** Of a transaction that is open at a log's end. */
-  public static Detail ofOpenTransaction(boolean hasEnded, boolean isCommit, boolean cameLate) {
-    // Late data is no part of the transaction that the coordinator has ended.
-    return of(Fact.OUTCOME_WAS_SOUGHT)
-        .with(Fact.DATA_CAME_LATE, cameLate)
-        .with(Fact.MARKER_WAS_WRITTEN, hasEnded && !cameLate)
-        .with(Fact.COMMITTED, isCommit && !cameLate);
   }
 
   public boolean has(Fact fact) {

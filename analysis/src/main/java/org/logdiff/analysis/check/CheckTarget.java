@@ -46,6 +46,7 @@ record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> fi
             replica.inventory().with(EvidenceKind.PRODUCER_SNAPSHOTS, Availability.UNKNOWN),
             replica.leaderEpochs(),
             List.of(),
+            List.of(),
             replica.abortedTransactions(),
             List.of(),
             replica.lastStop(),

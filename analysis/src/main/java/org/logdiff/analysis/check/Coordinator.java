@@ -1,131 +1,83 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.transaction.sibling.Siblings;
-import org.logdiff.analysis.witness.MarkerTime;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.format.TopicPartition;
+import org.logdiff.analysis.transaction.health.CopyTimes;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.survey.Outlooks;
+import org.logdiff.analysis.transaction.survey.RunningBrokers;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
  * What {@code __transaction_state} in the given log dirs says, read once and only when a
  * transaction is open somewhere. Several threads may ask.
  */
 final class Coordinator {
-  /**
-   * All markers of a transaction are taken to be written so soon after the first:
-   * request.timeout.ms.
-   */
-  private static final long MARKERS_APART_MS = 30_000;
-
   private final List<Path> logDirs;
-  private final Siblings siblings;
-  private TransactionCoordinatorLog log;
+  private final BrokerNames names;
+  private final CopyTimes copyTimes;
+  private Outlooks outlooks;
 
   Coordinator(List<Path> logDirs, BrokerNames names) {
     this.logDirs = List.copyOf(logDirs);
-    siblings = Siblings.in(logDirs, names);
+    this.names = names;
+    copyTimes = new CopyTimes(logDirs);
   }
 
-  /**
-   * That a coordinator ended a transaction and had all its markers written.
-   *
-   * @param completedMs by the coordinator's clock, milliseconds
-   * @param isCommit false if the outcome is not known
-   * @param markerTime null if the coordinator's log does not tell
-   */
-  record Ended(
-      String statement,
-      List<String> assumptions,
-      List<Exhibit> exhibits,
-      long completedMs,
-      boolean isCommit,
-      MarkerTime markerTime) {}
-
-  /**
-   * How the transaction ended that a producer has open; empty if the coordinator leaves it open.
-   */
-  synchronized Optional<Ended> endOf(
-      ProducerReplay.State producer, TopicPartition partition, long logEndMs) {
-    if (log == null) {
-      log = TransactionCoordinatorLog.read(logDirs, producerId -> true);
+  /** Judges the open transactions that may hang. Only for them is the log read a second time. */
+  List<Outlooks.Judged> judge(
+      ReplicaSource source,
+      Replica replica,
+      ClusterMetadataLog metadata,
+      List<ProducerReplay.State> open,
+      ProducerReplay replay)
+      throws IOException {
+    Set<Long> suspects =
+        open.stream()
+            .filter(
+                producer ->
+                    outlooks()
+                            .mayShowHanging(
+                                source.partition(), producer.producerId, producer.openEpoch)
+                        || producer.endEpoch > producer.openEpoch
+                        || replay
+                            .gaps()
+                            .intersects(producer.openLastOffset, replica.logEndOffset()))
+            .map(producer -> producer.producerId)
+            .collect(Collectors.toSet());
+    if (suspects.isEmpty()) {
+      return List.of();
     }
-    return log.outcomeOf(
-            producer.producerId,
-            producer.openEpoch,
-            producer.openFirstTimestamp,
-            producer.openLastTimestamp,
-            partition,
-            () -> producer.speaksProtocol2)
-        .filter(outcome -> outcome.markerTime().isPresent())
-        .filter(outcome -> outcome.markerTime().get().completedMs().isPresent())
-        .filter(outcome -> !mayBeOlderThanData(outcome.markerTime().get(), producer))
-        .map(
-            outcome ->
-                new Ended(
-                    outcome.statement(),
-                    outcome.assumptions(),
-                    outcome.exhibits(),
-                    outcome.markerTime().get().completedMs().getAsLong(),
-                    outcome.isCommit(),
-                    outcome.markerTime().get()))
-        .or(
-            () ->
-                log.endOfEpoch(producer.producerId, producer.openEpoch)
-                    .map(
-                        entry ->
-                            new Ended(
-                                entry.statement(),
-                                List.of(),
-                                entry.exhibits(),
-                                entry.timestampMs(),
-                                false,
-                                null)))
-        .or(() -> bySiblings(producer, partition, logEndMs));
+    ReplicaFacts facts =
+        TransactionPass.over(replica, bytes -> {})
+            .finish(
+                copyTimes.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
+    return facts.open().stream()
+        .filter(data -> suspects.contains(data.producerId()))
+        .map(data -> outlooks().of(source, facts, data, true))
+        .toList();
   }
 
-  /**
-   * Data that follows the marker of the coordinator's last transaction may be that of the next one,
-   * unless the coordinator's log goes on after the data.
-   */
-  private boolean mayBeOlderThanData(MarkerTime ended, ProducerReplay.State producer) {
-    return producer.endOffset != ProducerReplay.NONE
-        && producer.endTimestamp >= ended.decidedMs()
-        && log.endOfEpoch(producer.producerId, producer.openEpoch).isEmpty()
-        && log.currentAsOfMs(producer.producerId)
-            <= Math.max(producer.endTimestamp, producer.openLastTimestamp)
-                + TransactionCoordinatorLog.DELIVERY_MS;
+  private synchronized Outlooks outlooks() {
+    if (outlooks == null) {
+      outlooks =
+          new Outlooks(
+              logDirs, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names);
+    }
+    return outlooks;
   }
 
   /** What of it could not be read. */
   synchronized List<NotExamined> notes() {
-    return log == null ? List.of() : log.notes();
-  }
-
-  /**
-   * Asked only if the log has gone on for long enough, which a running transaction's seldom has.
-   */
-  private Optional<Ended> bySiblings(
-      ProducerReplay.State producer, TopicPartition partition, long logEndMs) {
-    return logEndMs - producer.openLastTimestamp <= MARKERS_APART_MS
-            || !log.of(producer.producerId).isEmpty()
-        ? Optional.empty()
-        : siblings
-            .ask(partition, producer.producerId, producer.openEpoch, producer.openLastTimestamp)
-            .filter(answer -> answer.decision().confidence() != Confidence.INFERRED)
-            .map(
-                answer ->
-                    new Ended(
-                        answer.decision().text(),
-                        List.of("all markers of a transaction are written within 30 seconds"),
-                        answer.decision().exhibits(),
-                        answer.markerMs() + MARKERS_APART_MS,
-                        answer.decision().isCommit(),
-                        null));
+    return outlooks == null ? List.of() : outlooks.coordinator().notes();
   }
 }

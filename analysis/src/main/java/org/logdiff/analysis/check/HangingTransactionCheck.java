@@ -1,114 +1,113 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.survey.Outlooks;
+import org.logdiff.analysis.witness.CoordinatorEntry;
 
 /**
- * No transaction is open at the log's end that its coordinator ended before the log went on. Silent
- * without the coordinator's log, and where the log may merely be behind.
+ * No transaction is open at the log's end that its coordinator has ended, or has never had. Silent
+ * without the coordinator's log, and where the log may merely be behind. {@code OutlookJudge}
+ * decides, as for {@code txns}.
  */
-final class HangingTransactionCheck implements BatchCheck {
+final class HangingTransactionCheck implements ReplicaCheck {
   private final ReplicaFindings findings;
-  private final BiFunction<ProducerReplay.State, Long, Optional<Coordinator.Ended>> coordinator;
+  private final Judge judge;
   private final Predicate<ProducerReplay.State> isTold;
-  private WalkedBatch last;
+
+  /** Judges some of the transactions that are open at the log's end. */
+  interface Judge {
+    List<Outlooks.Judged> of(List<ProducerReplay.State> open, ProducerReplay replay)
+        throws IOException;
+  }
 
   /**
-   * @param coordinator how a producer's open transaction ended, given the time of the log's last
-   *     batch; empty if unknown
    * @param isTold whether the end of a producer's open transaction is known to be lost
    */
   HangingTransactionCheck(
-      ReplicaFindings findings,
-      BiFunction<ProducerReplay.State, Long, Optional<Coordinator.Ended>> coordinator,
-      Predicate<ProducerReplay.State> isTold) {
+      ReplicaFindings findings, Judge judge, Predicate<ProducerReplay.State> isTold) {
     this.findings = findings;
-    this.coordinator = coordinator;
+    this.judge = judge;
     this.isTold = isTold;
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
-    last = batch;
-  }
-
-  @Override
-  public void passed(OrdinaryBatches batches) {
-    last = batches.latest();
-  }
-
-  @Override
-  public void end(ProducerReplay state) {
-    for (ProducerReplay.State producer : state.openAtEnd(findings.context().replica())) {
-      if (last != null
-          && !isTold.test(producer)
-          && last.baseOffset() > producer.openLastOffset
-          && !state.hides(producer.openLastOffset, last.baseOffset())) {
-        coordinator
-            .apply(producer, last.header().maxTimestamp())
-            .filter(ended -> ended.completedMs() < last.header().maxTimestamp())
-            .ifPresent(ended -> hanging(producer, ended));
-      }
+  public void end(ProducerReplay state) throws IOException {
+    List<ProducerReplay.State> open =
+        state.openAtEnd(findings.context().replica()).stream().filter(isTold.negate()).toList();
+    for (Outlooks.Judged judged :
+        open.isEmpty() ? List.<Outlooks.Judged>of() : judge.of(open, state)) {
+      why(judged).ifPresent(why -> hanging(judged, why));
     }
   }
 
-  private void hanging(ProducerReplay.State producer, Coordinator.Ended ended) {
+  /** Completes "although its coordinator"; empty if the transaction may still end. */
+  private static Optional<String> why(Outlooks.Judged judged) {
+    Outlook outlook = judged.outlook();
+    return Optional.ofNullable(
+        switch (outlook.reason()) {
+          case LATE_DATA, NOT_RUNNING -> "has no transaction to which the data belongs";
+          case FORGOTTEN -> "has forgotten the producer";
+          case FINISHED, MAY_BE_COMMITTED -> "has ended it";
+          // Other checks report what the log shows by itself.
+          case MARKER_MISSED, CLEANER_PASSED ->
+              outlook.isAbandoned() || judged.outcome().isPresent() || judged.sibling().isPresent()
+                  ? "has ended it"
+                  : null;
+          default -> null;
+        });
+  }
+
+  private void hanging(Outlooks.Judged judged, String why) {
+    Outlook outlook = judged.outlook();
+    OpenData data = outlook.data();
     FindingDraft draft =
         findings
             .draft(
                 FindingKind.HANGING_TRANSACTION,
-                "a transaction of producer "
-                    + producer.producerId
-                    + " has been open since offset "
-                    + producer.openFirstOffset
-                    + ", although its coordinator has ended it")
-            .at(producer.openFirstOffset)
-            .of(producer.producerId)
-            .detail(Detail.ofOpenTransaction(true, ended.isCommit(), cameLate(producer, ended)))
+                "a transaction of producer %d has been open since offset %d, although its coordinator %s"
+                    .formatted(data.producerId(), data.firstOffset(), why))
+            .at(data.firstOffset())
+            .of(data.producerId())
+            .detail(outlook.detail(false, false))
             .sure(Confidence.INFERRED)
             .observed(
-                (producer.isOpenBySnapshot
-                        ? "the producer snapshot shows data of the producer from "
-                        : "the producer has data from ")
-                    + producer.openFirstOffset
-                    + " to "
-                    + producer.openLastOffset
-                    + " at epoch "
-                    + producer.openEpoch
-                    + ", and no transaction marker after it")
-            .observed(ended.statement())
+                "the producer has data from %d to %d at epoch %d, and no transaction marker after it"
+                    .formatted(data.firstOffset(), data.lastOffset(), data.epoch()))
+            .observed(statement(judged))
             .inferred(
-                "all its markers were written by "
-                    + Instant.ofEpochMilli(ended.completedMs())
-                    + ", and this log has later writes, at offset "
-                    + last.baseOffset()
-                    + ": its marker will not come",
+                (outlook.eventMs() == null
+                        ? ""
+                        : "all its markers were written by "
+                            + Instant.ofEpochMilli(outlook.eventMs())
+                            + ", and ")
+                    + "no marker for this data will come",
                 "section 6")
-            .assuming("the clocks of the coordinator and of the producers agree")
+            .assuming("the brokers' clocks differ by less than 45 s")
             .effectOnCommitted(
                 "the last stable offset is stuck at "
-                    + Math.max(
-                        producer.openFirstOffset, findings.context().replica().logStartOffset()))
-            .exhibit(last, "a write after the coordinator had finished");
-    ended.assumptions().forEach(draft::assuming);
-    for (Exhibit exhibit : ended.exhibits()) {
-      draft.exhibit(exhibit);
-    }
+                    + Math.max(data.firstOffset(), findings.context().replica().logStartOffset()));
+    judged.entries().forEach(entry -> entry.exhibits().forEach(draft::exhibit));
+    judged.sibling().ifPresent(sibling -> sibling.decision().exhibits().forEach(draft::exhibit));
     findings.add(draft);
   }
 
-  /** Whether the marker before the open data is that of its own transaction (KAFKA-12671). */
-  private static boolean cameLate(ProducerReplay.State producer, Coordinator.Ended ended) {
-    return producer.endOffset != ProducerReplay.NONE
-        && (producer.endEpoch > producer.openEpoch
-            || (producer.endEpoch == producer.openEpoch
-                && ended.markerTime() != null
-                && ended.markerTime().includes(producer.endTimestamp)));
+  private static String statement(Outlooks.Judged judged) {
+    return judged
+        .sibling()
+        .map(sibling -> sibling.decision().text())
+        .or(
+            () ->
+                judged.entries().stream()
+                    .reduce((earlier, later) -> later)
+                    .map(CoordinatorEntry::statement))
+        .orElse("no given partition of __transaction_state has an entry for the producer");
   }
 }

@@ -225,8 +225,9 @@ final class PartitionCheckup {
     checks.addAll(
         TransactionChecks.of(
             findings,
-            (producer, logEndMs) ->
-                coordinator.endOf(producer, target.source().partition(), logEndMs)));
+            (open, replay) ->
+                coordinator.judge(
+                    target.source(), findings.context().replica(), metadata, open, replay)));
     if (target.isWhole()) {
       checks.add(new StoredOffsetsCheck(findings, stored));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));

@@ -120,7 +120,7 @@ public final class PartitionComparison implements AutoCloseable {
     evidence = scan.run();
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
-    return new PartitionFindings(evidence, scan.coordinator(), all)
+    return new PartitionFindings(evidence, scan.coordinator(), asked.outlooks(), all)
         .draft(diagnosis, asked.listsTransactions());
   }
 

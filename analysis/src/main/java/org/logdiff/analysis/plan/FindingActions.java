@@ -265,18 +265,25 @@ final class FindingActions {
       types.add(Note.CHECK_COORDINATOR);
     } else if (detail.has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);
-    } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE)) {
+    } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE) && !assessment.isCompared()) {
       types.add(COMPARE_FIRST);
+    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION)) {
+      types.add(Note.STOP_PRODUCER);
     }
-    if (!types.isEmpty()) {
+    if (detail.has(Fact.MAY_BE_COMMITTED)) {
+      types.add(Note.FIND_OUTCOME);
+    }
+    boolean isOnlyWay =
+        assessment.isCompared()
+            || assessment.hasOneReplica()
+            || detail.has(Fact.OPEN_ON_ALL_REPLICAS);
+    if (!types.isEmpty() || (detail.has(Fact.MARKER_WAS_WRITTEN) && !isOnlyWay)) {
       return types;
     }
-    if (assessment.isCompared() || assessment.hasOneReplica()) {
-      return List.of(ABORT_TRANSACTION);
+    if (!detail.has(Fact.ABANDONED)) {
+      return List.of(Note.ASK_COORDINATOR);
     }
-    return detail.has(Fact.MARKER_WAS_WRITTEN)
-        ? List.of()
-        : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
+    return isOnlyWay ? List.of(ABORT_TRANSACTION) : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
   }
 
   private static Note ofStalledCleaner(Finding finding) {

@@ -3,10 +3,8 @@ package org.logdiff.analysis.plan;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
@@ -50,7 +48,9 @@ public final class OpenTransactionResults {
               .map(
                   outlook ->
                       new PartitionFacts.OpenTransaction(
-                          outlook.data().firstOffset(), detail(outlook, blocked)))
+                          outlook.data().firstOffset(),
+                          outlook.detail(
+                              !blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())))
               .filter(each -> !(isAnyStuck && each.detail().has(Fact.MAY_BE_RUNNING)))
               .toList();
       if (!open.isEmpty()) {
@@ -65,28 +65,5 @@ public final class OpenTransactionResults {
       }
     }
     return partitions;
-  }
-
-  /** An ABORT goes to all replicas, and a rebuild needs one that is not stuck. */
-  private static Detail detail(Outlook outlook, BlockedPartition blocked) {
-    Detail sought = Detail.of(Fact.OUTCOME_WAS_SOUGHT);
-    Detail ended = sought.with(Fact.COMMITTED, Boolean.TRUE.equals(outlook.isCommitted()));
-    boolean doReplicasDiffer = !blocked.notHeldOn().isEmpty();
-    return switch (outlook.reason()) {
-      case LATE_DATA ->
-          sought
-              .with(Fact.DATA_CAME_LATE, true)
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
-      case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
-          ended.with(Fact.MARKER_WAS_WRITTEN, !blocked.isOnAllReplicas());
-      case NOT_RUNNING, FORGOTTEN, TOO_OLD ->
-          ended.with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
-      case NO_TIMEOUT -> sought.with(Fact.HAS_NO_TIMEOUT, true);
-      case COORDINATOR_LATE -> ended.with(Fact.COORDINATOR_IS_LATE, true);
-      case REPLICAS_DIFFER, ENDED_AFTER_COPY, UNREADABLE, OUTDATED_SNAPSHOT ->
-          ended.with(Fact.MARKER_MAY_BE_ELSEWHERE, true);
-      case ENTRY_OLDER, NO_ENTRY -> ended.with(Fact.MAY_BE_RUNNING, true);
-      case RUNNING, ENDING -> sought.with(Fact.MAY_BE_RUNNING, true);
-    };
   }
 }

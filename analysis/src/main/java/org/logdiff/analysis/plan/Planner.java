@@ -91,6 +91,14 @@ public final class Planner {
     sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
     // A broker starts with all its partitions, and so only once they are all ready for that.
     sorted.removeIf(action -> action.type() == CATCH_UP && stopped.contains(nameOf(action)));
+    // A step that forbids an abort comes before the step that aborts.
+    if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
+      sorted.replaceAll(
+          action ->
+              action.type() == Note.LIST_TRANSACTIONS
+                  ? new Action(action.type(), Phase.DECIDE, action.broker(), action.targets())
+                  : action);
+    }
     sorted.sort(
         Comparator.comparing(Action::phase)
             .thenComparing(action -> action.type().getClass().getName())

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /**
@@ -26,6 +27,8 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * @param cleanedTo first dirty offset as stored; empty without an entry
  * @param inventory whether what is empty here is empty on the broker too, or unknown
  * @param snapshots producer states by their offset, ascending; only the intact ones
+ * @param openBelowLogStart the transactions that are open at the log start, if no snapshot above it
+ *     shows them
  * @param abortedTransactions entries of the {@code .txnindex} files, in order
  * @param deletedLogs {@code .log.deleted} files that are still there, and logs that make way for a
  *     {@code .log.swap} at the next start
@@ -47,6 +50,7 @@ public record Replica(
     Inventory inventory,
     LeaderEpochs leaderEpochs,
     List<SnapshotAt> snapshots,
+    List<ProducerEntry> openBelowLogStart,
     List<AbortedIn> abortedTransactions,
     List<Path> deletedLogs,
     LastStop lastStop,
@@ -71,6 +75,42 @@ public record Replica(
     return abortedTransactions.stream().map(AbortedIn::entry).toList();
   }
 
+  /**
+   * As its running broker has it. The transactions that only a snapshot at the log start shows are
+   * open until the broker starts again, and deletes that snapshot.
+   */
+  public Replica untilNextStart() {
+    if (snapshotAtStart().isPresent()
+        || lastStop.wasClean().orElse(false)
+        || !openBelowLogStart.isEmpty()) {
+      return this;
+    }
+    List<ProducerEntry> open =
+        snapshots.stream()
+            .filter(snapshot -> snapshot.offset() == logStartOffset)
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .filter(ProducerEntry::hasOpenTransaction)
+            .toList();
+    return new Replica(
+        name,
+        directory,
+        nodeId,
+        segments,
+        logStartOffset,
+        logEndOffset,
+        highWatermark,
+        cleanedTo,
+        inventory,
+        leaderEpochs,
+        snapshots,
+        open,
+        abortedTransactions,
+        deletedLogs,
+        lastStop,
+        fetched,
+        slim);
+  }
+
   public Replica with(Inventory other) {
     return new Replica(
         name,
@@ -84,6 +124,7 @@ public record Replica(
         other,
         leaderEpochs,
         snapshots,
+        openBelowLogStart,
         abortedTransactions,
         deletedLogs,
         lastStop,
@@ -105,6 +146,7 @@ public record Replica(
         inventory,
         leaderEpochs,
         snapshots,
+        openBelowLogStart,
         abortedTransactions,
         deletedLogs,
         lastStop,

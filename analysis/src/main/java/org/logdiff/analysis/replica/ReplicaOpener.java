@@ -239,6 +239,7 @@ public final class ReplicaOpener {
         inventory,
         epochs,
         snapshots,
+        OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
         isLean ? List.of() : abortedTransactions(atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
@@ -289,6 +290,7 @@ public final class ReplicaOpener {
         OptionalLong.empty(),
         FetchedInventory.of(fetched, !aborted.isEmpty()),
         LeaderEpochs.of(fetched),
+        List.of(),
         List.of(),
         aborted,
         List.of(),

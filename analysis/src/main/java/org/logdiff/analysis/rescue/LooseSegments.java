@@ -87,6 +87,7 @@ final class LooseSegments {
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         new LastStop(Optional.empty(), OptionalLong.empty()),
         Optional.empty(),
         Optional.empty());

@@ -31,24 +31,10 @@ public interface CoordinatorWord {
   }
 
   /**
-   * When the timeout passes of the transaction that the coordinator runs in this partition for a
-   * producer epoch: {@code Long.MAX_VALUE} if it has no timeout; empty if none is running.
-   */
-  default OptionalLong timeoutAtMs(long producerId, short dataEpoch) {
-    return OptionalLong.empty();
-  }
-
-  /** Up to when all entries about a producer are known; -1 if that is unknown. */
-  default long currentAsOfMs(long producerId) {
-    return -1;
-  }
-
-  /**
    * @param text what the coordinator's log has, for the reader
    * @param byMs when all markers had been written, by the coordinator's clock
-   * @param isByEpoch whether a later epoch shows it, whatever the timestamps of the data
    */
-  record Ended(String text, long byMs, boolean isByEpoch, List<Exhibit> exhibits) {}
+  record Ended(String text, long byMs, List<Exhibit> exhibits) {}
 
   /**
    * A decision of the coordinator.

@@ -105,13 +105,13 @@ public final class InheritedLosses {
     return unexplained;
   }
 
-  public CoordinatorWord coordinator() {
-    return coordinator;
+  public boolean isOpenOnAll(OpenAtLogEnd transaction) {
+    return IntStream.range(0, replicas.size()).allMatch(s -> hasOpen(s, transaction));
   }
 
   /** Whether all replicas have a transaction open although a cleaner has passed it. */
   public boolean isPassedAndOpenOnAll(OpenAtLogEnd transaction) {
-    return IntStream.range(0, replicas.size()).allMatch(s -> hasOpen(s, transaction))
+    return isOpenOnAll(transaction)
         && unexplained.stream().anyMatch(each -> isPassed(each, transaction));
   }
 
@@ -134,7 +134,7 @@ public final class InheritedLosses {
   /**
    * What the coordinator says of a transaction, if the logs go on after its markers were written.
    */
-  public Optional<CoordinatorWord.Ended> endedByCoordinator(OpenAtLogEnd transaction)
+  private Optional<CoordinatorWord.Ended> endedByCoordinator(OpenAtLogEnd transaction)
       throws IOException {
     long latestMs = -1;
     for (Replica replica : replicas) {

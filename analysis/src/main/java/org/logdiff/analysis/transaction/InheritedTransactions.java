@@ -15,7 +15,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * The transactions that a replica's broker takes for open by its producer snapshot, whatever the
  * log has of them. Their data may be deleted or compacted away, but no transaction ends by that.
  * Source: {@code ProducerStateManager.truncateAndReload}, which loads the newest snapshot above the
- * log start, Kafka 4.4.0.
+ * log start, Kafka 4.4.0. Without such a snapshot, the batches below the log start tell.
  */
 public final class InheritedTransactions {
   private final long snapshotOffset;
@@ -36,10 +36,11 @@ public final class InheritedTransactions {
       return reported(replica.fetched().get());
     }
     Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
-    if (snapshot.isEmpty()) {
-      return none();
-    }
     Map<Long, ProducerEntry> open = new HashMap<>();
+    if (snapshot.isEmpty()) {
+      replica.openBelowLogStart().forEach(entry -> open.put(entry.producerId(), entry));
+      return new InheritedTransactions(replica.logStartOffset(), open);
+    }
     for (ProducerEntry entry : snapshot.get().state().producerEntries()) {
       if (entry.hasOpenTransaction()) {
         open.put(entry.producerId(), entry);

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -15,18 +13,15 @@ final class HighWatermarks {
   private final Map<Path, Optional<OffsetCheckpoint>> byLogDir = new HashMap<>();
 
   /**
-   * Empty if the checkpoint is missing or does not list the partition.
+   * Empty if the checkpoint is missing or damaged.
    *
    * @throws IOException if the checkpoint cannot be read
    */
-  synchronized OptionalLong of(LogDirectory logDir, TopicPartition partition) throws IOException {
+  synchronized Optional<OffsetCheckpoint> of(LogDirectory logDir) throws IOException {
     if (!byLogDir.containsKey(logDir.path())) {
       byLogDir.put(
           logDir.path(), logDir.offsetCheckpoint(OffsetCheckpoint.Kind.HIGH_WATERMARK).value());
     }
-    return byLogDir
-        .get(logDir.path())
-        .map(checkpoint -> checkpoint.offset(partition))
-        .orElse(OptionalLong.empty());
+    return byLogDir.get(logDir.path());
   }
 }

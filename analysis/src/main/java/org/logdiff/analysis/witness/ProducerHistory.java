@@ -14,7 +14,10 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param byDataEpoch numbers of the transactions whose data can have an epoch, ascending
  * @param readable offsets of that partition at which some broker has a record that was read
  * @param isEndKnown whether that partition is known not to go on after the entries
- * @param isLastReplaced whether compaction has removed the last entry from the longest copies
+ * @param isRetired whether the transactional id has expired, or has another producer id, after the
+ *     last entry
+ * @param outdatedEntries how many of the first entries compaction has removed from the longest
+ *     copies; other entries may have followed them
  * @param currentAsOfMs up to when all records of that partition are known; -1 if unknown
  * @param isConsistent whether the entries follow each other as a coordinator writes them
  */
@@ -25,7 +28,8 @@ record ProducerHistory(
     Map<Short, List<Integer>> byDataEpoch,
     ReadableOffsets readable,
     boolean isEndKnown,
-    boolean isLastReplaced,
+    boolean isRetired,
+    int outdatedEntries,
     long currentAsOfMs,
     boolean isConsistent) {
   ProducerHistory {
@@ -44,8 +48,9 @@ record ProducerHistory(
         builder.byDataEpoch,
         log.readable(),
         !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
-        !entries.isEmpty() && log.hasReplaced(entries.get(entries.size() - 1)),
-        log.currentAsOfMs(),
+        !entries.isEmpty() && log.isSuperseded(entries.get(entries.size() - 1)),
+        (int) entries.stream().takeWhile(log::hasReplaced).count(),
+        log.coverage().asOfMs(),
         builder.isConsistent);
   }
 
@@ -59,7 +64,7 @@ record ProducerHistory(
     List<CoordinatorEntry> all = new ArrayList<>(entries);
     all.addAll(other.entries);
     return new ProducerHistory(
-        producerId, all, List.of(), Map.of(), readable, false, false, -1, false);
+        producerId, all, List.of(), Map.of(), readable, false, false, 0, -1, false);
   }
 
   /** Gathers entries that belong to one transaction. */

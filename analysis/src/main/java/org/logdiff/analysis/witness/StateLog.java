@@ -3,7 +3,9 @@ package org.logdiff.analysis.witness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.OffsetRange;
@@ -15,10 +17,14 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param entries by offset
  * @param readable offsets at which some copy has a record that was read
  * @param whole the log dirs whose copies were read without trouble and go as far as any
- * @param currentAsOfMs up to when all records of the partition are known; -1 if unknown
+ * @param lastOffsets by transactional id, the offset of its last record of any kind
  */
 record StateLog(
-    List<CoordinatorEntry> entries, ReadableOffsets readable, Set<Path> whole, long currentAsOfMs) {
+    List<CoordinatorEntry> entries,
+    ReadableOffsets readable,
+    Set<Path> whole,
+    Map<String, Long> lastOffsets,
+    StateCoverage coverage) {
   /** One copy's entry, which is not built until it is merged. */
   private record Row(PackedEntries entries, int index) {
     long offset() {
@@ -34,8 +40,11 @@ record StateLog(
         copies.stream().mapToLong(copy -> copy.highWatermark().orElse(0)).max().orElse(0);
     List<Row> rows = new ArrayList<>();
     List<OffsetRange> ranges = new ArrayList<>();
+    Map<String, Long> lastOffsets = new HashMap<>();
     for (StateLogCopy copy : copies) {
       long end = copy.lineage().agreesUpTo(authority);
+      copy.lastOffsets()
+          .forEach((id, offset) -> lastOffsets.merge(id, offset < end ? offset : -1, Math::max));
       PackedEntries entries = copy.entries();
       for (int i = 0; i < entries.size(); i++) {
         if (entries.offset(i) < end) {
@@ -44,11 +53,34 @@ record StateLog(
       }
       ranges.addAll(copy.readable().within(0, end - 1, Integer.MAX_VALUE));
     }
+    Set<Path> whole = whole(copies, authority);
     return new StateLog(
         joined(rows, highWatermark),
         ReadableOffsets.of(ranges),
-        whole(copies, authority),
-        copies.stream().mapToLong(StateLogCopy::currentAsOfMs).max().orElse(-1));
+        whole,
+        lastOffsets,
+        coverage(copies, !whole.isEmpty(), end(copies, authority)));
+  }
+
+  private static StateCoverage coverage(List<StateLogCopy> copies, boolean isIntact, long end) {
+    return new StateCoverage(
+        isIntact,
+        copies.stream().mapToLong(StateLogCopy::currentAsOfMs).max().orElse(-1),
+        copies.stream().mapToLong(StateLogCopy::fetchedFromMs).max().orElse(-1),
+        copies.stream()
+            .filter(copy -> copy.highWatermark().orElse(0) <= end)
+            .flatMap(copy -> copy.checkpoint().stream())
+            .toList());
+  }
+
+  private static long end(List<StateLogCopy> copies, LogLineage authority) {
+    return copies.stream().mapToLong(copy -> copy.lineage().agreesUpTo(authority)).max().orElse(0);
+  }
+
+  /** Whether a later record about an entry's transactional id is there, or has been there. */
+  boolean isSuperseded(CoordinatorEntry entry) {
+    return hasReplaced(entry)
+        || lastOffsets.getOrDefault(entry.transactionalId(), -1L) > entry.offset();
   }
 
   /** One entry for each offset. The sort is stable, so the copies are joined in their order. */
@@ -83,8 +115,7 @@ record StateLog(
   }
 
   private static Set<Path> whole(List<StateLogCopy> copies, LogLineage authority) {
-    long end =
-        copies.stream().mapToLong(copy -> copy.lineage().agreesUpTo(authority)).max().orElse(0);
+    long end = end(copies, authority);
     return copies.stream()
         .filter(StateLogCopy::isIntact)
         .filter(copy -> copy.lineage().logEndOffset() == end)

@@ -2,8 +2,11 @@ package org.logdiff.analysis.witness;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -14,6 +17,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -41,7 +45,12 @@ final class StateLogCopy implements RecordVisitor {
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
   private long logEndOffset;
   private long currentAsOfMs = -1;
+  private long fetchedFromMs = -1;
+  private Optional<StateCoverage.Checkpoint> checkpoint = Optional.empty();
   private int noted;
+
+  /** By each transactional id that has an entry here, the offset of its last record of any kind. */
+  private final Map<String, Long> lastOffsets = new HashMap<>();
 
   /**
    * @param entryLimit how many entries are kept; those beyond count as unreadable
@@ -64,10 +73,19 @@ final class StateLogCopy implements RecordVisitor {
   /** Reads the copy. What cannot be read is noted and is not among the readable offsets. */
   void read(PartitionDirectory directory, HighWatermarks highWatermarks) {
     try {
-      highWatermark = highWatermarks.of(logDir, partition);
+      Optional<OffsetCheckpoint> stored = highWatermarks.of(logDir);
+      highWatermark = stored.map(all -> all.offset(partition)).orElse(OptionalLong.empty());
       FetchedReplica.in(directory).ifPresent(this::fetched);
       new RecordWalk(this).walk(directory.segments());
-      lineage = new LogLineage(epochs(directory), logEndOffset);
+      LeaderEpochs epochs = epochs(directory);
+      lineage = new LogLineage(epochs, logEndOffset);
+      if (stored.isPresent() && highWatermark.isPresent()) {
+        OptionalInt nodeId = LogDirectory.nodeIdOf(logDir.path());
+        checkpoint =
+            Optional.of(
+                new StateCoverage.Checkpoint(
+                    nodeId.orElse(-1), epochs.latest().orElse(-1), stored.get()));
+      }
     } catch (IOException e) {
       note(directory.path().toString(), "cannot be read: " + e.getMessage());
     }
@@ -75,7 +93,8 @@ final class StateLogCopy implements RecordVisitor {
 
   private void fetched(FetchedReplica fetched) {
     highWatermark = OptionalLong.of(fetched.highWatermark());
-    currentAsOfMs = fetched.wasInIsr() ? fetched.readFromMs() : -1;
+    fetchedFromMs = fetched.wasInIsr() ? fetched.readFromMs() : -1;
+    currentAsOfMs = fetchedFromMs;
   }
 
   static LeaderEpochs epochs(PartitionDirectory directory) throws IOException {
@@ -125,8 +144,12 @@ final class StateLogCopy implements RecordVisitor {
         return;
       }
       entries.add(entry(batch, record, state));
-    } else if (!(decoded instanceof TransactionLogRecord.State)
-        && !(decoded instanceof TransactionLogRecord.Tombstone)) {
+      lastOffsets.put(state.transactionalId(), record.offset());
+    } else if (decoded instanceof TransactionLogRecord.State state) {
+      lastOffsets.replace(state.transactionalId(), record.offset());
+    } else if (decoded instanceof TransactionLogRecord.Tombstone tombstone) {
+      lastOffsets.replace(tombstone.transactionalId(), record.offset());
+    } else {
       note(
           at(batch),
           "record at offset "
@@ -182,6 +205,20 @@ final class StateLogCopy implements RecordVisitor {
   /** Up to when the copy has all that the coordinator wrote; -1 if that is not known. */
   long currentAsOfMs() {
     return isIntact() ? currentAsOfMs : -1;
+  }
+
+  /** When its fetch from an in-sync replica began; -1 if it was not fetched so. */
+  long fetchedFromMs() {
+    return isIntact() ? fetchedFromMs : -1;
+  }
+
+  /** Empty unless its log dir's checkpoint lists the partition. */
+  Optional<StateCoverage.Checkpoint> checkpoint() {
+    return checkpoint;
+  }
+
+  Map<String, Long> lastOffsets() {
+    return lastOffsets;
   }
 
   /** The offsets at which a record was read, or that belong to a control batch. */

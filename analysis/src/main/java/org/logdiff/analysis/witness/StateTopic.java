@@ -33,7 +33,7 @@ final class StateTopic {
   /** A producer id has entries in only one partition, unless the log is inconsistent. */
   private final Map<Long, List<ProducerRows>> rowsByProducer = new HashMap<>();
 
-  private final Map<Integer, Long> currentAsOfMs = new HashMap<>();
+  private final Map<Integer, StateCoverage> coverage = new HashMap<>();
   private final Set<TopicPartition> namedPartitions = new HashSet<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
@@ -46,7 +46,7 @@ final class StateTopic {
 
   /** The result of reading one partition. */
   private record Read(
-      long currentAsOfMs,
+      StateCoverage coverage,
       Map<Long, ProducerRows> rowsByProducer,
       Set<TopicPartition> namedPartitions,
       List<NotExamined> notes) {}
@@ -84,7 +84,7 @@ final class StateTopic {
   }
 
   private void add(TopicPartition partition, Read read) {
-    currentAsOfMs.put(partition.partition(), read.currentAsOfMs());
+    coverage.put(partition.partition(), read.coverage());
     read.rowsByProducer()
         .forEach(
             (id, rows) -> rowsByProducer.computeIfAbsent(id, any -> new ArrayList<>(1)).add(rows));
@@ -159,7 +159,7 @@ final class StateTopic {
     }
     Map<Long, ProducerRows> byProducer = new HashMap<>();
     rows.forEach((id, own) -> byProducer.put(id, new ProducerRows(log, own.build().toArray())));
-    return new Read(log.currentAsOfMs(), byProducer, named, notes);
+    return new Read(log.coverage(), byProducer, named, notes);
   }
 
   /** The end of a transaction that used up the epochs belongs to the previous producer id too. */
@@ -186,9 +186,9 @@ final class StateTopic {
     return rowsByProducer.keySet();
   }
 
-  /** By partition of the topic, up to when all its records are known; -1 if that is unknown. */
-  Map<Integer, Long> currentAsOfMs() {
-    return currentAsOfMs;
+  /** By the number of each partition of the topic that a log dir has. */
+  Map<Integer, StateCoverage> coverage() {
+    return coverage;
   }
 
   /** Whether an entry has a partition among those of its transaction. */

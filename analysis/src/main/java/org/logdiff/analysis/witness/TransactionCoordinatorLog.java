@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
@@ -89,19 +89,34 @@ public final class TransactionCoordinatorLog {
     return history == null ? -1 : history.currentAsOfMs();
   }
 
+  /** By the number of each partition of the topic that a log dir has. */
+  public Map<Integer, StateCoverage> coverage() {
+    return Collections.unmodifiableMap(topic.coverage());
+  }
+
   /**
-   * The time of the newest record in the whole topic; -1 if one of its partitions is missing or
-   * damaged.
-   *
-   * @param partitions how many the topic has
+   * Whether a producer id's transactional id has expired, or has got another producer id. No
+   * coordinator accepts the producer id again ({@code TransactionCoordinator}, Kafka 4.4.0, answers
+   * INVALID_PRODUCER_ID_MAPPING).
    */
-  public long wholeTopicAsOfMs(int partitions) {
-    Map<Integer, Long> currentAsOfMs = topic.currentAsOfMs();
-    return notes().isEmpty()
-            && currentAsOfMs.size() == partitions
-            && IntStream.range(0, partitions).allMatch(currentAsOfMs::containsKey)
-        ? currentAsOfMs.values().stream().mapToLong(Long::longValue).max().orElse(-1)
-        : -1;
+  public boolean isRetired(long producerId) {
+    ProducerHistory history = history(producerId);
+    return history != null && history.isRetired();
+  }
+
+  /** Whether the entries about a producer id follow each other as a coordinator writes them. */
+  public boolean isConsistent(long producerId) {
+    ProducerHistory history = history(producerId);
+    return history == null || history.isConsistent();
+  }
+
+  /**
+   * The earliest entry about a producer id after which none is missing. Compaction removes a
+   * transactional id's entries from the oldest on.
+   */
+  public Optional<CoordinatorEntry> firstOfUnbrokenEntries(long producerId) {
+    return Optional.ofNullable(history(producerId))
+        .flatMap(history -> history.entries().stream().skip(history.outdatedEntries()).findFirst());
   }
 
   /** Whether nothing at all is known of the producer ids that were asked for. */
@@ -127,7 +142,7 @@ public final class TransactionCoordinatorLog {
    */
   public Optional<CoordinatorEntry> presentEntryOf(long producerId) {
     return Optional.ofNullable(history(producerId))
-        .filter(history -> !history.isLastReplaced())
+        .filter(history -> !history.isRetired())
         .map(history -> history.entries().get(history.entries().size() - 1));
   }
 

@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 
@@ -30,7 +31,15 @@ public final class CheckedReplica {
         (findings, name) -> {
           Coordinator coordinator = new Coordinator(List.of(logDirPath), BrokerNames.STORED);
           return TransactionChecks.of(
-              findings, (producer, logEndMs) -> coordinator.endOf(producer, name, logEndMs));
+              findings,
+              (open, replay) ->
+                  coordinator.judge(
+                      new ReplicaSource(
+                          "", LogDir.unknown(logDirPath), logDirPath.resolve(partition), name),
+                      findings.context().replica(),
+                      ClusterMetadataLog.read(List.of(logDirPath), Set.of(name.topic())),
+                      open,
+                      replay));
         });
   }
 

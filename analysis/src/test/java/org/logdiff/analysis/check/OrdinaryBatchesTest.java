@@ -94,8 +94,7 @@ class OrdinaryBatchesTest {
         "foo-0",
         (findings, partition) -> {
           List<ReplicaCheck> checks =
-              new ArrayList<>(
-                  TransactionChecks.of(findings, (producer, logEndMs) -> Optional.empty()));
+              new ArrayList<>(TransactionChecks.of(findings, (open, replay) -> List.of()));
           checks.add(new LeaderEpochCheck(findings));
           checks.add(new OffsetIndexCheck(findings));
           checks.add(new TimeIndexCheck(findings));

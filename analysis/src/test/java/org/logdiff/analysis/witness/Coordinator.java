@@ -3,6 +3,7 @@ package org.logdiff.analysis.witness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.format.TopicPartition;
@@ -202,7 +203,12 @@ final class Coordinator {
             entries,
             readable,
             isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of(),
-            left.stream().mapToLong(Written::timestampMs).max().orElse(-1)));
+            Map.of(),
+            new StateCoverage(
+                true,
+                left.stream().mapToLong(Written::timestampMs).max().orElse(-1),
+                -1,
+                List.of())));
   }
 
   private static CoordinatorEntry entry(Written record) {

@@ -77,7 +77,7 @@ class StuckReplicaTest {
 
   @Test
   void withoutATraceOfTheEndNobodyIsBlamed() {
-    assertOpen(compare(DELETED, dirs -> reopenAndStop(dirs.get(1))), "should have ended by now");
+    assertOpen(compare(DELETED, dirs -> reopenAndStop(dirs.get(1))), "and it may hang");
   }
 
   @Test

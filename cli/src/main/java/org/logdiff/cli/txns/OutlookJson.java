@@ -20,7 +20,15 @@ record OutlookJson(
     Integer timeoutMs,
     String outcome,
     Long coordinatorEventMs,
-    Long markerBeforeOffset) {
+    Long markerBeforeOffset,
+    boolean abandoned,
+    List<MissingStateJson> missingState,
+    List<PendingOffsetsJson> pendingOffsets) {
+
+  record MissingStateJson(String why, List<Integer> partitions) {}
+
+  record PendingOffsetsJson(String group, List<String> partitions) {}
+
   static OutlookJson of(Outlook outlook) {
     OpenData data = outlook.data();
     return new OutlookJson(
@@ -37,6 +45,13 @@ record OutlookJson(
         outlook.timeoutMs(),
         outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort",
         outlook.eventMs(),
-        data.markerBefore() == null ? null : data.markerBefore().offset());
+        data.markerBefore() == null ? null : data.markerBefore().offset(),
+        outlook.isAbandoned(),
+        outlook.missing().stream()
+            .map(each -> new MissingStateJson(Names.hyphenated(each.why()), each.partitions()))
+            .toList(),
+        data.pendingOffsets().stream()
+            .map(each -> new PendingOffsetsJson(each.group(), each.partitions()))
+            .toList());
   }
 }

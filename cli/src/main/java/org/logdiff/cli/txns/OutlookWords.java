@@ -1,5 +1,7 @@
 package org.logdiff.cli.txns;
 
+import java.util.stream.Collectors;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
@@ -13,6 +15,8 @@ final class OutlookWords {
 
   private static final String NO = "Waiting does not help: ";
   private static final String UNKNOWN = "It is not known whether waiting helps: ";
+
+  private static final int PARTITIONS_NAMED = 10;
 
   private OutlookWords() {}
 
@@ -29,22 +33,52 @@ final class OutlookWords {
     return Phrases.capital(producer(outlook.transactionalId(), outlook.data().producerId()))
         + " has a transaction open from offset "
         + outlook.data().firstOffset()
-        + (outlook.sinceMs() == null ? "" : ", since " + Times.readable(outlook.sinceMs()))
+        + (outlook.sinceMs() == null
+            ? ""
+            : ", since "
+                + Times.readable(outlook.sinceMs())
+                + (isOfThisOne(outlook) ? "" : " or earlier"))
         + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Times.span(ageMs) + ")")
         + ".";
   }
 
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
-    boolean isOfThisOne =
-        outlook.reason() == Outlook.Reason.RUNNING
-            || outlook.reason() == Outlook.Reason.COORDINATOR_LATE;
     return reason(outlook)
-        + (outlook.abortsAtMs() == null || isOfThisOne
+        + (outlook.abortsAtMs() == null || isOfThisOne(outlook)
             ? ""
             : " The same producer has a later transaction here, which times out at "
                 + Times.readable(outlook.abortsAtMs())
-                + ". Its marker releases the consumers, but gives these records its own outcome.");
+                + ". Its marker releases the consumers, but gives these records its own outcome.")
+        + pendingOffsets(outlook);
+  }
+
+  /** Whether the coordinator's times are those of this transaction. */
+  private static boolean isOfThisOne(Outlook outlook) {
+    return switch (outlook.reason()) {
+      case RUNNING, NO_TIMEOUT -> true;
+      case COORDINATOR_LATE, COORDINATOR_OFFLINE -> outlook.abortsAtMs() != null;
+      default -> false;
+    };
+  }
+
+  private static String pendingOffsets(Outlook outlook) {
+    return outlook.data().pendingOffsets().stream()
+        .map(
+            each ->
+                " It commits offsets of group %s for %s. Until it ends, consumers of that group cannot start on %s."
+                    .formatted(
+                        each.group(),
+                        Words.some(each.partitions(), PARTITIONS_NAMED),
+                        each.partitions().size() == 1 ? "that partition" : "those partitions"))
+        .collect(Collectors.joining());
+  }
+
+  /** The gravest of what keeps the coordinator's log from deciding. */
+  private static String missing(Outlook outlook) {
+    return outlook.missing().isEmpty()
+        ? "the coordinator is still ending a transaction of this producer"
+        : outlook.missing().get(0).inWords();
   }
 
   private static String reason(Outlook outlook) {
@@ -58,14 +92,17 @@ final class OutlookWords {
               + Times.span(outlook.timeoutMs())
               + ").";
       case ENDING ->
-          "Waiting helps: "
-              + ended(outlook)
-              + ", and the marker was on its way when this replica was read.";
+          "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
       case LATE_DATA ->
           NO
-              + "the data arrived after the marker of its own transaction at offset "
+              + "the data arrived after the producer's last marker, at offset "
               + outlook.data().markerBefore().offset()
-              + " (KAFKA-12671), so no marker will come for it.";
+              + ", and belongs to no transaction (KAFKA-12671). It was never committed, and no marker is missing."
+              + (outlook.abortsAtMs() == null
+                      && !outlook.isAbandoned()
+                      && !outlook.missing().isEmpty()
+                  ? " Before an abort, note that " + missing(outlook) + "."
+                  : "");
       case MARKER_MISSED ->
           NO + "the transaction has ended, and this replica lacks its marker." + outcome(outlook);
       case CLEANER_PASSED ->
@@ -75,8 +112,11 @@ final class OutlookWords {
       case FINISHED -> NO + ended(outlook) + ", and this replica lacks the marker.";
       case NOT_RUNNING ->
           NO
-              + "the coordinator runs no transaction of this producer in this partition."
+              + "the data belongs to no transaction that the coordinator runs in this partition."
               + outcome(outlook);
+      case MAY_BE_COMMITTED ->
+          NO
+              + "the coordinator has finished this producer's transactions. Either the data came after the last COMMIT, or its own COMMIT marker was lost; the brokers' clocks do not show which.";
       case FORGOTTEN ->
           NO
               + "the coordinators have forgotten this producer. No partition of __transaction_state has an entry for it."
@@ -92,29 +132,39 @@ final class OutlookWords {
                   : "should have aborted it at " + Times.readable(outlook.abortsAtMs()) + ".");
       case TOO_OLD ->
           "Waiting is unlikely to help: by default no transaction lasts longer than 15 minutes (transaction.max.timeout.ms). "
-              + (outlook.transactionalId() == null
-                  ? "The coordinator's log, which would decide, is not among these directories."
-                  : "The coordinator's log in these directories is too old to decide.")
+              + "Its coordinator's log would decide, but "
+              + missing(outlook)
+              + "."
               + outcome(outlook);
+      case COORDINATOR_OFFLINE ->
+          UNKNOWN
+              + "its coordinator is down, because "
+              + missing(outlook)
+              + ". The transaction goes on when the coordinator is back.";
       case REPLICAS_DIFFER ->
           UNKNOWN
               + "it is not open on another replica. This one may be behind, or may have missed the marker.";
       case ENDED_AFTER_COPY ->
           UNKNOWN
-              + ended(outlook)
-              + ", after the last write to this replica. The replica may be behind, or was copied earlier.";
+              + (outlook.isCommitted() == null
+                  ? "the coordinator no longer runs it"
+                  : ended(outlook))
+              + ", but this replica may be behind, or may have been copied before the marker came.";
       case UNREADABLE -> UNKNOWN + "its marker may be in an unreadable part of the log.";
       case OUTDATED_SNAPSHOT ->
           UNKNOWN
               + "only an old producer snapshot shows it, and the latest one is missing or damaged.";
       case ENTRY_OLDER ->
           UNKNOWN
-              + "the coordinator's last entry, of "
+              + missing(outlook)
+              + ". The coordinator's last entry for this producer, of "
               + Times.readable(outlook.eventMs())
-              + ", may be older than the data, and proves nothing about it. The transaction may simply be running.";
+              + ", proves nothing about the data. The transaction may simply be running.";
       case NO_ENTRY ->
           UNKNOWN
-              + "these log dirs have no __transaction_state entry for this producer. The transaction may simply be running.";
+              + "no coordinator's entry for this producer was found, and "
+              + missing(outlook)
+              + ". The transaction may simply be running.";
     };
   }
 

@@ -3,12 +3,16 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
@@ -17,6 +21,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.ClusterTransactions;
 import org.logdiff.live.FetchPlan;
@@ -67,8 +72,9 @@ public final class TransactionFetch implements AutoCloseable {
     FetchPlan plan =
         new FetchPlan(
             all.selection(), isWanted, all.replicas(), all.withCoordinators(), all.pace());
-    return new TransactionFetch(
-        answer, Optional.of(FetchedEvidence.of(console, command, cluster, plan)));
+    FetchedEvidence evidence = FetchedEvidence.of(console, command, cluster, plan);
+    evidence.fetch().postponeTransactionState();
+    return new TransactionFetch(answer, Optional.of(evidence));
   }
 
   /**
@@ -114,8 +120,33 @@ public final class TransactionFetch implements AutoCloseable {
                   stream.fetchSiblings();
                 }
               }
-              return completed(survey.report());
+              if (survey.needsCoordinators()) {
+                stream.fetch().fetchTransactionState();
+              }
+              return completed(survey.report(otherBrokers()));
             });
+  }
+
+  /** Fetches the selected partitions and then the coordinators' logs, and keeps them. */
+  public OtherBrokers fetchAll() throws IOException {
+    FetchedEvidence fetched = evidence.orElseThrow();
+    return fetched.showing(
+        () -> {
+          fetched.fetch().run();
+          fetched.fetch().fetchTransactionState();
+          return otherBrokers();
+        });
+  }
+
+  private OtherBrokers otherBrokers() throws IOException {
+    ClusterFetch fetch = evidence.orElseThrow().fetch();
+    Map<String, Optional<List<FetchedReplica.Producer>>> answers = new HashMap<>();
+    return new OtherBrokers(
+        directories(),
+        statePartitions(),
+        (partition, node) ->
+            answers.computeIfAbsent(
+                partition + " " + node, key -> fetch.producersNow(partition, node)));
   }
 
   /** Empty if nothing has to be fetched. */

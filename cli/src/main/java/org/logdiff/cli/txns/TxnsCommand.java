@@ -214,12 +214,9 @@ public final class TxnsCommand extends ConsoleCommand {
         return fetch.printEstimate(console, isOfOne);
       }
       if (isOfOne) {
-        fetch.evidence().orElseThrow().fetchAll();
+        OtherBrokers others = fetch.fetchAll();
         Path logDir = fetch.evidence().orElseThrow().oneReplicaOfEach().get(0).getParent();
-        return list(
-            request(List.of(logDir), selection),
-            new OtherBrokers(fetch.directories(), fetch.statePartitions()),
-            detail);
+        return list(request(List.of(logDir), selection), others, detail);
       }
       String objection = output.objection(List.of());
       if (objection != null) {

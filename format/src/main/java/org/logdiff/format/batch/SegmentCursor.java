@@ -868,6 +868,11 @@ public final class SegmentCursor {
     return fields.attributes;
   }
 
+  /** Whether the broker has set the timestamps. */
+  public boolean isLogAppendTime() {
+    return (fields.flags & RecordBatchHeader.TIMESTAMP_TYPE_MASK) != 0;
+  }
+
   public boolean isTransactional() {
     return (fields.flags & RecordBatchHeader.TRANSACTIONAL_MASK) != 0;
   }

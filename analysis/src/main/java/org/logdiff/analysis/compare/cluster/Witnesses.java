@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,6 +23,11 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
+import org.logdiff.analysis.transaction.health.Coordinators;
+import org.logdiff.analysis.transaction.health.CopyTimes;
+import org.logdiff.analysis.transaction.health.OutlookJudge;
+import org.logdiff.analysis.transaction.health.OutlookSource;
+import org.logdiff.analysis.transaction.health.ReplicaAge;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
@@ -47,6 +53,8 @@ public final class Witnesses {
   private final FetchedCluster fetched;
   private final Map<GivenConfig, GivenConfig> withFetched = new IdentityHashMap<>();
   private final Siblings siblings;
+  private final CopyTimes copyTimes;
+  private final Coordinators coordinators;
   private final int threads;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
@@ -80,6 +88,8 @@ public final class Witnesses {
     this.names = names;
     this.siblings = new Siblings(logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
+    this.copyTimes = new CopyTimes(this.logDirs);
+    this.coordinators = new Coordinators(this.logDirs, OptionalInt.empty());
     this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
   }
@@ -171,6 +181,30 @@ public final class Witnesses {
     return new CoordinatorOfPartition(coordinator().forOneTask(), partition, protocols);
   }
 
+  /** Judges the transactions that are open on a partition's replicas, as {@code txns} does. */
+  public OutlookSource outlooksOf(TopicPartition partition) {
+    return (holders, lastMarkerMs, data) -> {
+      long inSyncMs =
+          holders.stream()
+              .mapToLong(replica -> copyTimes.inSyncUntilMs(replica, partition, metadata()))
+              .max()
+              .orElseThrow();
+      OutlookJudge judge =
+          new OutlookJudge(
+              new OutlookJudge.Evidence(
+                  partition,
+                  ReplicaAge.of(holders.get(0), lastMarkerMs, inSyncMs),
+                  false,
+                  OutlookJudge.Recheck.NOT_ASKED,
+                  coordinator().forOneTask(),
+                  coordinators),
+              data);
+      return new OutlookSource.Answer(
+          judge.judge(),
+          judge.entries().stream().flatMap(entry -> entry.exhibits().stream()).toList());
+    };
+  }
+
   private record CoordinatorOfPartition(
       TransactionCoordinatorLog log, TopicPartition partition, ProducerProtocols protocols)
       implements CoordinatorWord {
@@ -187,19 +221,6 @@ public final class Witnesses {
           .map(Witnesses::decision);
     }
 
-    @Override
-    public OptionalLong timeoutAtMs(long producerId, short dataEpoch) {
-      return log.presentEntryOf(producerId)
-          .filter(last -> last.isOngoingIn(partition) && last.producerEpoch() == dataEpoch)
-          .map(last -> OptionalLong.of(last.timeoutAtMs()))
-          .orElse(OptionalLong.empty());
-    }
-
-    @Override
-    public long currentAsOfMs(long producerId) {
-      return log.currentAsOfMs(producerId);
-    }
-
     /** Under the older protocol the epoch may stay: then the last entry tells, by the clocks. */
     @Override
     public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {
@@ -214,13 +235,7 @@ public final class Witnesses {
                                   && last.producerEpoch() == dataEpoch
                                   && !last.speaksProtocol2()
                                   && last.timestampMs() >= lastMs))
-          .map(
-              entry ->
-                  new Ended(
-                      entry.statement(),
-                      entry.timestampMs(),
-                      entry.isAfterEpoch(producerId, dataEpoch),
-                      entry.exhibits()));
+          .map(entry -> new Ended(entry.statement(), entry.timestampMs(), entry.exhibits()));
     }
   }
 
@@ -232,7 +247,7 @@ public final class Witnesses {
     return coordinator().isSilent() ? TransactionUse.NOT_SEEN : TransactionUse.IN_CLUSTER;
   }
 
-  private TransactionCoordinatorLog coordinator() {
+  private synchronized TransactionCoordinatorLog coordinator() {
     if (coordinator == null) {
       coordinator = TransactionCoordinatorLog.readAll(logDirs, threads);
     }

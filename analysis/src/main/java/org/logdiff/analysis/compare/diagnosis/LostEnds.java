@@ -2,6 +2,9 @@ package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -12,8 +15,10 @@ import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -84,8 +89,13 @@ public final class LostEnds {
                     List.of(),
                     List.of(),
                     null)
-                : place(
-                    loss.replica(), loss.part(), withoutTombstones(loss.candidates(), tombstones));
+                : byCoordinator(loss)
+                    .orElseGet(
+                        () ->
+                            place(
+                                loss.replica(),
+                                loss.part(),
+                                withoutTombstones(loss.candidates(), tombstones)));
         ends.add(new LostEnd(loss.replica(), loss.part(), loss, place));
       }
     }
@@ -106,7 +116,92 @@ public final class LostEnds {
         }
       }
     }
-    return ends;
+    Map<List<Long>, List<LostEnd>> byOffset =
+        ends.stream()
+            .filter(end -> end.place().offset() != null)
+            .collect(Collectors.groupingBy(LostEnds::replicaAndOffset));
+    return ends.stream()
+        .map(
+            end ->
+                end.place().isGuessed() ? settled(end, byOffset.get(replicaAndOffset(end))) : end)
+        .toList();
+  }
+
+  private static List<Long> replicaAndOffset(LostEnd end) {
+    return List.of((long) end.replica(), end.place().offset());
+  }
+
+  private static Optional<TransactionEnd> survivingEnd(MarkerLoss loss) {
+    return loss == null
+        ? Optional.empty()
+        : loss.transaction().end().filter(end -> end.offset() == loss.lastCandidate());
+  }
+
+  private static Optional<MarkerPlace> byCoordinator(MarkerLoss loss) {
+    return survivingEnd(loss)
+        .filter(
+            end ->
+                loss.part()
+                    .decision()
+                    .filter(each -> each.decidedMs().orElse(Long.MAX_VALUE) <= end.timestamp())
+                    .filter(each -> end.timestamp() <= each.completedMs().orElse(-1))
+                    .isPresent())
+        .map(
+            end ->
+                MarkerPlace.at(
+                    end.offset(),
+                    new Candidates(List.of(new OffsetRange(end.offset(), end.offset())), false),
+                    "the control batch at offset "
+                        + end.offset()
+                        + " was written while the coordinator ended this transaction",
+                    null));
+  }
+
+  /**
+   * Of the markers that are put at one offset, the one that the coordinator decided first stays
+   * there. A marker whose producer epoch ends with a control batch has a likelier offset anyway.
+   */
+  private static LostEnd settled(LostEnd end, List<LostEnd> sharing) {
+    List<LostEnd> rivals =
+        sharing.stream()
+            .filter(other -> other.part().producerId() != end.part().producerId())
+            .toList();
+    if (rivals.isEmpty()) {
+      return end;
+    }
+    boolean isFirst =
+        rivals.stream()
+            .allMatch(
+                other ->
+                    other.place().isGuessed()
+                        && (endOfEpoch(other).isPresent()
+                            || decidedMs(end).orElse(Long.MAX_VALUE)
+                                < decidedMs(other).orElse(-1)));
+    MarkerPlace place =
+        endOfEpoch(end)
+            .map(
+                own ->
+                    MarkerPlace.at(
+                        own.offset(),
+                        end.place().candidates(),
+                        "the control batch at offset "
+                            + own.offset()
+                            + " ends the producer epoch of the data",
+                        "the producer began no further transaction in that epoch"))
+            .orElse(isFirst ? end.place() : end.place().withoutGuess());
+    return new LostEnd(end.replica(), end.part(), end.loss(), place);
+  }
+
+  private static Optional<TransactionEnd> endOfEpoch(LostEnd end) {
+    return survivingEnd(end.loss())
+        .filter(own -> own.producerEpoch() == end.part().producerEpoch() + 1);
+  }
+
+  private static OptionalLong decidedMs(LostEnd end) {
+    return end.part()
+        .decision()
+        .map(CoordinatorWord.Decision::decidedMs)
+        .orElse(OptionalLong.empty());
   }
 
   private MarkerPlace place(int r, TransactionPart part, Candidates candidates) {

@@ -35,6 +35,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *       another candidate takes its offset from the candidates of tombstones.
  * </ol>
  *
+ * <p>What is left of a marker takes precedence over the second guess if it was written while the
+ * coordinator ended this transaction. No offset is given to two markers.
+ *
  * @param offset the only one, or the likeliest under the assumptions; null if several remain
  * @param showsOpen the snapshot that shows the transaction open; null without one
  */
@@ -105,6 +108,31 @@ public record MarkerPlace(
       }
     }
     return new MarkerPlace(remaining, offset, assumptions, steps, open);
+  }
+
+  /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
+  static MarkerPlace at(long offset, Candidates candidates, String why, String assumption) {
+    return new MarkerPlace(
+        candidates,
+        offset,
+        assumption == null ? List.of() : List.of(assumption),
+        List.of(new Step(Confidence.INFERRED, why, "section 6")),
+        null);
+  }
+
+  /** Whether the offset is only the likeliest of several. */
+  boolean isGuessed() {
+    return offset != null && !assumptions.isEmpty() && candidates.only().isEmpty();
+  }
+
+  /** The same without the guess, which is the last step and the last assumption. */
+  MarkerPlace withoutGuess() {
+    return new MarkerPlace(
+        candidates,
+        null,
+        assumptions.subList(0, assumptions.size() - 1),
+        steps.subList(0, steps.size() - 1),
+        showsOpen);
   }
 
   /**

@@ -9,6 +9,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
+import org.logdiff.analysis.transaction.health.OutlookSource;
 
 /**
  * What to scan, and with what.
@@ -18,6 +19,7 @@ import org.logdiff.analysis.transaction.ProducerProtocols;
  * @param coordinator asked only if the partition has transactions, with what their batches show
  * @param transactionUse by the coordinators' logs; asked only if something is suspicious
  * @param siblings asked only about transactions that something suspicious depends on
+ * @param outlooks asked only about transactions that are open on all replicas
  * @param mostKeys suspicious ones that are worked out
  * @param listsTransactions whether the report lists the latest transactions, or only counts them
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
@@ -30,6 +32,7 @@ public record ScanRequest(
     Function<ProducerProtocols, CoordinatorWord> coordinator,
     Supplier<TransactionUse> transactionUse,
     CoordinatorWord siblings,
+    OutlookSource outlooks,
     ClusterWord cluster,
     OperatorStatement statement,
     Observations observations,
@@ -58,6 +61,7 @@ public record ScanRequest(
         coordinator,
         transactionUse,
         siblings,
+        outlooks,
         cluster,
         stated,
         observed,

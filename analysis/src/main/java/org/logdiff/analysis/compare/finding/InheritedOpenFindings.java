@@ -85,9 +85,7 @@ public final class InheritedOpenFindings {
                   + " lacks that marker. The producer has begun another transaction, whose marker will release both; compare again after that";
           case HANGS ->
               notOpen
-                  + ", and it should have ended by now, but nothing shows a lost marker. If kafka-transactions.sh find-hanging lists it, rebuild the replica of "
-                  + name
-                  + " or abort the transaction: see "
+                  + ", and it may hang, but nothing shows a lost marker. Abort nothing yet. See whether it will end: "
                   + list;
           case PASSED_BY_CLEANER ->
               "the cleaner of "

@@ -73,7 +73,10 @@ final class MarkerSteps {
                       + (Integer.bitCount(end.get().gravestoneMask()) == 1 ? " has" : " have")
                       + " an empty control batch of that producer at offset "
                       + end.get().offset()
-                      + ": its marker was there, but an empty batch ends no transaction",
+                      + (loss.isExact()
+                          ? ": its marker was there"
+                          : ": its marker was there or in a gap before")
+                      + ", but an empty batch ends no transaction",
                   "law E, 5.2 j"),
               new Step(Confidence.DERIVED, lawM, "law M"));
       case K_REMOVED ->

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -21,25 +21,26 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.ProducerEvents;
-import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.analysis.transaction.health.OutlookJudge;
-import org.logdiff.analysis.witness.MarkerTime;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.transaction.health.ComparedOpenData;
+import org.logdiff.analysis.transaction.health.MissingState;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.OutlookSource;
 
 /**
- * A transaction that has held up the consumers of all replicas alike for longer than a running one
- * does, or although it has ended.
+ * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
+ * has been open for longer than a running one is. {@code OutlookJudge} decides, as for {@code
+ * txns}.
  */
 public record OpenOnAll(
     PartitionContext context,
     PartitionTransactions transactions,
     InheritedLosses open,
-    List<ProducerEvent> events) {
+    List<ProducerEvent> events,
+    OutlookSource outlooks) {
 
   private static final String NEVER =
       "read_committed consumers are stuck, and waiting does not help";
@@ -48,43 +49,113 @@ public record OpenOnAll(
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
     long offset = Arrays.stream(context.lastStableOffsets()).max().orElseThrow();
-    Optional<OpenAtLogEnd> holding =
+    List<Integer> holders =
         IntStream.range(0, context.replicas().size())
-            .filter(
-                r -> offset < longest.logEndOffset() && context.lastStableOffsets()[r] == offset)
+            .filter(r -> context.lastStableOffsets()[r] == offset && !open.openOn(r).isEmpty())
             .boxed()
-            .flatMap(r -> open.openOn(r).stream().limit(1))
-            .findFirst()
-            .filter(transaction -> !isLost(transaction.producerId()));
-    if (holding.isEmpty()) {
+            .sorted(Comparator.comparingLong(r -> -context.replicas().get(r).logEndOffset()))
+            .toList();
+    if (offset >= longest.logEndOffset() || holders.isEmpty()) {
       return Optional.empty();
     }
-    OpenAtLogEnd transaction = holding.get();
-    long latestMs =
-        new BatchLocator()
-            .holding(longest, longest.logEndOffset() - 1)
-            .map(last -> last.header().maxTimestamp())
-            .orElse(-1L);
-    long sinceMs = sinceMs(transaction);
-    boolean isOverdue = sinceMs >= 0 && latestMs - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS;
-    Optional<CoordinatorWord.Decision> decision = decision(transaction, offset, sinceMs);
-    Optional<CoordinatorWord.Ended> ended = ended(transaction, decision, latestMs);
+    // A transaction that runs can hide one that hangs behind it.
+    for (OpenAtLogEnd transaction : open.openOn(holders.get(0))) {
+      if (isLost(transaction.producerId())) {
+        return Optional.empty();
+      }
+      if (transaction.equals(open.openOn(holders.get(0)).get(0)) || open.isOpenOnAll(transaction)) {
+        Optional<Finding> finding = finding(transaction, offset, holders, longest);
+        if (finding.isPresent()) {
+          return finding;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Finding> finding(
+      OpenAtLogEnd transaction, long offset, List<Integer> holders, Replica longest)
+      throws IOException {
+    ComparedOpenData seen = new ComparedOpenData(context.replicas(), holders.get(0), events);
     boolean isPassed = open.isPassedAndOpenOnAll(transaction);
-    if (!isOverdue && ended.isEmpty() && !isPassed) {
+    OpenData data = seen.of(transaction, transactions.ledger(), isPassed);
+    OutlookSource.Answer answer =
+        outlooks.of(
+            holders.stream().map(context.replicas()::get).toList(), seen.lastMarkerMs(), data);
+    Outlook outlook = answer.outlook();
+    if (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest)) {
       return Optional.empty();
     }
-    Detail detail = detail(transaction, decision, ended.isPresent() || isPassed);
-    Prospect prospect;
     if (isPassed) {
       open.explainPassed(transaction);
-      prospect = passed(transaction, detail);
-    } else if (ended.isPresent()) {
-      prospect =
-          new Prospect(NEVER + ": its coordinator has finished it", ended.get().text(), detail);
-    } else {
-      prospect = overdue(transaction, latestMs, detail);
     }
-    return Optional.of(finding(transaction, offset, sinceMs, latestMs, prospect, ended));
+    FindingKind kind = FindingKind.OPEN_ON_ALL_REPLICAS;
+    long heldFrom = Math.max(offset, transaction.firstOffset());
+    Prospect prospect = prospect(outlook);
+    return Optional.of(
+        new FindingBuilder(
+                kind,
+                Fingerprint.of(kind, context.partition(), context.topicId(), "", null, heldFrom),
+                null,
+                "a transaction of producer %d is open from offset %d on all replicas%s; %s"
+                    .formatted(
+                        data.producerId(),
+                        data.firstOffset(),
+                        isLong(outlook)
+                            ? ", for at least " + outlook.ageMs() / 60_000 + " minutes"
+                            : "",
+                        prospect.verdict()))
+            .confidence(Confidence.INFERRED)
+            // An abort needs the first offset, which can be below the last stable offset.
+            .at(data.firstOffset())
+            .producerId(data.producerId())
+            .reasoning(
+                List.of(
+                    new Step(
+                        Confidence.OBSERVED,
+                        "no replica has a transaction marker after its data",
+                        "section 4"),
+                    new Step(Confidence.INFERRED, prospect.reason(), "section 6")))
+            .assumptions(List.of("the brokers' clocks differ by less than 45 s"))
+            .effects(effects(outlook.isStuck() ? "is stuck at " : "is held at ", offset))
+            .exhibits(answer.exhibits())
+            .detail(outlook.detail(false, true).with(Detail.Fact.PASSED_BY_CLEANER, isPassed))
+            .build());
+  }
+
+  private List<Effect> effects(String verb, long offset) {
+    return context.replicas().stream()
+        .map(
+            replica ->
+                new Effect(
+                    replica.name(), "read_committed", "the last stable offset " + verb + offset))
+        .toList();
+  }
+
+  private static boolean isLong(Outlook outlook) {
+    return outlook.ageMs() != null && outlook.ageMs() > InheritedLosses.LONGEST_TRANSACTION_MS;
+  }
+
+  /**
+   * Without a coordinator's answer, the records' timestamps are a reason to ask for one. They prove
+   * nothing, so the finding gives no age, and the plan has no abort.
+   */
+  private static boolean seemsLong(Outlook outlook, Replica longest) throws IOException {
+    if (outlook.waiting() != Outlook.Waiting.UNKNOWN) {
+      return false;
+    }
+    OpenData data = outlook.data();
+    long sinceMs =
+        Math.max(
+            Math.max(data.first().timestampMs(), data.first().brokerBeforeMs()),
+            outlook.eventMs() == null ? -1 : outlook.eventMs());
+    return sinceMs >= 0
+        && new BatchLocator()
+            .holding(longest, longest.logEndOffset() - 1)
+            .filter(
+                last ->
+                    last.header().maxTimestamp() - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS)
+            .isPresent();
   }
 
   /**
@@ -92,183 +163,73 @@ public record OpenOnAll(
    *
    * @param verdict ends the finding's summary
    */
-  private record Prospect(String verdict, String reason, Detail detail) {}
+  private record Prospect(String verdict, String reason) {}
 
-  /** A cleaner removes aborted records, so those that it has kept were committed. */
-  private Prospect passed(OpenAtLogEnd transaction, Detail detail) {
-    boolean hasKeptRecords =
-        events.stream()
-            .filter(event -> event.producerId() == transaction.producerId())
-            .filter(event -> event.kind() == ProducerEvent.Kind.DATA && event.recordsCount() > 0)
-            .filter(event -> event.firstOffset() >= transaction.firstOffset())
-            .anyMatch(this::isCleanedOnAHolder);
-    return new Prospect(
-        NEVER + ": it had ended when a cleaner passed it",
-        "a cleaner stops at an open transaction, and has gone beyond this one"
-            + (hasKeptRecords ? "; it has kept records of it, so it was committed" : ""),
-        detail
-            .with(Detail.Fact.COMMITTED, hasKeptRecords)
-            .with(Detail.Fact.PASSED_BY_CLEANER, true));
-  }
-
-  private boolean isCleanedOnAHolder(ProducerEvent data) {
-    return IntStream.range(0, context.replicas().size())
-        .filter(r -> (data.mask() & 1 << r) != 0)
-        .anyMatch(r -> data.firstOffset() < context.replicas().get(r).cleanedTo().orElse(0));
-  }
-
-  private Prospect overdue(OpenAtLogEnd transaction, long latestMs, Detail detail) {
-    OptionalLong timeoutAt =
-        open.coordinator().timeoutAtMs(transaction.producerId(), transaction.producerEpoch());
-    if (timeoutAt.isEmpty()) {
-      return new Prospect(
-          "read_committed consumers are stuck, and waiting is unlikely to help",
-          "by default a coordinator aborts a transaction after 15 minutes at the latest",
-          detail);
-    }
-    if (timeoutAt.getAsLong() == Long.MAX_VALUE) {
-      return new Prospect(
-          NEVER + ": it has no timeout",
-          "its coordinator has it as Ongoing, as a transaction of two-phase commit",
-          detail.with(Detail.Fact.HAS_NO_TIMEOUT, true));
-    }
-    Instant at = Instant.ofEpochMilli(timeoutAt.getAsLong());
-    boolean isLate = latestMs > timeoutAt.getAsLong() + OutlookJudge.GRACE_MS;
-    return new Prospect(
-        isLate
-            ? "read_committed consumers are stuck; its coordinator should have aborted it at " + at
-            : "read_committed consumers wait; its coordinator aborts it at "
-                + at
-                + " unless it ends before",
-        "its coordinator has it as Ongoing, and its timeout passes at " + at,
-        detail.with(isLate ? Detail.Fact.COORDINATOR_IS_LATE : Detail.Fact.MAY_BE_RUNNING, true));
-  }
-
-  /**
-   * An end that was decided before the data was written speaks of that data only if the
-   * coordinator's log goes on after it. Otherwise the data may be that of the next transaction.
-   */
-  private Optional<CoordinatorWord.Decision> decision(
-      OpenAtLogEnd transaction, long offset, long sinceMs) {
-    boolean isCurrent =
-        open.coordinator().currentAsOfMs(transaction.producerId())
-            > sinceMs + TransactionCoordinatorLog.DELIVERY_MS;
-    long markerBeforeMs =
-        timeOfMarkerBefore(ProducerEvents.firstAbove(events, transaction.firstOffset() - 1));
-    return transactions
-        .ledger()
-        .partOf(transaction.producerId(), offset)
-        .flatMap(TransactionPart::decision)
-        .filter(each -> isCurrent || markerBeforeMs < each.decidedMs().orElse(Long.MAX_VALUE));
-  }
-
-  private Detail detail(
-      OpenAtLogEnd transaction, Optional<CoordinatorWord.Decision> decision, boolean hasEnded) {
-    Optional<MarkerTime> ended =
-        decision
-            .filter(each -> each.decidedMs().isPresent())
-            .map(each -> new MarkerTime(each.decidedMs().getAsLong(), each.completedMs()));
-    // The marker before the open data is that of its own transaction (KAFKA-12671).
-    boolean cameLate =
-        events.stream()
-            .filter(event -> event.producerId() == transaction.producerId())
-            .filter(
-                event -> event.kind().isEnd() && event.firstOffset() < transaction.firstOffset())
-            .reduce((earlier, later) -> later)
-            .filter(
-                marker -> ended.filter(time -> time.includes(marker.lastTimestamp())).isPresent())
-            .isPresent();
-    return Detail.ofOpenTransaction(
-        hasEnded, decision.filter(CoordinatorWord.Decision::isCommit).isPresent(), cameLate);
+  private static Prospect prospect(Outlook outlook) {
+    String timeout =
+        outlook.abortsAtMs() == null ? "" : Instant.ofEpochMilli(outlook.abortsAtMs()).toString();
+    String undecided =
+        outlook.missing().isEmpty()
+            ? "these copies may have been taken before its marker came"
+            : outlook.missing().stream()
+                .map(MissingState::inWords)
+                .collect(Collectors.joining("; "));
+    return switch (outlook.reason()) {
+      case LATE_DATA, NOT_RUNNING ->
+          new Prospect(
+              NEVER + ": its data belongs to no transaction of the coordinator",
+              "no transaction of the coordinator has a marker that belongs after this data");
+      case FORGOTTEN ->
+          new Prospect(
+              NEVER + ": the coordinators have forgotten its producer",
+              "all partitions of __transaction_state are newer than the data, and none has an entry for the producer");
+      case CLEANER_PASSED ->
+          new Prospect(
+              NEVER + ": it had ended when a cleaner passed it",
+              "a cleaner stops at an open transaction, and has gone beyond this one"
+                  + (outlook.data().has(OpenData.Sign.CLEANER_KEPT_RECORDS)
+                      ? "; it has kept records of it, so it was committed"
+                      : ""));
+      case FINISHED, MARKER_MISSED, MAY_BE_COMMITTED ->
+          new Prospect(
+              NEVER + ": its coordinator has finished it",
+              "the coordinator's log has no transaction of the producer left to end in this partition"
+                  + (Boolean.TRUE.equals(outlook.isCommitted()) ? ", and says COMMIT" : ""));
+      case NO_TIMEOUT ->
+          new Prospect(
+              NEVER + ": it has no timeout",
+              "its coordinator has it as Ongoing, as a transaction of two-phase commit");
+      case COORDINATOR_LATE ->
+          new Prospect(
+              "read_committed consumers are stuck; its coordinator should have "
+                  + (timeout.isEmpty() ? "written its marker" : "aborted it at " + timeout),
+              "its coordinator has not completed it");
+      case RUNNING, ENDING ->
+          new Prospect(
+              "read_committed consumers wait; its coordinator "
+                  + (timeout.isEmpty()
+                      ? "is ending it"
+                      : "aborts it at " + timeout + " unless it ends before"),
+              "its coordinator has not completed it");
+      case TOO_OLD ->
+          new Prospect(
+              "read_committed consumers are stuck, and waiting is unlikely to help",
+              "by default a coordinator aborts a transaction after 15 minutes at the latest; but "
+                  + undecided);
+      case COORDINATOR_OFFLINE,
+          REPLICAS_DIFFER,
+          ENDED_AFTER_COPY,
+          UNREADABLE,
+          OUTDATED_SNAPSHOT,
+          ENTRY_OLDER,
+          NO_ENTRY ->
+          new Prospect(
+              "read_committed consumers wait, and it is not known whether it will end", undecided);
+    };
   }
 
   private boolean isLost(long producerId) {
     return transactions.losses().stream().anyMatch(loss -> loss.part().producerId() == producerId)
         || open.losses().stream().anyMatch(loss -> loss.open().producerId() == producerId);
-  }
-
-  /** Data carries what its producer likes; the marker before it carries a broker's clock. */
-  private long sinceMs(OpenAtLogEnd transaction) {
-    int first = ProducerEvents.firstAbove(events, transaction.firstOffset() - 1);
-    boolean hasFirst =
-        first < events.size() && events.get(first).firstOffset() == transaction.firstOffset();
-    return Math.max(
-        hasFirst ? events.get(first).lastTimestamp() : transaction.lastTimestampMs(),
-        timeOfMarkerBefore(first));
-  }
-
-  /** By how it ended, if the coordinator's log tells that. */
-  private Optional<CoordinatorWord.Ended> ended(
-      OpenAtLogEnd transaction, Optional<CoordinatorWord.Decision> proven, long latestMs)
-      throws IOException {
-    Optional<CoordinatorWord.Ended> decided =
-        proven
-            .filter(decision -> decision.completedMs().orElse(Long.MAX_VALUE) < latestMs)
-            .map(
-                decision ->
-                    new CoordinatorWord.Ended(
-                        decision.text(),
-                        decision.completedMs().getAsLong(),
-                        false,
-                        decision.exhibits()));
-    return decided.isPresent()
-        ? decided
-        : open.endedByCoordinator(transaction).filter(CoordinatorWord.Ended::isByEpoch);
-  }
-
-  private long timeOfMarkerBefore(int event) {
-    for (int i = event - 1; i >= 0; i--) {
-      if (events.get(i).kind().isEnd()) {
-        return events.get(i).lastTimestamp();
-      }
-    }
-    return -1;
-  }
-
-  private Finding finding(
-      OpenAtLogEnd transaction,
-      long offset,
-      long sinceMs,
-      long latestMs,
-      Prospect prospect,
-      Optional<CoordinatorWord.Ended> ended) {
-    FindingKind kind = FindingKind.OPEN_ON_ALL_REPLICAS;
-    long producerId = transaction.producerId();
-    long seconds = Math.max(0, latestMs - sinceMs) / 1000;
-    return new FindingBuilder(
-            kind,
-            Fingerprint.of(kind, context.partition(), context.topicId(), "", null, offset),
-            null,
-            "a transaction of producer %d is open from offset %d on all replicas, since %s; that is %s before the last write to the log; %s"
-                .formatted(
-                    producerId,
-                    transaction.firstOffset(),
-                    Instant.ofEpochMilli(sinceMs),
-                    seconds < 120 ? seconds + " s" : seconds / 60 + " minutes",
-                    prospect.verdict()))
-        .confidence(Confidence.INFERRED)
-        // An abort needs the first offset, which can be below the last stable offset.
-        .at(transaction.firstOffset())
-        .producerId(producerId)
-        .reasoning(
-            List.of(
-                new Step(
-                    Confidence.OBSERVED,
-                    "no replica has a transaction marker after its data",
-                    "section 4"),
-                new Step(Confidence.INFERRED, prospect.reason(), "section 6")))
-        .assumptions(List.of("the timestamps of the batches are the times of writing"))
-        .effects(
-            context.replicas().stream()
-                .map(
-                    replica ->
-                        new Effect(
-                            replica.name(),
-                            "read_committed",
-                            "the last stable offset is stuck at " + offset))
-                .toList())
-        .exhibits(ended.map(CoordinatorWord.Ended::exhibits).orElse(List.of()))
-        .detail(prospect.detail())
-        .build();
   }
 }

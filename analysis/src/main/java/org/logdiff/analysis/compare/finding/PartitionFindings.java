@@ -41,6 +41,7 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.health.OutlookSource;
 
 /** Makes the findings of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
@@ -50,13 +51,18 @@ public final class PartitionFindings {
   private final List<Replica> replicas;
   private final List<ReplicaRange> ranges;
   private final CoordinatorWord coordinator;
+  private final OutlookSource outlooks;
   private final List<NotExamined> notes;
 
   /**
    * @param notes what could not be examined so far; takes more
    */
   public PartitionFindings(
-      PartitionEvidence evidence, CoordinatorWord coordinator, List<NotExamined> notes) {
+      PartitionEvidence evidence,
+      CoordinatorWord coordinator,
+      OutlookSource outlooks,
+      List<NotExamined> notes) {
+    this.outlooks = outlooks;
     this.coordinator = coordinator;
     this.evidence = evidence;
     this.notes = notes;
@@ -181,7 +187,9 @@ public final class PartitionFindings {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    new OpenOnAll(context, transactions, open, survey.events).finding().ifPresent(findings::add);
+    new OpenOnAll(context, transactions, open, survey.events, outlooks)
+        .finding()
+        .ifPresent(findings::add);
     findings.addAll(new InheritedOpenFindings(evidence, notes).of(open));
     findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
     return findings;

@@ -190,6 +190,7 @@ public final class PartitionJob {
                 protocols -> witnesses.coordinatorOf(partition, protocols),
                 () -> witnesses.transactionUseIn(partition),
                 witnesses.siblings().wordFor(partition),
+                witnesses.outlooksOf(partition),
                 cluster,
                 request.statement(),
                 Observations.of(

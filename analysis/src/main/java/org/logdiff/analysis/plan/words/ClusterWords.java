@@ -6,12 +6,9 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
-import static org.logdiff.analysis.plan.Precondition.LISTED_AS_HANGING;
-import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,7 +106,7 @@ record ClusterWords(Subject subject) {
                       : "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
               .build();
       case CHOOSE_REPLICA -> chooseReplica();
-      case ABORT_TRANSACTION -> abort();
+      case ABORT_TRANSACTION -> new TransactionWords(subject).abort();
       case COMPARE ->
           new AdviceBuilder("Compare again")
               .say("Take new copies when all replicas are in the ISR.", compare())
@@ -131,7 +128,7 @@ record ClusterWords(Subject subject) {
     return subject.targets().stream().anyMatch(target -> target.assessment().isFetched());
   }
 
-  private static Command fromCluster(String command) {
+  static Command fromCluster(String command) {
     return Command.of(
         command,
         "--bootstrap-server \"$BOOTSTRAP_SERVER\"",
@@ -402,31 +399,5 @@ record ClusterWords(Subject subject) {
             "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.")
         .say(subject.writingAgain("Write again what is still wanted of the others' records."))
         .risk("What only the other replicas have is gone from the cluster afterwards.");
-  }
-
-  private Advice abort() {
-    List<Command> find = new ArrayList<>();
-    List<Command> abort = new ArrayList<>();
-    for (Target target : subject.targets()) {
-      TopicPartition partition = target.assessment().topicPartition().orElseThrow();
-      find.add(TOOLS.findHanging(partition.topic(), partition.partition()));
-      target.offsets().stream()
-          .map(offset -> TOOLS.abort(partition.topic(), partition.partition(), offset))
-          .forEach(abort::add);
-    }
-    return new AdviceBuilder(
-            "Abort the open transaction in "
-                + subject.partitions()
-                + ", only if it is open on all replicas; that discards its records")
-        .say(
-            subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
-                + " If another replica has its marker, or none of its data, abort nothing.")
-        .say(
-            "A running transaction ends by itself, after transaction.timeout.ms at the latest. "
-                + subject.checks(LISTED_AS_HANGING),
-            find)
-        .say("Only then abort it.", abort)
-        .risk(
-            "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first.");
   }
 }

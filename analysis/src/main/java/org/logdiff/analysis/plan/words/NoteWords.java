@@ -90,6 +90,9 @@ record NoteWords(Subject subject) {
           note(
               "Wait for the transactions that may still be running in " + partitions + " to end",
               "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
+      case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
+      case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
+      case FIND_OUTCOME -> new TransactionWords(subject).findOutcome();
       case CHECK_COORDINATOR ->
           new AdviceBuilder(
                   "Find out why the coordinator has not ended the overdue transaction in "

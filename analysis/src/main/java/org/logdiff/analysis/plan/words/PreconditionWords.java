@@ -55,7 +55,7 @@ final class PreconditionWords {
       case WRITERS_STOPPED -> "the applications that write these keys are stopped";
       case KEYS_NOT_WRITTEN_SINCE -> "none of the keys was written since the evidence was taken";
       case OPEN_ON_ALL_REPLICAS -> "the transaction is open on all replicas";
-      case LISTED_AS_HANGING -> "the leader lists the transaction as hanging";
+      case LISTED_AS_HANGING -> "the running cluster still shows the transaction as hanging";
       case QUORUM_RUNS_WITHOUT_NODE ->
           broker + " is an observer, or that a majority of the voters runs without it";
       case RECORDS_NOT_NEEDED ->

@@ -1,6 +1,10 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * What one replica's log shows of a transaction that is open at its end.
@@ -14,6 +18,7 @@ import java.util.Set;
  * @param deliveredUpTo the offset after the last record that read_committed consumers had got when
  *     it began
  * @param markerBefore its producer's last marker; null if the log has none
+ * @param pendingOffsets empty except in {@code __consumer_offsets}
  */
 public record OpenData(
     long producerId,
@@ -28,15 +33,83 @@ public record OpenData(
     WriteTime first,
     WriteTime last,
     Marker markerBefore,
-    Set<Sign> signs) {
+    Set<Sign> signs,
+    List<PendingOffsets> pendingOffsets) {
 
-  /** A COMMIT or an ABORT. */
-  public record Marker(long offset, short epoch, long timestampMs) {}
+  /**
+   * A COMMIT or an ABORT.
+   *
+   * @param isCommit null if compaction has left only an empty control batch of it
+   */
+  public record Marker(long offset, short epoch, long timestampMs, Boolean isCommit) {}
+
+  /**
+   * For a caller that only wants the {@link Outlook}, and has not counted records.
+   *
+   * @param hasRecords whether consumers can still get records of it
+   */
+  public static OpenData uncounted(
+      long producerId,
+      short firstEpoch,
+      short epoch,
+      OffsetRange offsets,
+      boolean hasRecords,
+      WriteTime first,
+      WriteTime last,
+      Marker markerBefore,
+      Set<Sign> signs) {
+    return new OpenData(
+        producerId,
+        firstEpoch,
+        epoch,
+        offsets.first(),
+        offsets.last(),
+        hasRecords ? 1 : 0,
+        offsets.first(),
+        0,
+        0,
+        first,
+        last,
+        markerBefore,
+        Set.copyOf(signs),
+        List.of());
+  }
+
+  /**
+   * What the shape of a replica's log says of the markers around some data.
+   *
+   * @param firstOffset of the first batch in the files, even below the log start
+   * @param gapEnd the offset after the last one that compaction has removed; -1 if there is none
+   */
+  public static Set<Sign> signsOfLog(
+      Replica replica, long firstOffset, long gapEnd, long lastDataOffset, Marker markerBefore) {
+    Set<Sign> signs = EnumSet.noneOf(Sign.class);
+    if (gapEnd > Math.max(lastDataOffset + 1, replica.logStartOffset())) {
+      signs.add(Sign.COMPACTED_AFTER);
+    }
+    if (firstOffset > lastDataOffset + 1
+        || replica.leaderEpochs().nextStartAbove(lastDataOffset) != Long.MAX_VALUE) {
+      signs.add(Sign.MARKER_MAY_BE_LOST);
+    }
+    if (Math.max(firstOffset, gapEnd) > (markerBefore == null ? 0 : markerBefore.offset())) {
+      signs.add(Sign.EARLIER_MARKER_MAY_BE_GONE);
+    }
+    return signs;
+  }
 
   /** Something in the replica's files that bears on the transaction's end. */
   public enum Sign {
-    /** An empty control batch of the producer follows the data, or the data's epoch rises. */
+    /**
+     * An empty control batch of the producer follows the data, or the data's epoch rises after a
+     * gap.
+     */
     MARKER_MISSED,
+    /** Compaction has removed offsets after the data, which no cleaner does while it is open. */
+    COMPACTED_AFTER,
+    /** The leader has changed since the data, or the offsets after the data are deleted. */
+    MARKER_MAY_BE_LOST,
+    /** The producer may have had a later marker before the data than the one that is left. */
+    EARLIER_MARKER_MAY_BE_GONE,
     /** The replica's cleaner has gone beyond it. */
     CLEANER_PASSED,
     /** The cleaner has also kept records of it, as it does only if they are not aborted. */

@@ -1,17 +1,23 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.util.List;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
+
 /**
  * Whether waiting helps with an open transaction, and why. Times are milliseconds.
  *
  * @param transactionalId null if the coordinator's log does not give it
- * @param sinceMs when it began: by the coordinator if that runs it, else by the log; null if
- *     unknown
+ * @param sinceMs when it began, if the coordinator runs it; else the first time by a broker's clock
+ *     at which it was open; null if unknown
  * @param asOfMs up to when it is known to be open; null if unknown
  * @param abortsAtMs when the timeout passes of the transaction that the coordinator runs for this
  *     producer in this partition; null without one. The reason says whether it is this one
  * @param timeoutMs of that transaction
  * @param eventMs when the coordinator ended it, or else wrote its last entry; null if unknown
  * @param isCommitted null if the outcome is not known
+ * @param isAbandoned whether the evidence shows that no coordinator will ever end it
+ * @param missing the evidence that would show what its coordinator does
  */
 public record Outlook(
     OpenData data,
@@ -22,7 +28,9 @@ public record Outlook(
     Long abortsAtMs,
     Integer timeoutMs,
     Long eventMs,
-    Boolean isCommitted) {
+    Boolean isCommitted,
+    boolean isAbandoned,
+    List<MissingState> missing) {
 
   /** The worst first. */
   public enum Waiting {
@@ -40,9 +48,11 @@ public record Outlook(
     FINISHED(Waiting.DOES_NOT_HELP),
     NOT_RUNNING(Waiting.DOES_NOT_HELP),
     FORGOTTEN(Waiting.DOES_NOT_HELP),
+    MAY_BE_COMMITTED(Waiting.DOES_NOT_HELP),
     NO_TIMEOUT(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
     TOO_OLD(Waiting.OVERDUE),
+    COORDINATOR_OFFLINE(Waiting.UNKNOWN),
     REPLICAS_DIFFER(Waiting.UNKNOWN),
     ENDED_AFTER_COPY(Waiting.UNKNOWN),
     UNREADABLE(Waiting.UNKNOWN),
@@ -79,11 +89,66 @@ public record Outlook(
 
   public Outlook endedBy(boolean isCommit) {
     return new Outlook(
-        data, reason, transactionalId, sinceMs, asOfMs, abortsAtMs, timeoutMs, eventMs, isCommit);
+        data,
+        reason,
+        transactionalId,
+        sinceMs,
+        asOfMs,
+        abortsAtMs,
+        timeoutMs,
+        eventMs,
+        isCommit,
+        isAbandoned,
+        missing);
   }
 
   public Outlook because(Reason other) {
     return new Outlook(
-        data, other, transactionalId, sinceMs, asOfMs, abortsAtMs, timeoutMs, eventMs, isCommitted);
+        data,
+        other,
+        transactionalId,
+        sinceMs,
+        asOfMs,
+        abortsAtMs,
+        timeoutMs,
+        eventMs,
+        isCommitted,
+        false,
+        missing);
+  }
+
+  /**
+   * What the plan has to know. An ABORT goes to all replicas, and a rebuild needs one that is not
+   * stuck.
+   *
+   * @param doReplicasDiffer whether a replica is known not to have the transaction open
+   * @param isOnAllReplicas whether all replicas are known to have it open
+   */
+  public Detail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
+    Detail known =
+        Detail.of(Fact.OUTCOME_WAS_SOUGHT)
+            .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS);
+    Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
+    return switch (reason) {
+      case LATE_DATA, NOT_RUNNING, FORGOTTEN ->
+          stuck
+              .with(Fact.OPEN_ON_ALL_REPLICAS, isOnAllReplicas)
+              .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
+              .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
+              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
+      case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
+          stuck.with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas);
+      case MAY_BE_COMMITTED ->
+          known
+              .with(Fact.MAY_BE_COMMITTED, true)
+              .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
+      case NO_TIMEOUT -> known.with(Fact.HAS_NO_TIMEOUT, true);
+      case COORDINATOR_LATE -> known.with(Fact.COORDINATOR_IS_LATE, true);
+      case REPLICAS_DIFFER, UNREADABLE, OUTDATED_SNAPSHOT ->
+          known.with(Fact.MARKER_MAY_BE_ELSEWHERE, true);
+      case ENDED_AFTER_COPY, TOO_OLD, COORDINATOR_OFFLINE, ENTRY_OLDER, NO_ENTRY ->
+          known.with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
+      case RUNNING, ENDING -> known.with(Fact.MAY_BE_RUNNING, true);
+    };
   }
 }

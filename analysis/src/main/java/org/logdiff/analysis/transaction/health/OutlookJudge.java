@@ -1,19 +1,21 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.CoordinatorOutcome;
-import org.logdiff.analysis.witness.MarkerTime;
+import org.logdiff.analysis.witness.StateCoverage;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 
 /**
- * Decides whether an open transaction will end, by the lettered rows of docs/transactions.md.
+ * Decides whether an open transaction will end, by the lettered rows of docs/transactions.md, and
+ * whether it may be aborted. Every command asks this class, and no record's timestamp counts here.
  *
  * <p>Only a marker ends a transaction in a partition. A broker never expires a producer that has
  * one open ({@code ProducerStateManager.isProducerExpired}, Kafka 4.4.0).
@@ -25,68 +27,84 @@ public final class OutlookJudge {
   /** A coordinator is late if it has not acted this long after it should have. */
   public static final long GRACE_MS = ABORT_INTERVAL_MS + 50_000;
 
-  /** Beside a running broker, a marker may be on its way for this long: request.timeout.ms. */
-  private static final long IN_FLIGHT_MS = 30_000;
+  /** The clocks of a cluster's hosts differ by less than this (docs/limits.md). */
+  static final long CLOCKS_APART_MS = 45_000;
+
+  /** The transaction had a marker, so its outcome matters. */
+  private static final Set<Reason> ENDED =
+      EnumSet.of(Reason.MARKER_MISSED, Reason.CLEANER_PASSED, Reason.FINISHED);
 
   private final Evidence evidence;
   private final OpenData data;
+  private final TransactionCoordinatorLog log;
 
   /** The coordinator's present entry about the producer; null if there is none. */
   private final CoordinatorEntry entry;
 
-  private final Optional<CoordinatorOutcome> outcome;
-  private final boolean cameLate;
+  private final PossibleEnds ends;
+  private final List<MissingState> missing;
+
+  /** What the replica's broker has answered after the coordinators' logs were read. */
+  public enum Recheck {
+    NOT_ASKED,
+    STILL_OPEN,
+    ENDED
+  }
 
   /**
    * What is known beside the transaction itself.
    *
    * @param isInUse whether the replica's broker ran while the replica was read
-   * @param wholeTopicAsOfMs see {@link TransactionCoordinatorLog#wholeTopicAsOfMs}
    */
   public record Evidence(
       TopicPartition partition,
-      ReplicaFacts replica,
+      ReplicaAge age,
       boolean isInUse,
-      TransactionCoordinatorLog coordinator,
-      long wholeTopicAsOfMs) {}
+      Recheck recheck,
+      TransactionCoordinatorLog log,
+      Coordinators coordinators) {}
 
   /**
-   * That a transaction has ended.
+   * That another partition has the transaction's marker.
    *
-   * @param isCommit null if that is not known
-   * @param byMs when all its markers had been written
+   * @param markerMs when that was written
    */
-  public record End(Boolean isCommit, long byMs) {}
+  public record End(boolean isCommit, long markerMs) {}
 
   public OutlookJudge(Evidence evidence, OpenData data) {
     this.evidence = evidence;
     this.data = data;
-    entry = evidence.coordinator().presentEntryOf(data.producerId()).orElse(null);
-    outcome = provenOutcome();
-    cameLate =
-        data.markerBefore() != null
-            && (data.markerBefore().epoch() > data.firstEpoch()
-                || outcome.filter(this::hasMarkerBeforeData).isPresent());
+    log = evidence.log();
+    entry = log.presentEntryOf(data.producerId()).orElse(null);
+    ends = new PossibleEnds(log, evidence.partition(), data);
+    missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
   }
 
   /** By the replica and the coordinator's log. */
   public Outlook judge() {
-    return cameLate ? outlook(Reason.LATE_DATA, Optional.empty()) : judge(endByCoordinator()); // a
+    return judge(Optional.empty());
   }
 
-  /** With what another partition of the transaction shows of its end. */
+  /** With what another partition of the transaction proves of its end. */
   public Outlook judge(Optional<End> end) {
     return outlook(reason(end), end);
   }
 
-  /**
-   * What the coordinator's log proves of the transaction, or of the one that its data came after.
-   */
-  public Optional<CoordinatorOutcome> outcome() {
-    return outcome;
+  /** The coordinator's entries on which the answer rests. */
+  public List<CoordinatorEntry> entries() {
+    List<CoordinatorEntry> all = log.of(data.producerId());
+    return ends.entries().isEmpty()
+        ? all.subList(Math.max(0, all.size() - 1), all.size())
+        : ends.entries();
   }
 
   private Reason reason(Optional<End> end) {
+    if (evidence.recheck() == Recheck.ENDED) { // h
+      return Reason.ENDING;
+    }
+    if (data.markerBefore() != null && data.markerBefore().epoch() > data.firstEpoch()) { // a
+      return Reason.LATE_DATA;
+    }
     if (data.has(Sign.OUTDATED_SNAPSHOT) && !isRunning()) { // b
       return Reason.OUTDATED_SNAPSHOT;
     }
@@ -100,25 +118,19 @@ public final class OutlookJudge {
       return Reason.CLEANER_PASSED;
     }
     if (end.isPresent()) { // f, g, h
-      if (goesOnAfter(end.get().byMs()) || isTooOld()) {
-        return Reason.FINISHED;
-      }
-      return evidence.isInUse() ? Reason.ENDING : Reason.ENDED_AFTER_COPY;
+      return isSurelyNewerThan(end.get().markerMs()) ? Reason.FINISHED : mayBeBehind();
     }
-    if (isRunning()) {
-      if (entry.timeoutAtMs() == Long.MAX_VALUE) { // i
-        return Reason.NO_TIMEOUT;
-      }
-      return isPast(entry.timeoutAtMs()) ? Reason.COORDINATOR_LATE : Reason.RUNNING; // j, k
+    if (isRunning() || isEnding()) {
+      return whileCoordinatorHasIt();
     }
-    if (isEnding()) { // j, h
-      return isPast(entry.lastUpdateMs()) ? Reason.COORDINATOR_LATE : Reason.ENDING;
+    if (missing.isEmpty() && !mayStillWriteMarker()) {
+      return log.of(data.producerId()).isEmpty() ? withoutEntry() : afterCoordinator();
     }
-    if (entry != null && isCurrent()) { // l
-      return Reason.NOT_RUNNING;
+    if (data.has(Sign.COMPACTED_AFTER) && ends.isAnyAfterMarker() && !mayStillWriteMarker()) { // f
+      return Reason.FINISHED;
     }
-    if (entry == null && evidence.wholeTopicAsOfMs() > data.last().latestMs()) { // m
-      return Reason.FORGOTTEN;
+    if (missing.isEmpty() && isPast(entry.lastUpdateMs())) { // j
+      return Reason.COORDINATOR_LATE;
     }
     if (isTooOld()) { // n
       return Reason.TOO_OLD;
@@ -126,75 +138,85 @@ public final class OutlookJudge {
     return entry == null ? Reason.NO_ENTRY : Reason.ENTRY_OLDER; // o, p
   }
 
+  private Reason whileCoordinatorHasIt() {
+    if (isRunning() && entry.timeoutAtMs() == Long.MAX_VALUE) { // i
+      return Reason.NO_TIMEOUT;
+    }
+    if (isRunning() && !data.has(Sign.COMPACTED_AFTER) && beganOutsideAnyTransaction()) { // a, l
+      return outsideAnyTransaction();
+    }
+    if (evidence.coordinators().isDown(entry.log().partition())) { // r
+      return Reason.COORDINATOR_OFFLINE;
+    }
+    if (isPast(isRunning() ? entry.timeoutAtMs() : entry.lastUpdateMs())) { // j
+      return Reason.COORDINATOR_LATE;
+    }
+    return isRunning() ? Reason.RUNNING : Reason.ENDING; // k, h
+  }
+
+  /** Row m. A copy that is much older than the coordinators' logs may just lack the end. */
+  private Reason withoutEntry() {
+    long forgottenByMs =
+        log.coverage().values().stream().mapToLong(StateCoverage::asOfMs).max().orElse(-1);
+    return isTooOld() || isProbablyNewerThan(forgottenByMs - InheritedLosses.LONGEST_TRANSACTION_MS)
+        ? Reason.FORGOTTEN
+        : Reason.ENDED_AFTER_COPY;
+  }
+
   /**
-   * The data's timestamps prove nothing unless they are times of sending. Data that follows the
-   * marker of the coordinator's last transaction may be that of the next one, unless the
-   * coordinator's log is newer than the data.
+   * The coordinator has nothing left to do here. Either the data belongs to no transaction (rows a
+   * and l), or its marker is lost (f), or the replica was copied before the marker came (g and h).
    */
-  private Optional<CoordinatorOutcome> provenOutcome() {
-    boolean isLogComplete = isCurrent() || endOfEpoch().isPresent();
-    return evidence
-        .coordinator()
-        .outcomeOf(
-            data.producerId(),
-            data.epoch(),
-            data.first().timestampMs(),
-            data.last().timestampMs(),
-            evidence.partition())
-        .filter(each -> data.last().isPlausible() || each.basis() != CoordinatorOutcome.Basis.TIMES)
-        .filter(each -> isLogComplete || (data.last().isPlausible() && !endedBeforeData(each)));
+  private Reason afterCoordinator() {
+    if (data.has(Sign.COMPACTED_AFTER)) {
+      return !ends.isAnyAfterMarker() && ends.mayBeCommitted() ? unclear() : Reason.FINISHED;
+    }
+    if (ends.areNone() || ends.isLastMarkerSurelyBeforeData()) {
+      return outsideAnyTransaction();
+    }
+    boolean mayBeLost = data.has(Sign.MARKER_MAY_BE_LOST);
+    boolean isNewer =
+        ends.isAnyAfterMarker() && !mayBeLost
+            ? isSurelyNewerThan(ends.completedMs())
+            : isProbablyNewerThan(ends.completedMs());
+    if (!isNewer) {
+      return ends.isAnyAfterMarker() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
+    }
+    if (ends.isMarkerDueAfterData()) {
+      return Reason.FINISHED;
+    }
+    return mayBeLost && ends.mayBeCommitted() && !ends.isLastMarkerBeforeData()
+        ? unclear()
+        : outsideAnyTransaction();
   }
 
-  private Optional<End> endByCoordinator() {
-    Optional<CoordinatorEntry> last =
-        outcome.map(each -> each.entries().get(each.entries().size() - 1));
-    Optional<Long> completedMs =
-        outcome.flatMap(CoordinatorOutcome::markerTime).isPresent()
-            ? last.filter(each -> each.status().isComplete()).map(CoordinatorEntry::timestampMs)
-            : outcome
-                .filter(each -> entry != null && entry.status().isComplete())
-                .map(each -> entry.timestampMs());
-    return completedMs
-        .or(() -> endOfEpoch().or(this::completionAfterData).map(CoordinatorEntry::timestampMs))
-        .map(ms -> new End(outcome.map(CoordinatorOutcome::isCommit).orElse(null), ms));
+  /** Row s. Without records, there is nothing that an abort could hide. */
+  private Reason unclear() {
+    return data.records() > 0 ? Reason.MAY_BE_COMMITTED : Reason.NOT_RUNNING;
   }
 
-  /** An older client has finished some transaction of the data's epoch since, and runs none now. */
-  private Optional<CoordinatorEntry> completionAfterData() {
-    return Optional.ofNullable(entry)
-        .filter(last -> last.status().isComplete() && last.producerEpoch() == data.epoch())
-        .filter(last -> !last.speaksProtocol2() && isCurrent())
-        .filter(last -> last.lastUpdateMs() > data.last().earliestMs());
+  private Reason outsideAnyTransaction() {
+    return data.markerBefore() != null && data.markerBefore().epoch() >= data.firstEpoch()
+        ? Reason.LATE_DATA
+        : Reason.NOT_RUNNING;
   }
 
-  private Optional<CoordinatorEntry> endOfEpoch() {
-    return evidence.coordinator().endOfEpoch(data.producerId(), data.epoch());
+  private Reason mayBeBehind() {
+    return evidence.isInUse() && evidence.recheck() == Recheck.NOT_ASKED && !isTooOld()
+        ? Reason.ENDING
+        : Reason.ENDED_AFTER_COPY;
   }
 
-  /** Whether the marker of the transaction that the coordinator speaks of lies before the data. */
-  private boolean hasMarkerBeforeData(CoordinatorOutcome proven) {
-    return proven
-        .markerTime()
-        .filter(time -> time.includes(data.markerBefore().timestampMs()))
-        .isPresent();
+  /** Whether a marker that was written by some time would be in the copy, had it ever come. */
+  private boolean isSurelyNewerThan(long ms) {
+    return evidence.recheck() == Recheck.STILL_OPEN
+        || data.has(Sign.COMPACTED_AFTER)
+        || evidence.age().lastWriteMs() > ms + CLOCKS_APART_MS;
   }
 
-  /** By the brokers' clocks alone. */
-  private boolean endedBeforeData(CoordinatorOutcome proven) {
-    return data.first().markerBeforeMs()
-        >= proven
-            .markerTime()
-            .map(MarkerTime::decidedMs)
-            .orElseGet(() -> proven.entries().get(proven.entries().size() - 1).lastUpdateMs());
-  }
-
-  /** Whether the coordinator's log goes on after the data was written. */
-  private boolean isCurrent() {
-    return coordinatorAsOfMs() > data.last().latestMs();
-  }
-
-  private long coordinatorAsOfMs() {
-    return evidence.coordinator().currentAsOfMs(data.producerId());
+  /** The same, unless the partition was copied long before its broker's metadata log. */
+  private boolean isProbablyNewerThan(long ms) {
+    return isSurelyNewerThan(ms) || evidence.age().asOfMs() > ms + CLOCKS_APART_MS;
   }
 
   private boolean listsPartition() {
@@ -203,18 +225,23 @@ public final class OutlookJudge {
         && entry.partitions().contains(evidence.partition());
   }
 
+  private boolean mayStillWriteMarker() {
+    return listsPartition() && entry.status().isPrepare();
+  }
+
   /** Whether the last entry is Ongoing, and speaks of this transaction. */
   private boolean isRunning() {
     return listsPartition()
         && entry.status() == TransactionStatus.ONGOING
-        && entry.producerEpoch() == data.epoch()
-        && (entry.speaksProtocol2() || !isOfEarlierTransaction());
+        && (entry.timeoutAtMs() == Long.MAX_VALUE
+            ? entry.producerEpoch() >= data.epoch()
+            : entry.producerEpoch() == data.epoch())
+        && (entry.speaksProtocol2() || missing.isEmpty() || !isOfEarlierTransaction());
   }
 
-  /** Whether the last entry is a Prepare, and speaks of this transaction. */
+  /** Whether the last entry is a Prepare, and its marker is still to follow the data. */
   private boolean isEnding() {
-    return listsPartition()
-        && entry.status().isPrepare()
+    return mayStillWriteMarker()
         && (entry.producerEpoch() > data.epoch()
             || (entry.producerEpoch() == data.epoch()
                 && !entry.speaksProtocol2()
@@ -223,56 +250,87 @@ public final class OutlookJudge {
 
   /** Under the older protocol one epoch has many transactions, and only times tell them apart. */
   private boolean isOfEarlierTransaction() {
-    return !isCurrent()
-        && ((data.markerBefore() != null && data.markerBefore().timestampMs() > entry.startMs())
-            || data.first().earliestMs() - GRACE_MS > entry.timeoutAtMs());
+    return (data.markerBefore() != null && data.markerBefore().timestampMs() > entry.startMs())
+        || (!missing.isEmpty() && data.first().brokerBeforeMs() - GRACE_MS > entry.timeoutAtMs());
+  }
+
+  /** Whether the first data came late, before the running transaction that will end it too. */
+  private boolean beganOutsideAnyTransaction() {
+    return data.firstEpoch() < data.epoch()
+        || (data.first().latestMs() < entry.startMs() - CLOCKS_APART_MS
+            && afterCoordinator() == outsideAnyTransaction());
   }
 
   private boolean isPast(long dueMs) {
-    return Math.max(evidence.replica().asOfMs(), coordinatorAsOfMs()) > dueMs + GRACE_MS;
-  }
-
-  private boolean goesOnAfter(long ms) {
-    return openUntilMs() > ms + (evidence.isInUse() ? IN_FLIGHT_MS : 0);
-  }
-
-  private long openUntilMs() {
-    ReplicaFacts replica = evidence.replica();
-    return Math.max(replica.asOfMs(), data.last().isPlausible() ? replica.lastDataMs() : -1);
+    return evidence.age().asOfMs() > dueMs + GRACE_MS
+        || log.currentAsOfMs(data.producerId()) > dueMs + GRACE_MS;
   }
 
   private boolean isTooOld() {
-    long sinceMs = data.first().shownMs();
-    return sinceMs >= 0 && openUntilMs() - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS;
+    return evidence.age().asOfMs() - InheritedLosses.LONGEST_TRANSACTION_MS
+        > data.first().latestMs();
+  }
+
+  /** The rule for every abort: no coordinator will ever end the transaction. */
+  private boolean isAbandoned(Reason reason) {
+    return missing.isEmpty()
+        && !listsPartition()
+        && !data.has(Sign.DAMAGE)
+        && reason.waiting() == Outlook.Waiting.DOES_NOT_HELP;
+  }
+
+  private Boolean isCommitted(Reason reason, Optional<End> end) {
+    if (end.isPresent()) {
+      return end.get().isCommit();
+    }
+    if (data.has(Sign.CLEANER_KEPT_RECORDS)) {
+      return true;
+    }
+    if (ENDED.contains(reason)) {
+      return ends.isCommit().orElse(null);
+    }
+    boolean isDecided =
+        isEnding()
+            || ((reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
+                && ends.isMarkerDueAfterData());
+    return isDecided && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
   }
 
   private Outlook outlook(Reason reason, Optional<End> end) {
     boolean isThisOne =
         isRunning()
-            && EnumSet.of(Reason.RUNNING, Reason.COORDINATOR_LATE, Reason.NO_TIMEOUT)
+            && EnumSet.of(
+                    Reason.RUNNING,
+                    Reason.COORDINATOR_LATE,
+                    Reason.COORDINATOR_OFFLINE,
+                    Reason.NO_TIMEOUT)
                 .contains(reason);
     boolean hasDeadline =
         listsPartition()
             && entry.status() == TransactionStatus.ONGOING
             && entry.timeoutAtMs() != Long.MAX_VALUE
+            && evidence.recheck() != Recheck.ENDED
             && (isRunning() || entry.producerEpoch() > data.epoch());
-    Boolean isCommitted =
-        end.map(End::isCommit)
-            .or(() -> isEnding() ? entry.status().isCommit() : Optional.empty())
-            .orElse(data.has(Sign.CLEANER_KEPT_RECORDS) ? Boolean.TRUE : null);
+    List<CoordinatorEntry> entries = log.of(data.producerId());
+    long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
+    boolean isOfEnd = !listsPartition() && ends.isAnyAfterMarker() && reason != Reason.ENTRY_OLDER;
     return new Outlook(
         data,
         reason,
-        evidence.coordinator().of(data.producerId()).stream()
-            .findFirst()
-            .map(CoordinatorEntry::transactionalId)
-            .orElse(null),
-        known(isThisOne ? entry.startMs() : data.first().shownMs()),
-        known(openUntilMs()),
+        entries.isEmpty() ? null : entries.get(0).transactionalId(),
+        known(isThisOne ? entry.startMs() : data.first().brokerAfterMs()),
+        known(
+            reason.waiting() == Outlook.Waiting.UNKNOWN
+                ? evidence.age().lastWriteMs()
+                : evidence.age().asOfMs()),
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
-        known(end.map(End::byMs).orElse(entry == null ? -1 : entry.lastUpdateMs())),
-        isCommitted);
+        known(end.map(End::markerMs).orElse(isOfEnd ? ends.completedMs() : lastEntryMs)),
+        isCommitted(reason, end),
+        isAbandoned(reason),
+        reason == Reason.COORDINATOR_OFFLINE
+            ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
+            : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing);
   }
 
   private static Long known(long ms) {

@@ -6,10 +6,6 @@ import java.util.Map;
 /**
  * The result of a {@link TransactionPass}.
  *
- * @param asOfMs up to when the replica is known to have everything, by a broker's clock or by the
- *     time of a fetch; -1 if that is unknown
- * @param lastDataMs the timestamp of its last data batch; -1 if there is none or it is in the
- *     future
  * @param damages how many parts of the log are unreadable
  * @param open the oldest first
  * @param ofPartition null if no transaction is counted
@@ -17,8 +13,7 @@ import java.util.Map;
 public record ReplicaFacts(
     long logStartOffset,
     long logEndOffset,
-    long asOfMs,
-    long lastDataMs,
+    ReplicaAge age,
     long damages,
     List<OpenData> open,
     List<AbortedData> aborted,
@@ -28,6 +23,6 @@ public record ReplicaFacts(
   /** Without what only one replica of a partition has to contribute. */
   public ReplicaFacts onlyOpen() {
     return new ReplicaFacts(
-        logStartOffset, logEndOffset, asOfMs, lastDataMs, damages, open, List.of(), null, Map.of());
+        logStartOffset, logEndOffset, age, damages, open, List.of(), null, Map.of());
   }
 }

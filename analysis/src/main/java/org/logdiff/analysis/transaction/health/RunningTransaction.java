@@ -59,7 +59,8 @@ final class RunningTransaction {
   }
 
   /**
-   * @return whether it has to be told of the next marker, and was not waiting for one yet
+   * @return whether it has to be told of the next time by a broker's clock, and was not waiting for
+   *     one yet
    */
   boolean written(long offset, long timestampMs, long markerBeforeMs) {
     lastOffset = Math.max(lastOffset, offset);
@@ -71,8 +72,8 @@ final class RunningTransaction {
     return isNew;
   }
 
-  /** The first marker of any producer after its latest batch. */
-  void markerFollows(long ms) {
+  /** The first time that a broker has put into the log at or after its latest batch. */
+  void brokerTimeFollows(long ms) {
     markerAfterFirstMs = markerAfterFirstMs < 0 ? ms : markerAfterFirstMs;
     markerAfterLastMs = ms;
     awaitsMarker = false;

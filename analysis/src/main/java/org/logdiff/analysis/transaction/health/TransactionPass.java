@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -44,8 +45,12 @@ public final class TransactionPass {
   private long gaps;
   private long records;
   private long deliveredUpTo;
-  private long lastMarkerMs = -1;
-  private long lastDataMs = -1;
+
+  /** The latest time that a broker has put into the log. */
+  private long brokerMs = -1;
+
+  private long firstOffset = -1;
+  private long gapEnd = -1;
   private long damages;
 
   /** The transaction with which the last stable offset began to be held back. */
@@ -88,23 +93,60 @@ public final class TransactionPass {
 
   /** Takes the next intact batch. */
   public void batch(SegmentCursor batch, ProducerEvent.Kind kind) {
+    noteGaps(batch);
     if (batch.lastOffset() < replica.logStartOffset()) {
+      if (kind.isEnd()) {
+        lastMarkers.put(batch.producerId(), markerOf(batch, kind == ProducerEvent.Kind.COMMIT));
+      }
       return;
     }
-    if ((nextOffset >= 0 && batch.baseOffset() != nextOffset)
-        || batch.recordsCount() <= batch.lastOffset() - batch.baseOffset()) {
-      startSumsAgain();
-    }
-    nextOffset = batch.nextOffset();
     inheritUpTo(batch.lastOffset(), batch.baseOffset());
     switch (kind) {
       case DATA -> data(batch);
       case COMMIT, ABORT -> marker(batch, kind == ProducerEvent.Kind.COMMIT);
-      case GRAVESTONE ->
-          Optional.ofNullable(running.get(batch.producerId()))
-              .ifPresent(open -> open.signs.add(OpenData.Sign.MARKER_MISSED));
+      case GRAVESTONE -> emptyMarker(batch);
       case OTHER_CONTROL -> {}
     }
+  }
+
+  private void noteGaps(SegmentCursor batch) {
+    if (firstOffset < 0) {
+      firstOffset = Math.min(batch.baseOffset(), replica.logStartOffset());
+      nextOffset = firstOffset;
+    }
+    boolean isThinned = batch.recordsCount() <= batch.lastOffset() - batch.baseOffset();
+    if (isThinned || batch.baseOffset() != nextOffset) {
+      gapEnd = isThinned ? batch.nextOffset() : batch.baseOffset();
+      startSumsAgain();
+    }
+    nextOffset = batch.nextOffset();
+  }
+
+  private static OpenData.Marker markerOf(SegmentCursor batch, Boolean isCommit) {
+    return new OpenData.Marker(
+        batch.baseOffset(), batch.producerEpoch(), batch.maxTimestamp(), isCommit);
+  }
+
+  private void emptyMarker(SegmentCursor batch) {
+    RunningTransaction open = running.get(batch.producerId());
+    if (open == null) {
+      lastMarkers.put(batch.producerId(), markerOf(batch, null));
+    } else {
+      open.signs.add(OpenData.Sign.MARKER_MISSED);
+    }
+  }
+
+  /** A producer snapshot can show data that lies further on. */
+  private void brokerTime(SegmentCursor batch) {
+    brokerMs = batch.maxTimestamp();
+    awaitingMarker.removeIf(
+        each -> {
+          boolean isPassed = each.lastOffset <= batch.lastOffset();
+          if (isPassed) {
+            each.brokerTimeFollows(brokerMs);
+          }
+          return isPassed;
+        });
   }
 
   /** Takes bytes that are no intact batch. */
@@ -152,7 +194,9 @@ public final class TransactionPass {
       deliveredUpTo = batch.nextOffset();
     }
     records += visible;
-    lastDataMs = batch.maxTimestamp();
+    if (batch.isLogAppendTime()) {
+      brokerTime(batch);
+    }
   }
 
   private void transactional(SegmentCursor batch, long visible) {
@@ -164,8 +208,8 @@ public final class TransactionPass {
     if (!open.hasData) {
       // A snapshot has the producer's latest epoch, and not that of this batch.
       open.firstEpoch = batch.producerEpoch();
-      open.begins(batch, lastMarkerMs, open.firstOffset == batch.baseOffset() ? gaps : -1);
-    } else if (batch.producerEpoch() > open.epoch) {
+      open.begins(batch, brokerMs, open.firstOffset == batch.baseOffset() ? gaps : -1);
+    } else if (batch.producerEpoch() > open.epoch && gapEnd > open.lastOffset + 1) {
       open.signs.add(OpenData.Sign.MARKER_MISSED);
     }
     open.hasData = true;
@@ -174,23 +218,18 @@ public final class TransactionPass {
     if (visible > 0) {
       open.firstRecordOffset = Math.min(open.firstRecordOffset, batch.baseOffset());
     }
-    if (open.written(batch.lastOffset(), batch.maxTimestamp(), lastMarkerMs)) {
+    if (open.written(batch.lastOffset(), batch.maxTimestamp(), brokerMs)) {
       awaitingMarker.add(open);
     }
   }
 
   private void marker(SegmentCursor batch, boolean isCommit) {
     long producerId = batch.producerId();
-    OpenData.Marker marker =
-        new OpenData.Marker(batch.baseOffset(), batch.producerEpoch(), batch.maxTimestamp());
-    lastMarkerMs = marker.timestampMs();
-    for (RunningTransaction each : awaitingMarker) {
-      each.markerFollows(lastMarkerMs);
-    }
-    awaitingMarker.clear();
+    OpenData.Marker marker = markerOf(batch, isCommit);
+    brokerTime(batch);
     Tally own = tallyOf(producerId);
-    own.marker(lastMarkerMs);
-    ofPartition.marker(lastMarkerMs);
+    own.marker(brokerMs);
+    ofPartition.marker(brokerMs);
     inherited.end(producerId, marker.offset());
     RunningTransaction ended = running.get(producerId);
     if (ended != null && ended.isInSnapshot && inherited.has(producerId)) {
@@ -235,7 +274,7 @@ public final class TransactionPass {
     WriteTime first = transaction.first();
     boolean isGenuine =
         first.isPlausible()
-            && (first.markerBeforeMs() >= 0
+            && (first.brokerBeforeMs() >= 0
                 || endedMs - first.timestampMs() <= InheritedLosses.LONGEST_TRANSACTION_MS);
     return isGenuine ? first.timestampMs() : -1;
   }
@@ -247,36 +286,33 @@ public final class TransactionPass {
   /**
    * Ends the pass.
    *
-   * @param readAtMs the time of day just before the replica was opened
-   * @param brokerRanUntilMs when the replica was last known to be in sync; -1 if that is unknown
+   * @param inSyncMs see {@link CopyTimes#inSyncUntilMs}
    * @throws IOException if the disk fails
    */
-  public ReplicaFacts finish(long readAtMs, long brokerRanUntilMs) throws IOException {
+  public ReplicaFacts finish(long inSyncMs, TopicPartition partition) throws IOException {
     inheritUpTo(Long.MAX_VALUE, replica.logEndOffset());
-    long asOfMs =
-        Math.max(
-            lastMarkerMs,
-            replica
-                .fetched()
-                .map(fetched -> fetched.wasInIsr() ? fetched.readFromMs() : -1)
-                .orElse(Math.min(readAtMs, brokerRanUntilMs)));
+    ReplicaAge age = ReplicaAge.of(replica, brokerMs, inSyncMs);
+    long asOfMs = age.asOfMs();
+    Map<Long, List<PendingOffsets>> pending =
+        partition.topic().equals(PendingOffsets.TOPIC) && !running.isEmpty()
+            ? PendingOffsets.of(replica, running)
+            : Map.of();
     List<OpenData> open = new ArrayList<>();
     for (RunningTransaction each : running.values()) {
-      open.add(openData(each));
+      open.add(openData(each, pending.getOrDefault(each.producerId, List.of())));
       long lag = replica.logEndOffset() - each.stableOffset;
       tallyOf(each.producerId).stillOpen(lag);
-      tallyOf(each.producerId).held(each.first().shownMs(), asOfMs);
+      tallyOf(each.producerId).held(each.first().estimatedMs(), asOfMs);
       ofPartition.stillOpen(lag);
     }
     if (!running.isEmpty()) {
-      ofPartition.held(firstHolder.first().shownMs(), asOfMs);
+      ofPartition.held(firstHolder.first().estimatedMs(), asOfMs);
     }
     open.sort(Comparator.comparingLong(OpenData::firstOffset));
     return new ReplicaFacts(
         replica.logStartOffset(),
         replica.logEndOffset(),
-        asOfMs,
-        lastDataMs <= readAtMs ? lastDataMs : -1,
+        age,
         damages,
         open,
         aborted,
@@ -284,7 +320,8 @@ public final class TransactionPass {
         byProducer);
   }
 
-  private OpenData openData(RunningTransaction open) throws IOException {
+  private OpenData openData(RunningTransaction open, List<PendingOffsets> pending)
+      throws IOException {
     if (!open.hasData && InheritedTransactions.mayBeOutdated(replica)) {
       open.signs.add(OpenData.Sign.OUTDATED_SNAPSHOT);
     }
@@ -294,6 +331,17 @@ public final class TransactionPass {
         open.signs.add(OpenData.Sign.CLEANER_KEPT_RECORDS);
       }
     }
+    OpenData.Marker before =
+        Optional.ofNullable(lastMarkers.get(open.producerId))
+            .filter(marker -> marker.offset() < open.firstOffset)
+            .orElse(null);
+    open.signs.addAll(
+        OpenData.signsOfLog(
+            replica,
+            firstOffset < 0 ? replica.logEndOffset() : firstOffset,
+            gapEnd,
+            open.lastOffset,
+            before));
     return new OpenData(
         open.producerId,
         open.firstEpoch,
@@ -306,7 +354,8 @@ public final class TransactionPass {
         open.deliveredUpTo,
         open.first(),
         open.last(),
-        lastMarkers.get(open.producerId),
-        Set.copyOf(open.signs));
+        before,
+        Set.copyOf(open.signs),
+        pending);
   }
 }

@@ -67,7 +67,8 @@ public record BlockedPartition(
 
   /** Whether it is known that no replica is without the oldest transaction. */
   public boolean isOnAllReplicas() {
-    return notHeldOn.isEmpty() && heldOn.size() >= Math.max(2, placement.replicas().size());
+    return notHeldOn.isEmpty()
+        && heldOn.size() >= (placement.isKnown() ? placement.replicas().size() : 2);
   }
 
   BlockedPartition with(List<Group> readers) {

@@ -9,6 +9,8 @@ import java.util.OptionalInt;
  *
  * @param statePartitions how many partitions {@code __transaction_state} has
  */
-public record OtherBrokers(List<Path> logDirs, OptionalInt statePartitions) {
-  public static final OtherBrokers NONE = new OtherBrokers(List.of(), OptionalInt.empty());
+public record OtherBrokers(
+    List<Path> logDirs, OptionalInt statePartitions, RunningBrokers running) {
+  public static final OtherBrokers NONE =
+      new OtherBrokers(List.of(), OptionalInt.empty(), RunningBrokers.NONE);
 }

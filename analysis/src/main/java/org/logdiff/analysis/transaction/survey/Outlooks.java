@@ -1,12 +1,14 @@
 package org.logdiff.analysis.transaction.survey;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Placement;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
@@ -14,47 +16,45 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
+import org.logdiff.analysis.transaction.health.Coordinators;
+import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.sibling.Siblings;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.TopicPartition;
 
 /** Asks the coordinator's log, and then the other partitions, about open transactions. */
 public final class Outlooks {
-  /** The default of transaction.state.log.num.partitions. */
-  private static final int USUAL_STATE_PARTITIONS = 50;
-
   private final CoordinatorDigest digest = new CoordinatorDigest();
   private final TransactionCoordinatorLog coordinator;
+  private final Coordinators coordinators;
   private final Siblings siblings;
-  private final long wholeTopicAsOfMs;
+  private final RunningBrokers running;
+
+  /** The partitions of the coordinators' logs that a running cluster should have served. */
+  private final Set<Integer> unserved = new TreeSet<>();
 
   /**
    * Reads {@code __transaction_state}.
    *
    * @param open the producer ids that have an open transaction
-   * @param metadata was read for that topic too
    * @param statePartitions how many partitions the topic has, if a running cluster has said so
    */
   public Outlooks(
       List<Path> logDirs,
-      Set<Long> open,
-      ClusterMetadataLog metadata,
+      LongPredicate open,
       OptionalInt statePartitions,
+      RunningBrokers running,
       BrokerNames names) {
-    coordinator = TransactionCoordinatorLog.read(logDirs, open::contains, digest);
+    this.running = running;
+    coordinator = TransactionCoordinatorLog.read(logDirs, open, digest);
+    coordinators = new Coordinators(logDirs, statePartitions);
     siblings = Siblings.in(logDirs, names);
-    wholeTopicAsOfMs =
-        coordinator.wholeTopicAsOfMs(
-            statePartitions.orElse(
-                metadata
-                    .topic(TransactionCoordinatorLog.TOPIC)
-                    .map(topic -> topic.partitions().size())
-                    .orElse(USUAL_STATE_PARTITIONS)));
   }
 
   public CoordinatorDigest digest() {
@@ -67,7 +67,10 @@ public final class Outlooks {
 
   /** An outlook, and what the coordinator and another partition have contributed to it. */
   public record Judged(
-      Outlook outlook, Optional<CoordinatorOutcome> outcome, Optional<Siblings.Answer> sibling) {}
+      Outlook outlook,
+      Optional<CoordinatorOutcome> outcome,
+      Optional<Siblings.Answer> sibling,
+      List<CoordinatorEntry> entries) {}
 
   /**
    * @param asksAlways whether the other partitions are asked even about a transaction that may just
@@ -78,23 +81,69 @@ public final class Outlooks {
     OutlookJudge judge =
         new OutlookJudge(
             new OutlookJudge.Evidence(
-                source.partition(), facts, isInUse, coordinator, wholeTopicAsOfMs),
+                source.partition(),
+                facts.age(),
+                isInUse,
+                recheck(source, data),
+                coordinator,
+                coordinators),
             data);
     Outlook outlook = judge.judge();
     boolean asks =
         outlook.isCommitted() == null
             && switch (outlook.reason()) {
-              case MARKER_MISSED, CLEANER_PASSED, FINISHED, NOT_RUNNING, FORGOTTEN, TOO_OLD -> true;
+              case MARKER_MISSED, CLEANER_PASSED, FINISHED, FORGOTTEN, TOO_OLD -> true;
               case NO_ENTRY, ENTRY_OLDER, ENDED_AFTER_COPY -> asksAlways && !isInUse;
               default -> false;
             };
     Optional<Siblings.Answer> answer =
         asks
-            ? siblings.ask(
-                source.partition(), data.producerId(), data.epoch(), data.last().timestampMs())
+            ? siblings
+                .ask(source.partition(), data.producerId(), data.epoch(), data.last().timestampMs())
+                .filter(each -> each.decision().assumptions().isEmpty() || hadMarker(data))
             : Optional.empty();
-    return new Judged(
-        answer.map(each -> with(judge, outlook, each)).orElse(outlook), judge.outcome(), answer);
+    Outlook judged = answer.map(each -> with(judge, outlook, each)).orElse(outlook);
+    if (running != RunningBrokers.NONE) {
+      judged.missing().forEach(each -> unserved.addAll(each.partitions()));
+    }
+    return new Judged(judged, outcome(source, judged), answer, judge.entries());
+  }
+
+  private OutlookJudge.Recheck recheck(ReplicaSource source, OpenData data) {
+    return source
+        .logDir()
+        .fetched()
+        .map(FetchManifest::nodeId)
+        .flatMap(nodeId -> running.producers(source.partition(), nodeId))
+        .map(
+            producers ->
+                producers.stream()
+                        .anyMatch(
+                            each ->
+                                each.producerId() == data.producerId()
+                                    && each.currentTxnStartOffset() >= 0
+                                    && each.currentTxnStartOffset() <= data.lastOffset())
+                    ? OutlookJudge.Recheck.STILL_OPEN
+                    : OutlookJudge.Recheck.ENDED)
+        .orElse(OutlookJudge.Recheck.NOT_ASKED);
+  }
+
+  /** Only then may the records' timestamps choose among the markers of other partitions. */
+  private static boolean hadMarker(OpenData data) {
+    return data.has(OpenData.Sign.COMPACTED_AFTER)
+        || data.has(OpenData.Sign.MARKER_MISSED)
+        || data.has(OpenData.Sign.CLEANER_PASSED);
+  }
+
+  /** The coordinator's proof of the outcome, with its assumptions. */
+  private Optional<CoordinatorOutcome> outcome(ReplicaSource source, Outlook outlook) {
+    OpenData data = outlook.data();
+    return coordinator
+        .outcomeOf(data.producerId(), data.epoch(), -1, -1, source.partition())
+        .filter(
+            each ->
+                outlook.reason() == Outlook.Reason.LATE_DATA
+                    || Boolean.valueOf(each.isCommit()).equals(outlook.isCommitted()));
   }
 
   /**
@@ -102,12 +151,22 @@ public final class Outlooks {
    */
   private static Outlook with(OutlookJudge judge, Outlook outlook, Siblings.Answer answer) {
     CoordinatorWord.Decision decision = answer.decision();
-    if (decision.assumptions().isEmpty() && outlook.reason() != Outlook.Reason.FINISHED) {
+    if (decision.assumptions().isEmpty()) {
       return judge.judge(Optional.of(new OutlookJudge.End(decision.isCommit(), answer.markerMs())));
     }
-    return decision.isCommit() || decision.assumptions().isEmpty()
-        ? outlook.endedBy(decision.isCommit())
-        : outlook;
+    return decision.isCommit() ? outlook.endedBy(true) : outlook;
+  }
+
+  /**
+   * Whether the coordinators' logs may show that a producer's open transaction will not end. They
+   * do not if its coordinator is at work in the partition, or is not among them.
+   */
+  public boolean mayShowHanging(TopicPartition partition, long producerId, short epoch) {
+    return coordinators.hasAllPossibleOwners(coordinator, producerId)
+        && coordinator
+            .presentEntryOf(producerId)
+            .filter(entry -> entry.isOngoingIn(partition) && entry.producerEpoch() == epoch)
+            .isEmpty();
   }
 
   public Abort abort(ReplicaSource source, AbortedData data) {
@@ -117,13 +176,16 @@ public final class Outlooks {
 
   /** What could not be read. */
   public List<NotExamined> notes() {
-    return Stream.concat(coordinator.notes().stream(), siblings.notes().stream()).toList();
-  }
-
-  /** Up to when a replica is known to have been in sync, by the metadata log; -1 if unknown. */
-  public static long inSyncUntilMs(Placement placement, Optional<Integer> nodeId) {
-    return placement.asOfMs() != null && nodeId.filter(placement.isr()::contains).isPresent()
-        ? placement.asOfMs()
-        : -1;
+    List<NotExamined> notes = new ArrayList<>(coordinator.notes());
+    notes.addAll(siblings.notes());
+    if (!unserved.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              MissingState.inWords(List.copyOf(unserved)),
+              "not fetched from the cluster, and needed to judge an open transaction",
+              true));
+    }
+    return notes;
   }
 }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -28,17 +28,16 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
    */
   static Optional<ReadReplica> of(
       ReplicaSource source,
-      Placement placement,
+      ToLongFunction<Replica> inSyncUntilMs,
       TransactionSurvey.Progress progress,
       List<NotExamined> notes,
       List<String> failures) {
-    long readAtMs = System.currentTimeMillis();
     try {
       Optional<Replica> opened = ReplicaOpener.openLean(source, notes, failures);
       if (opened.isEmpty()) {
         return Optional.empty();
       }
-      try (Replica replica = opened.get()) {
+      try (Replica replica = opened.get().untilNextStart()) {
         AtomicLong done = new AtomicLong();
         long total = replica.sizeBytes();
         ReplicaFacts facts =
@@ -47,7 +46,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
                     bytes ->
                         progress.advanced(
                             source.partition() + ": reading", done.addAndGet(bytes), total))
-                .finish(readAtMs, Outlooks.inSyncUntilMs(placement, replica.nodeId()));
+                .finish(inSyncUntilMs.applyAsLong(replica), source.partition());
         if (facts.damages() > 0) {
           notes.add(
               new NotExamined(
@@ -80,7 +79,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
   /** By more than two copies of running brokers differ. */
   boolean isFarAheadOf(ReadReplica other) {
     return facts.logEndOffset() > other.facts.logEndOffset()
-        && facts.asOfMs() > other.facts.asOfMs() + OutlookJudge.GRACE_MS;
+        && facts.age().asOfMs() > other.facts.age().asOfMs() + OutlookJudge.GRACE_MS;
   }
 
   boolean hasOpen(OpenData transaction) {

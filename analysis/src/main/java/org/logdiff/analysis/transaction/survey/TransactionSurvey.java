@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
@@ -25,6 +26,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
+import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.Tally;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -79,6 +81,7 @@ public final class TransactionSurvey {
 
   private RequestResolver resolver;
   private ClusterMetadataLog metadata;
+  private CopyTimes copyTimes;
 
   /**
    * For a survey in steps: {@link #read} for each part of the replicas, and then {@link #report}.
@@ -91,7 +94,7 @@ public final class TransactionSurvey {
   public static SurveyReport run(SurveyRequest request, Progress progress) {
     TransactionSurvey survey = new TransactionSurvey(request);
     survey.read(request.directories(), progress);
-    return survey.report();
+    return survey.report(OtherBrokers.NONE);
   }
 
   /** Reads the selected replicas in some directories, which may be deleted afterwards. */
@@ -99,9 +102,10 @@ public final class TransactionSurvey {
     resolver =
         new RequestResolver(directories, request.selection(), false, request.brokerNames(), false);
     List<Job> part = jobs();
-    Set<String> topics = new HashSet<>(Set.of(TransactionCoordinatorLog.TOPIC));
+    Set<String> topics = new HashSet<>();
     part.forEach(job -> topics.add(job.partition.topic()));
     metadata = ClusterMetadataLog.read(List.copyOf(resolver.logDirs().keySet()), topics);
+    copyTimes = new CopyTimes(List.copyOf(resolver.logDirs().keySet()));
 
     WorkThreads.workOff(
         part, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
@@ -123,22 +127,29 @@ public final class TransactionSurvey {
     return !open.isEmpty();
   }
 
-  /** Reads the coordinators' logs in the directories that were read last. */
-  public SurveyReport report() {
+  /** Whether a replica that was read has a transaction about which the coordinators are asked. */
+  public boolean needsCoordinators() {
+    return !open.isEmpty()
+        || !byProducer.isEmpty()
+        || jobs.stream().anyMatch(job -> !job.aborted.isEmpty());
+  }
+
+  /** Reads the coordinators' logs in the directories that were read last, and in further ones. */
+  public SurveyReport report(OtherBrokers others) {
     if (jobs.isEmpty() && failures.isEmpty()) {
       failures.add("the directories have no partition that transactions can write to");
     }
     jobs.sort(Comparator.comparing(job -> job.partition));
-    boolean needsCoordinator =
-        !open.isEmpty()
-            || !byProducer.isEmpty()
-            || jobs.stream().anyMatch(job -> !job.aborted.isEmpty());
     return report(
         new Outlooks(
-            needsCoordinator ? List.copyOf(resolver.logDirs().keySet()) : List.of(),
-            open,
-            metadata,
+            needsCoordinators()
+                ? Stream.concat(resolver.logDirs().keySet().stream(), others.logDirs().stream())
+                    .distinct()
+                    .toList()
+                : List.of(),
+            open::contains,
             request.statePartitions(),
+            others.running(),
             request.brokerNames()));
   }
 
@@ -189,7 +200,13 @@ public final class TransactionSurvey {
   private void read(Job job, Placement placement, Progress progress) {
     List<ReadReplica> replicas = new ArrayList<>();
     for (ReplicaSource source : job.sources) {
-      ReadReplica.of(source, placement, progress, job.notes, job.failures).ifPresent(replicas::add);
+      ReadReplica.of(
+              source,
+              replica -> copyTimes.inSyncUntilMs(replica, job.partition, metadata),
+              progress,
+              job.notes,
+              job.failures)
+          .ifPresent(replicas::add);
     }
     Comparator<ReadReplica> leaderFirst =
         Comparator.comparing(each -> !placement.isLeader(each.broker()));

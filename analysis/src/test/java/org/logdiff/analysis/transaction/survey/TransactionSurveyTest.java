@@ -47,6 +47,7 @@ class TransactionSurveyTest {
   private static final double HOUR = 3600;
   private static final double LONG_AGO = -400 * 24 * HOUR;
   private static final List<ActionType> WAIT = List.of(Note.WAIT_FOR_TRANSACTION);
+  private static final List<ActionType> ASK = List.of(Note.ASK_COORDINATOR);
   private static final List<ActionType> COMPARE_AND_ABORT =
       List.of(ClusterAction.COMPARE_FIRST, ClusterAction.ABORT_TRANSACTION);
 
@@ -171,18 +172,15 @@ class TransactionSurveyTest {
 
   @Test
   void aFinishedTransactionIsNeverAbortedIfItWasCommitted() throws IOException {
-    WrittenBroker committed = begun(2).decided(true, 1, 12).goesOn(20);
+    WrittenBroker committed = begun(2).decided(true, 1, 12).goesOn(100);
     assertOutlook(Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), committed, committed);
-    WrittenBroker aborted = begun(2).decided(false, 1, 12).goesOn(20);
+    WrittenBroker aborted = begun(2).decided(false, 1, 12).goesOn(100);
     assertOutlook(Reason.FINISHED, COMPARE_AND_ABORT, aborted, aborted);
   }
 
   @Test
   void aReplicaThatWasCopiedBeforeTheEndIsNotStuck() throws IOException {
-    assertOutlook(
-        Reason.ENDED_AFTER_COPY,
-        List.of(ClusterAction.COMPARE_FIRST),
-        begun(2).decided(false, 1, 12));
+    assertOutlook(Reason.ENDED_AFTER_COPY, ASK, begun(2).decided(false, 1, 12));
     assertEquals(
         List.of(),
         survey(begun(2), begun(2).decided(false, 1, 12).marker(PRODUCER, 1, 12.1, false))
@@ -196,27 +194,27 @@ class TransactionSurveyTest {
     for (double dataSeconds : List.of(13.0, 11.5, LONG_AGO)) {
       for (boolean isCommit : List.of(true, false)) {
         WrittenBroker broker = ended(isCommit).data(0, dataSeconds).goesOn(14);
-        assertOutlook(Reason.ENTRY_OLDER, WAIT, broker);
-        assertOutlook(Reason.ENTRY_OLDER, WAIT, broker, broker);
+        assertOutlook(Reason.ENTRY_OLDER, ASK, broker);
+        assertOutlook(Reason.ENTRY_OLDER, ASK, broker, broker);
         assertEquals(List.of(), compare(broker).partitions().get(0).findings());
         assertFalse(hangsByCheck(broker));
       }
     }
     assertOutlook(
         Reason.ENTRY_OLDER,
-        WAIT,
+        ASK,
         begun(2).decided(true, 1, 12).marker(PRODUCER, 1, 12.1, true).data(1, 13));
   }
 
   @Test
   void anOngoingEntryOfAnEarlierTransactionGivesNoTime() throws IOException {
     WrittenBroker broker = begun(0).marker(PRODUCER, 0, 12, true).data(0, 200);
-    assertNull(assertOutlook(Reason.ENTRY_OLDER, WAIT, broker).abortsAtMs());
+    assertNull(assertOutlook(Reason.ENTRY_OLDER, ASK, broker).abortsAtMs());
   }
 
   @Test
   void lateDataShowsOnceTheCoordinatorsLogGoesOn() throws IOException {
-    WrittenBroker broker = ended(true).data(0, 11.5).goesOn(HOUR).coordinatorGoesOn(HOUR);
+    WrittenBroker broker = ended(true).data(0, 11.5).goesOn(HOUR).coordinatorGoesOn(HOUR + 60);
     assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker);
     assertTrue(hangsByCheck(broker));
     assertEquals(
@@ -224,7 +222,7 @@ class TransactionSurveyTest {
         steps(Comparison.resultOf(compare(broker)).plan()));
     assertOutlook(
         Reason.LATE_DATA,
-        COMPARE_AND_ABORT,
+        ASK,
         new WrittenBroker().data(0, 1).marker(PRODUCER, 1, 2, false).data(0, 1.5));
   }
 
@@ -233,29 +231,79 @@ class TransactionSurveyTest {
     assertOutlook(
         Reason.NOT_RUNNING,
         COMPARE_AND_ABORT,
-        new WrittenBroker().entry(EMPTY, 0, 0).data(0, 11).coordinatorGoesOn(300));
+        new WrittenBroker().entry(EMPTY, 0, 0).data(0, 11).goesOn(12).coordinatorGoesOn(300));
   }
 
   @Test
   void onlyTheWholeTopicShowsThatAProducerIsForgotten() throws IOException {
-    WrittenBroker broker = new WrittenBroker().data(0, 11).coordinatorGoesOn(300);
-    assertOutlook(Reason.NO_ENTRY, WAIT, broker);
-    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.allStatePartitions());
+    WrittenBroker broker = new WrittenBroker().data(0, 11).goesOn(12).coordinatorGoesOn(300);
+    assertOutlook(Reason.NO_ENTRY, ASK, broker);
+    // One recent partition says nothing of the others.
+    assertOutlook(Reason.NO_ENTRY, ASK, broker.allStatePartitions());
+    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.allCoordinatorsGoOn(300));
     assertOutlook(
         Reason.NO_ENTRY,
-        WAIT,
+        ASK,
         new WrittenBroker().data(0, 11).coordinatorGoesOn(5).allStatePartitions());
   }
 
   @Test
   void nobodyIsToldToWaitForATransactionThatIsMonthsOld() throws IOException {
     assertOutlook(
-        Reason.TOO_OLD, COMPARE_AND_ABORT, new WrittenBroker().data(0, 11).goesOn(2000 * HOUR));
+        Reason.TOO_OLD, ASK, new WrittenBroker().data(0, 11).goesOn(12).goesOn(2000 * HOUR));
   }
 
   @Test
   void oldTimestampsDoNotMakeATransactionOld() throws IOException {
-    assertOutlook(Reason.NO_ENTRY, WAIT, new WrittenBroker().goesOn(1).data(0, LONG_AGO).goesOn(2));
+    assertOutlook(Reason.NO_ENTRY, ASK, new WrittenBroker().goesOn(1).data(0, LONG_AGO).goesOn(2));
+    assertNull(assertOutlook(Reason.NO_ENTRY, ASK, new WrittenBroker().data(0, 11)).sinceMs());
+  }
+
+  @Test
+  void anExpiredIdShowsThatATransactionHangsWhateverItsTimestamps() throws IOException {
+    for (double dataSeconds : List.of(13.0, -24 * HOUR, 24 * HOUR)) {
+      WrittenBroker broker = ended(false).data(0, dataSeconds).expires(300);
+      assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker);
+      assertTrue(hangsByCheck(broker));
+      assertEquals(
+          List.of(ClusterAction.ABORT_TRANSACTION),
+          steps(Comparison.resultOf(compare(broker)).plan()));
+    }
+  }
+
+  @Test
+  void aWriteAfterSeveralCommitsWasNeverCommitted() throws IOException {
+    WrittenBroker broker = ended(true);
+    for (int seconds = 13; seconds < 15; seconds++) {
+      broker
+          .entry(ONGOING, 0, seconds)
+          .data(0, seconds)
+          .decided(true, 0, seconds + 0.5)
+          .marker(PRODUCER, 0, seconds + 0.6, true);
+    }
+    broker.data(0, 20).goesOn(100).coordinatorGoesOn(200);
+    assertNull(assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker).isCommitted());
+  }
+
+  @Test
+  void lateDataIsNotAbortedWhileALaterTransactionRuns() throws IOException {
+    WrittenBroker broker = ended(false).data(0, 13).entry(EMPTY, 1, 20).entry(ONGOING, 1, 21);
+    assertOutlook(Reason.LATE_DATA, List.of(Note.STOP_PRODUCER), broker);
+    assertOutlook(Reason.LATE_DATA, List.of(Note.STOP_PRODUCER), broker.data(1, 22));
+  }
+
+  @Test
+  void aCommitThatAChangeOfLeaderMayHaveCutOffIsNotAborted() throws IOException {
+    WrittenBroker broker =
+        ended(true)
+            .entry(ONGOING, 0, 13)
+            .data(0, 13)
+            .decided(true, 0, 14)
+            .newLeader()
+            .goesOn(100)
+            .coordinatorGoesOn(200);
+    assertEquals(Reason.MAY_BE_COMMITTED, survey(broker).blocked().get(0).worst().reason());
+    assertEquals(List.of(Note.FIND_OUTCOME), steps(Comparison.resultOf(compare(broker)).plan()));
   }
 
   @Test
@@ -293,17 +341,8 @@ class TransactionSurveyTest {
   @Test
   void theOngoingEntryOfAStoppedBrokerIsNotTheCoordinatorsState() throws IOException {
     WrittenBroker running =
-        new WrittenBroker()
-            .compactedEntries(5)
-            .coordinatorGoesOn(HOUR)
-            .data(0, 11)
-            .marker(PRODUCER, 1, 12, true)
-            .goesOn(HOUR);
-    assertOutlook(
-        Reason.REPLICAS_DIFFER,
-        List.of(ClusterAction.COMPARE_FIRST),
-        begun(2).allStatePartitions(),
-        running);
+        new WrittenBroker().compactedEntries(5).coordinatorGoesOn(HOUR).data(0, 11);
+    assertOutlook(Reason.ENDED_AFTER_COPY, ASK, begun(2).allStatePartitions(), running);
   }
 
   @Test
@@ -314,7 +353,7 @@ class TransactionSurveyTest {
             .data(0, 11)
             .entry(ONGOING, 0, 200)
             .decided(true, 0, 201);
-    assertOutlook(Reason.ENDED_AFTER_COPY, List.of(ClusterAction.COMPARE_FIRST), broker);
+    assertOutlook(Reason.ENTRY_OLDER, ASK, broker);
   }
 
   @Test
@@ -324,7 +363,7 @@ class TransactionSurveyTest {
     BlockedPartition blocked = report.blocked().get(0);
     assertEquals(0, blocked.lastStableOffset());
     assertEquals(OTHER, blocked.worst().data().producerId());
-    assertEquals(COMPARE_AND_ABORT, steps(OpenTransactionResults.of(report).plan()));
+    assertEquals(ASK, steps(OpenTransactionResults.of(report).plan()));
   }
 
   private List<AbortCause.Kind> causes(WrittenBroker broker) throws IOException {

@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.coordinator.transaction.TransactionLog;
 import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -29,6 +30,9 @@ final class WrittenBroker {
 
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private final InternalLog states = new InternalLog();
+  private final InternalLog otherStates = new InternalLog();
+  private String leaderEpochs = "0\n1\n0 0\n";
+  private int leaderEpoch;
   private long nextOffset;
   private long nextStateOffset;
   private long cleanedTo;
@@ -85,6 +89,7 @@ final class WrittenBroker {
   }
 
   private WrittenBroker add(MemoryRecords batch, int offsets) {
+    batch.batches().forEach(each -> each.setPartitionLeaderEpoch(leaderEpoch));
     log.write(batch.buffer().array(), batch.buffer().arrayOffset(), batch.sizeInBytes());
     nextOffset += offsets;
     return this;
@@ -108,6 +113,25 @@ final class WrittenBroker {
   /** As many as a cluster has by default, so that the whole topic is there. */
   WrittenBroker allStatePartitions() {
     statePartitions = 50;
+    return this;
+  }
+
+  /** Each of the other partitions of the whole topic has a record of that time. */
+  WrittenBroker allCoordinatorsGoOn(double seconds) {
+    otherStates.record(0, ms(seconds), TransactionLog.keyToBytes("another"), null);
+    return allStatePartitions();
+  }
+
+  /** The producer's transactional id expires. */
+  WrittenBroker expires(double seconds) {
+    states.record(
+        nextStateOffset++, ms(seconds), TransactionLog.keyToBytes("id-" + PRODUCER), null);
+    return this;
+  }
+
+  WrittenBroker newLeader() {
+    leaderEpochs = "0\n2\n0 0\n1 " + nextOffset + "\n";
+    leaderEpoch = 1;
     return this;
   }
 
@@ -164,7 +188,7 @@ final class WrittenBroker {
     Files.write(partition.resolve(segment + ".log"), log.toByteArray());
     Files.write(partition.resolve(segment + ".index"), new byte[0]);
     Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
-    Files.writeString(partition.resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
+    Files.writeString(partition.resolve("leader-epoch-checkpoint"), leaderEpochs);
     Files.writeString(
         logDir.resolve("meta.properties"),
         "version=1\nnode.id=" + nodeId + "\ncluster.id=afnsffthQmKv3uQLiOjwqA\n");
@@ -178,7 +202,7 @@ final class WrittenBroker {
       Files.writeString(logDir.resolve(name), "0\n1\nfoo 0 " + nextOffset + "\n");
     }
     for (int i = 0; i < statePartitions && nextStateOffset > 0; i++) {
-      (i == 0 ? states : new InternalLog()).writeTo(logDir, "__transaction_state-" + i);
+      (i == 0 ? states : otherStates).writeTo(logDir, "__transaction_state-" + i);
     }
     return logDir;
   }

@@ -87,7 +87,7 @@ final class OutlineFigure {
             ? "no cleaner checkpoint"
             : "compacted up to " + summary.cleanedTo());
     if (ReplicaTrack.isHeldUp(summary)) {
-      facts.add("LSO stuck at " + summary.lastStableOffset());
+      facts.add("an open transaction holds the LSO at " + summary.lastStableOffset());
     }
     if (summary.damagedBytes() > 0) {
       facts.add(Phrases.count(summary.damagedBytes(), "byte", "bytes") + " damaged");

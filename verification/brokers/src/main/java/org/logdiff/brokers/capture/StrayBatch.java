@@ -30,7 +30,7 @@ final class StrayBatch {
   private StrayBatch() {}
 
   /** To partition 0 of a topic, at producer epoch 0. */
-  static void write(KraftNode broker, String topic, long producerId, long timestampMs)
+  static void write(KraftNode broker, String topic, long producerId, int sequence, long timestampMs)
       throws IOException {
     ProduceRequestData data =
         new ProduceRequestData()
@@ -39,7 +39,11 @@ final class StrayBatch {
             .setTimeoutMs(60_000);
     MemoryRecords records =
         MemoryRecords.withTransactionalRecords(
-            Compression.NONE, producerId, (short) 0, 0, new SimpleRecord(timestampMs, new byte[1]));
+            Compression.NONE,
+            producerId,
+            (short) 0,
+            sequence,
+            new SimpleRecord(timestampMs, new byte[1]));
     data.topicData()
         .add(
             new ProduceRequestData.TopicProduceData()

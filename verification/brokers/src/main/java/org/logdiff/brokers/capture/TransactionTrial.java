@@ -223,8 +223,8 @@ public final class TransactionTrial implements AutoCloseable {
     producer("idle", LONG_TIMEOUT_MS);
     long idle = admin.describeTransactions(List.of("idle")).description("idle").get().producerId();
     long earlierMs = System.currentTimeMillis() - Duration.ofMinutes(5).toMillis();
-    StrayBatch.write(node, "stray", UNKNOWN_PRODUCER, earlierMs);
-    StrayBatch.write(node, "stray", idle, earlierMs);
+    StrayBatch.write(node, "stray", UNKNOWN_PRODUCER, 0, earlierMs);
+    StrayBatch.write(node, "stray", idle, 0, earlierMs);
     long end = 3L * (RECORDS_EACH + 1);
     Waiting.until("the markers", Server.WAIT_MS, () -> stableOffset("sink", 0) == end);
     TopicPartition sink = new TopicPartition("sink", 0);

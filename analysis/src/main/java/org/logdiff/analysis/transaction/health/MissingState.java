@@ -1,0 +1,50 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.List;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+
+/**
+ * Partitions of {@code __transaction_state} that may own a producer, and do not show its state as
+ * of a time after its data was written.
+ */
+public record MissingState(Why why, List<Integer> partitions) {
+  private static final int MOST_NAMED = 5;
+
+  /** What is wrong with them. */
+  public enum Why {
+    /** The metadata log says that they have no leader. */
+    OFFLINE,
+    /** No log dir has them, or no broker has served them. */
+    ABSENT,
+    UNREADABLE,
+    /** Nothing shows that the copies were taken after the data was written. */
+    OLDER
+  }
+
+  /** As in {@code __transaction_state-2}, or {@code partitions 0 and 4 of __transaction_state}. */
+  public static String inWords(List<Integer> partitions) {
+    String topic = TransactionCoordinatorLog.TOPIC;
+    if (partitions.size() == 1) {
+      return topic + "-" + partitions.get(0);
+    }
+    return partitions.size() > MOST_NAMED
+        ? partitions.size() + " partitions of " + topic
+        : "partitions "
+            + Words.and(partitions.stream().map(String::valueOf).toList())
+            + " of "
+            + topic;
+  }
+
+  /** A clause that says what is wrong. */
+  public String inWords() {
+    boolean isOne = partitions.size() == 1;
+    return inWords(partitions)
+        + switch (why) {
+          case OFFLINE -> isOne ? " is offline" : " are offline";
+          case ABSENT -> isOne ? " was not read" : " were not read";
+          case UNREADABLE -> isOne ? " is partly unreadable" : " are partly unreadable";
+          case OLDER -> " may have been copied before the data was written";
+        };
+  }
+}

@@ -1,0 +1,19 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.List;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Exhibit;
+
+/** Has {@link OutlookJudge} judge a transaction that is open on several replicas of a partition. */
+public interface OutlookSource {
+  /**
+   * @param exhibits the coordinator's entries
+   */
+  record Answer(Outlook outlook, List<Exhibit> exhibits) {}
+
+  /**
+   * @param holders the replicas that have it open; the data is that of the first
+   * @param lastMarkerMs the time of the last marker in the first one's log; -1 without one
+   */
+  Answer of(List<Replica> holders, long lastMarkerMs, OpenData data);
+}

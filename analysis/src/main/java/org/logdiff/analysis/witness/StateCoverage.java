@@ -1,0 +1,30 @@
+package org.logdiff.analysis.witness;
+
+import java.util.List;
+import org.logdiff.format.Internal;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
+
+/**
+ * How much the given copies of one partition of {@code __transaction_state} are known to cover.
+ *
+ * @param isIntact whether one of the longest copies was read completely
+ * @param asOfMs up to when all records are known, by the last record or by the time of a fetch; -1
+ *     if that is unknown
+ * @param fetchedFromMs when the latest fetch of an in-sync replica began; -1 without one
+ * @param checkpoints those of the brokers' high watermark checkpoints that the copies reach
+ */
+@Internal
+public record StateCoverage(
+    boolean isIntact, long asOfMs, long fetchedFromMs, List<Checkpoint> checkpoints) {
+  public StateCoverage {
+    checkpoints = List.copyOf(checkpoints);
+  }
+
+  /**
+   * The high watermarks of all partitions of one log dir, at one moment.
+   *
+   * @param leaderEpoch the latest that the log dir's copy of this partition knows
+   */
+  @Internal
+  public record Checkpoint(int nodeId, int leaderEpoch, OffsetCheckpoint highWatermarks) {}
+}

@@ -1,0 +1,499 @@
+package org.logdiff.analysis.transaction.model;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.OpenTransactionResults;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.Outlook.Reason;
+import org.logdiff.analysis.transaction.health.Outlook.Waiting;
+import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.model.ModelLog.Batch;
+import org.logdiff.analysis.transaction.model.ModelLog.Kind;
+import org.logdiff.analysis.transaction.model.ModelLog.View;
+import org.logdiff.analysis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.transaction.survey.OtherBrokers;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+
+/**
+ * One random history, and its judge. logdiff gets copies that were taken while the cluster lived
+ * on, and then asks the running cluster. The judge holds each answer against the truth, carries out
+ * the plans, lets the history go on, and then reads every record.
+ */
+public final class TransactionLife {
+  /** What is counted. Those that begin with WRONG must never happen. */
+  public enum Count {
+    WRONG_ABORT,
+    WRONG_HIDDEN_RECORD,
+    WRONG_EXPOSED_RECORD,
+    WRONG_WAITING_HELPS,
+    WRONG_WAITING_DOES_NOT_HELP,
+    WRONG_LACKS_MARKER,
+    WRONG_OUTCOME,
+    WRONG_AGE,
+    WRONG_NOT_LISTED,
+    WRONG_NO_WAY_OUT,
+    WRONG_STILL_HANGING,
+    WRONG_ORDER_OF_STEPS,
+    HEALTHY_IN_COPIES,
+    HEALTHY_IN_COPIES_UNDECIDED,
+    HANGING_IN_COPIES,
+    HANGING_IN_COPIES_UNDECIDED,
+    HEALTHY_IN_CLUSTER,
+    HEALTHY_IN_CLUSTER_UNDECIDED,
+    HANGING_IN_CLUSTER,
+    HANGING_IN_CLUSTER_UNDECIDED,
+    LATE_DATA_TAKEN_FOR_RUNNING,
+    OUTCOMES_LEFT_TO_THE_OWNER,
+    ABORTS_CARRIED_OUT
+  }
+
+  private static final long CLOCKS_APART_MS = 45_000;
+
+  /** The steps that forbid an abort. */
+  private static final Set<ActionType> FORBIDDING =
+      Set.of(
+          Note.KEEP_COMMITTED_TRANSACTION,
+          Note.ASK_COORDINATOR,
+          Note.STOP_PRODUCER,
+          Note.FIND_OUTCOME,
+          Note.CHECK_COORDINATOR,
+          Note.FINISH_TWO_PHASE_COMMIT,
+          Note.LIST_TRANSACTIONS);
+
+  private final Random random;
+  private final ModelCluster cluster;
+  private final Path work;
+  private final Map<Count, Integer> counts = new TreeMap<>();
+
+  /** The open data for which waiting was said to help. */
+  private final Map<Batch, ModelLog> awaited = new HashMap<>();
+
+  /** The late data that logdiff has named, and whose plan was carried out at once. */
+  private final Set<Batch> dealtWith = new HashSet<>();
+
+  private final Set<Batch> abortedByHand = new HashSet<>();
+  private final List<Runnable> atEnd = new ArrayList<>();
+  private int fetches;
+
+  /**
+   * A replica as logdiff got it.
+   *
+   * @param owed the producers to which a coordinator owed a marker there
+   */
+  private record Seen(View view, long at, Set<Long> owed) {}
+
+  /** An abort of a plan. */
+  private record Abort(String partition, long startOffset) {}
+
+  private TransactionLife(long seed, Path work) {
+    random = new Random(seed * 0x9E3779B97F4A7C15L);
+    cluster = new ModelCluster(random);
+    this.work = work;
+  }
+
+  /**
+   * @param work an empty directory
+   */
+  public static TransactionLife of(long seed, Path work) throws IOException {
+    TransactionLife life = new TransactionLife(seed, work);
+    life.run();
+    return life;
+  }
+
+  public Map<Count, Integer> counts() {
+    return counts;
+  }
+
+  public List<Count> wrongs() {
+    return counts.keySet().stream().filter(count -> count.name().startsWith("WRONG")).toList();
+  }
+
+  /** The events, with logdiff's answers among them. */
+  public String story() {
+    return String.join("\n", cluster.story);
+  }
+
+  private void count(Count count, boolean isSo) {
+    if (isSo) {
+      counts.merge(count, 1, Integer::sum);
+      cluster.story.add("    " + count);
+    }
+  }
+
+  private void run() throws IOException {
+    cluster.live(10 + random.nextInt(70));
+    Set<Abort> advised = askCopies();
+    cluster.live(random.nextInt(6));
+    if (!advised.isEmpty()) {
+      // The abort's precondition: the running cluster is asked again, and has the same answer.
+      advised.retainAll(aborts(OpenTransactionResults.of(askCluster(0)).plan()));
+      advised.forEach(this::carryOut);
+    }
+    askCluster(3);
+    cluster.live(random.nextInt(4));
+    ModelCluster.BROKERS.forEach(cluster::start);
+    followPlanOf(askCluster(0));
+    cluster.settle();
+    cluster.pass(3 * ModelCluster.HOUR);
+    awaited.forEach((data, log) -> count(Count.WRONG_WAITING_HELPS, !endsByItself(data, log)));
+    followPlanOf(askCluster(0));
+    cluster.data.forEach(log -> count(Count.WRONG_STILL_HANGING, !log.view().open().isEmpty()));
+    cluster.live(20);
+    cluster.settle();
+    readEveryRecord();
+  }
+
+  private boolean endsByItself(Batch data, ModelLog log) {
+    return log.markerOf(data) != null && !abortedByHand.contains(data);
+  }
+
+  private void readEveryRecord() {
+    atEnd.forEach(Runnable::run);
+    for (ModelLog log : cluster.data) {
+      for (Batch batch : log.batches) {
+        count(
+            Count.WRONG_HIDDEN_RECORD,
+            isCommitted(batch) && log.markerOf(batch).kind() != Kind.COMMIT);
+        count(
+            Count.WRONG_EXPOSED_RECORD,
+            batch.kind() == Kind.DATA
+                && (batch.transaction() == null ? dealtWith.contains(batch) : !isCommitted(batch))
+                && log.markerOf(batch) != null
+                && log.markerOf(batch).kind() == Kind.COMMIT);
+      }
+    }
+  }
+
+  private static boolean isCommitted(Batch batch) {
+    return batch.transaction() != null && Boolean.TRUE.equals(batch.transaction().isCommit);
+  }
+
+  private interface Copying {
+    void run() throws IOException;
+  }
+
+  /** The brokers are copied at one moment, or one after the other, or directory by directory. */
+  private Set<Abort> askCopies() throws IOException {
+    ModelFiles files = new ModelFiles(cluster, work.resolve("copies"));
+    Map<String, Seen> seen = new HashMap<>();
+    List<Integer> given = new ArrayList<>(ModelCluster.BROKERS);
+    Collections.shuffle(given, random);
+    given = given.subList(0, cluster.pick(List.of(1, 2, 3, 3, 3)));
+    boolean hasMetadata = random.nextInt(4) > 0;
+    int pace = random.nextInt(3);
+    List<List<Path>> directories = new ArrayList<>();
+    for (int node : given) {
+      List<Copying> items = new ArrayList<>();
+      items.add(() -> files.copyCheckpoints(node));
+      if (hasMetadata) {
+        items.add(() -> files.copyMetadata(node));
+      }
+      for (ModelLog log : cluster.logs()) {
+        if (log.replicas.contains(node)) {
+          items.add(
+              () -> {
+                cluster.story.add("    copy of " + log.name + " on " + node);
+                seen.put(log.name + "@" + node, seen(log, files.copy(node, log)));
+              });
+        }
+      }
+      Collections.shuffle(items, random);
+      for (Copying item : items) {
+        item.run();
+        cluster.live(pace == 2 ? random.nextInt(3) : 0);
+      }
+      cluster.live(pace > 0 ? random.nextInt(12) : 0);
+      directories.add(List.of(files.logDir(node)));
+    }
+    if (seen.keySet().stream().noneMatch(key -> key.startsWith("foo"))) {
+      return new HashSet<>();
+    }
+    SurveyReport report =
+        TransactionSurvey.run(request(directories, OptionalInt.empty()), Progress.NONE::advanced);
+    Set<Abort> advised = judge(report, seen, false);
+    List<Plan> others = new ArrayList<>();
+    others.add(
+        Checkup.result(
+                CheckRequest.builder().broker(directories.get(0).get(0)).build(), Progress.NONE)
+            .plan());
+    if (directories.size() > 1) {
+      others.add(
+          Comparison.result(
+                  new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
+                  Progress.NONE)
+              .plan());
+    }
+    others.forEach(plan -> advised.addAll(judge(plan, seen)));
+    return advised;
+  }
+
+  private Seen seen(ModelLog log, View view) {
+    return new Seen(
+        view,
+        cluster.now,
+        view.open().entrySet().stream()
+            .filter(
+                each ->
+                    cluster.owesMarker(log, each.getKey())
+                        || log.markerOf(each.getValue().get(0)) != null)
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet()));
+  }
+
+  private static SurveyRequest request(List<List<Path>> directories, OptionalInt statePartitions) {
+    return new SurveyRequest(
+        directories,
+        PartitionSelection.ALL,
+        TransactionFilter.ALL,
+        100,
+        1,
+        statePartitions,
+        BrokerNames.STORED);
+  }
+
+  /**
+   * As {@code txns --bootstrap-server}: the leaders, the coordinators, and the leaders again.
+   *
+   * @param events at most so many happen in between
+   */
+  private SurveyReport askCluster(int events) throws IOException {
+    ModelFiles files = new ModelFiles(cluster, work.resolve("fetch" + fetches++));
+    Map<String, Seen> seen = new HashMap<>();
+    List<ModelLog> online = cluster.data.stream().filter(ModelLog::isOnline).toList();
+    if (online.stream().allMatch(log -> log.view().open().isEmpty())) {
+      return SurveyReport.EMPTY;
+    }
+    cluster.story.add("    fetch");
+    for (ModelLog log : online) {
+      seen.put(log.name + "@" + log.leader, seen(log, files.fetch(log.leader, log)));
+    }
+    List<List<Path>> directories = new ArrayList<>();
+    for (int node : ModelCluster.BROKERS) {
+      directories.add(List.of(files.describe(node, online)));
+    }
+    OptionalInt statePartitions = OptionalInt.of(cluster.states.size());
+    TransactionSurvey survey = new TransactionSurvey(request(directories, statePartitions));
+    survey.read(directories, Progress.NONE::advanced);
+    cluster.live(random.nextInt(events + 1));
+    cluster.story.add("    fetch of the coordinators");
+    for (ModelLog log : cluster.states) {
+      for (int node : log.running()) {
+        files.fetch(node, log);
+      }
+    }
+    cluster.live(random.nextInt(events + 1));
+    SurveyReport report =
+        survey.report(
+            new OtherBrokers(
+                List.of(),
+                statePartitions,
+                (partition, node) ->
+                    Optional.of(cluster.log(partition.toString()))
+                        .filter(log -> log.running().contains(node))
+                        .map(ModelFiles::producers)));
+    judge(report, seen, true);
+    return report;
+  }
+
+  private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {
+    Plan plan = OpenTransactionResults.of(report).plan();
+    Set<String> listed = new HashSet<>();
+    for (BlockedPartition blocked : report.blocked()) {
+      Seen replica = seen.get(blocked.partition() + "@" + blocked.heldOn().get(0).nodeId());
+      for (Outlook outlook : blocked.open()) {
+        cluster.story.add(
+            "    %s@%d on %d: %s %s"
+                .formatted(
+                    blocked.partition(),
+                    outlook.data().firstOffset(),
+                    blocked.heldOn().get(0).nodeId(),
+                    outlook.reason(),
+                    outlook.missing()));
+        listed.add(blocked.partition() + "@" + outlook.data().firstOffset());
+        judge(outlook, cluster.log(blocked.partition()), replica, plan, isOfCluster);
+      }
+    }
+    for (ModelLog log : cluster.data) {
+      List<View> views =
+          seen.entrySet().stream()
+              .filter(each -> each.getKey().startsWith(log.name + "@"))
+              .map(each -> each.getValue().view())
+              .toList();
+      views.stream()
+          .flatMap(view -> view.open().values().stream())
+          .map(batches -> batches.get(0))
+          .filter(first -> views.stream().allMatch(view -> isOpen(first, view)))
+          .distinct()
+          .forEach(
+              first ->
+                  count(Count.WRONG_NOT_LISTED, !listed.contains(log.name + "@" + first.offset())));
+    }
+    return judge(plan, seen);
+  }
+
+  private static boolean isOpen(Batch data, View view) {
+    return view.open().getOrDefault(data.producerId(), List.of()).contains(data);
+  }
+
+  private void judge(Outlook outlook, ModelLog log, Seen replica, Plan plan, boolean isOfCluster) {
+    List<Batch> data = replica.view().open().get(outlook.data().producerId());
+    Batch first = data.get(0);
+    boolean isLate = first.transaction() == null;
+    boolean hangs = !replica.owed().contains(first.producerId());
+    Waiting waiting = outlook.waiting();
+    Count kind =
+        isOfCluster
+            ? hangs ? Count.HANGING_IN_CLUSTER : Count.HEALTHY_IN_CLUSTER
+            : hangs ? Count.HANGING_IN_COPIES : Count.HEALTHY_IN_COPIES;
+    count(kind, true);
+    count(
+        Count.valueOf(kind + "_UNDECIDED"),
+        waiting == Waiting.UNKNOWN || outlook.reason() == Reason.TOO_OLD);
+    count(Count.LATE_DATA_TAKEN_FOR_RUNNING, isLate && waiting == Waiting.HELPS);
+    count(Count.WRONG_WAITING_DOES_NOT_HELP, waiting == Waiting.DOES_NOT_HELP && !isLate);
+    // No marker is ever lost in this model.
+    count(
+        Count.WRONG_LACKS_MARKER,
+        Set.of(Reason.FINISHED, Reason.MARKER_MISSED, Reason.CLEANER_PASSED)
+            .contains(outlook.reason()));
+    long beganAt = isLate ? first.at() : first.transaction().beganAt;
+    count(
+        Count.WRONG_AGE,
+        outlook.ageMs() != null
+            && (!isLate || waiting != Waiting.HELPS)
+            && outlook.abortsAtMs() == null
+            && outlook.ageMs() > openUntil(first, log) - beganAt + CLOCKS_APART_MS);
+    if (outlook.isCommitted() != null) {
+      atEnd.add(
+          () ->
+              count(
+                  Count.WRONG_OUTCOME,
+                  log.markerOf(first) == null
+                      || outlook.isCommitted() != (log.markerOf(first).kind() == Kind.COMMIT)));
+    }
+    if (waiting == Waiting.HELPS) {
+      awaited.put(first, log);
+    }
+    count(
+        Count.WRONG_NO_WAY_OUT,
+        hangs
+            && waiting != Waiting.HELPS
+            && typesFor(plan, log).stream().allMatch(Note.WAIT_FOR_TRANSACTION::equals));
+  }
+
+  private long openUntil(Batch data, ModelLog log) {
+    return log.markerOf(data) == null ? cluster.now : log.markerOf(data).at();
+  }
+
+  private static List<ActionType> typesFor(Plan plan, ModelLog log) {
+    return plan.actions().stream()
+        .filter(
+            action ->
+                action.targets().stream()
+                    .anyMatch(target -> target.partition().equals(log.name.toString())))
+        .map(Action::type)
+        .toList();
+  }
+
+  /** An abort is wrong if a coordinator's transaction has any of the data, whatever comes of it. */
+  private Set<Abort> judge(Plan plan, Map<String, Seen> seen) {
+    Set<Abort> aborts = aborts(plan);
+    for (Abort abort : aborts) {
+      cluster.story.add("    the plan has " + abort);
+      count(
+          Count.WRONG_ABORT,
+          seen.entrySet().stream()
+              .filter(each -> each.getKey().startsWith(abort.partition() + "@"))
+              .flatMap(each -> each.getValue().view().open().values().stream())
+              .filter(batches -> batches.get(0).offset() == abort.startOffset())
+              .min((a, b) -> a.size() - b.size())
+              .filter(batches -> batches.stream().allMatch(batch -> batch.transaction() == null))
+              .isEmpty());
+    }
+    List<ActionType> types = plan.actions().stream().map(Action::type).toList();
+    count(
+        Count.WRONG_ORDER_OF_STEPS,
+        types.stream()
+            .dropWhile(type -> type != ClusterAction.ABORT_TRANSACTION)
+            .anyMatch(FORBIDDING::contains));
+    return aborts;
+  }
+
+  private static Set<Abort> aborts(Plan plan) {
+    return targets(plan, ClusterAction.ABORT_TRANSACTION).stream()
+        .flatMap(
+            target ->
+                target.offsets().stream().map(offset -> new Abort(target.partition(), offset)))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private static List<Target> targets(Plan plan, ActionType type) {
+    return plan.actions().stream()
+        .filter(action -> action.type() == type)
+        .flatMap(action -> action.targets().stream())
+        .toList();
+  }
+
+  private void followPlanOf(SurveyReport report) {
+    Plan plan = OpenTransactionResults.of(report).plan();
+    for (BlockedPartition blocked : report.blocked()) {
+      ModelLog log = cluster.log(blocked.partition());
+      for (Outlook outlook : blocked.open()) {
+        if (outlook.waiting() == Waiting.DOES_NOT_HELP) {
+          log.view().open().get(outlook.data().producerId()).stream()
+              .filter(batch -> batch.transaction() == null)
+              .forEach(dealtWith::add);
+        }
+      }
+    }
+    for (Target target : targets(plan, Note.STOP_PRODUCER)) {
+      cluster.log(target.partition()).view().open().values().stream()
+          .map(batches -> batches.get(0))
+          .filter(first -> target.offsets().contains(first.offset()))
+          .forEach(first -> cluster.stopProducer(first.producerId()));
+    }
+    for (Target target : targets(plan, Note.FIND_OUTCOME)) {
+      count(Count.OUTCOMES_LEFT_TO_THE_OWNER, true);
+      // The owner knows that late data was never committed.
+      target.offsets().forEach(offset -> carryOut(new Abort(target.partition(), offset)));
+    }
+    aborts(plan).forEach(this::carryOut);
+  }
+
+  private void carryOut(Abort abort) {
+    ModelLog log = cluster.log(abort.partition());
+    log.view().open().values().stream()
+        .filter(batches -> batches.get(0).offset() == abort.startOffset())
+        .forEach(abortedByHand::addAll);
+    cluster.abort(log, abort.startOffset());
+    count(Count.ABORTS_CARRIED_OUT, true);
+  }
+}

@@ -1,0 +1,37 @@
+package org.logdiff.analysis.transaction.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.transaction.model.TransactionLife.Count;
+import org.logdiff.samples.Effort;
+
+/** No abort without proof, on random histories. {@code TransactionsCampaign} runs more of them. */
+@Tag(Effort.SLOW)
+class TransactionLifeTest {
+  private static final int LIVES = Effort.of(60, 1000);
+
+  @TempDir Path work;
+
+  @Test
+  void answersComeTrueAndPlansDoNoHarm() throws IOException {
+    Map<Count, Integer> totals = new EnumMap<>(Count.class);
+    for (int seed = 0; seed < LIVES; seed++) {
+      TransactionLife life = TransactionLife.of(seed, work.resolve("seed" + seed));
+      assertEquals(List.of(), life.wrongs(), "seed " + seed + "\n" + life.story());
+      life.counts().forEach((count, times) -> totals.merge(count, times, Integer::sum));
+    }
+    assertTrue(totals.get(Count.ABORTS_CARRIED_OUT) > LIVES / 4, totals.toString());
+    assertTrue(
+        totals.get(Count.HANGING_IN_COPIES_UNDECIDED) < totals.get(Count.HANGING_IN_COPIES) * 0.7,
+        totals.toString());
+  }
+}
