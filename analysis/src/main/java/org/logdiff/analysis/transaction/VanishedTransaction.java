@@ -11,7 +11,6 @@ import org.logdiff.analysis.replica.Replica;
  * @param snapshot that shows it open
  * @param nextEnd the producer's next full marker on that replica; without a decision it may be what
  *     is left of one, or be gone from the replica; null if nobody has any
- * @param isEndMissing whether that marker cannot be its own, by its epoch: then its end was lost
  * @param decision the coordinator's word; empty if it is silent
  */
 public record VanishedTransaction(
@@ -22,7 +21,6 @@ public record VanishedTransaction(
     long firstOffset,
     long lastOffset,
     ProducerEvent nextEnd,
-    boolean isEndMissing,
     Optional<CoordinatorWord.Decision> decision) {
 
   /**

@@ -128,7 +128,6 @@ public final class VanishedTransactions {
         entry.currentTxnFirstOffset(),
         Math.max(entry.lastOffset(), entry.currentTxnFirstOffset()),
         nextEnd,
-        nextEnd != null && nextEnd.producerEpoch() > entry.epoch() + 1,
         decision);
   }
 }

@@ -18,15 +18,4 @@ public record InspectionStyle(
     int cut,
     long atMs,
     boolean isSearch,
-    RecordDecoder decoder) {
-  /** One that shows keys and values as their bytes. */
-  public InspectionStyle(
-      boolean showsKeys,
-      boolean showsValues,
-      boolean decodesPlainText,
-      int cut,
-      long atMs,
-      boolean isSearch) {
-    this(showsKeys, showsValues, decodesPlainText, cut, atMs, isSearch, RecordDecoder.NONE);
-  }
-}
+    RecordDecoder decoder) {}

@@ -86,19 +86,6 @@ public final class StatementOptions {
     return others;
   }
 
-  /** What a recorded command line states; nothing if that cannot be read. */
-  public static OperatorStatement in(List<String> commandLine) {
-    StatementOptions options = new StatementOptions();
-    CommandLine parser =
-        new CommandLine(options).setUnmatchedArgumentsAllowed(true).setExpandAtFiles(false);
-    try {
-      parser.parseArgs(commandLine.toArray(String[]::new));
-      return options.given(parser);
-    } catch (ParameterException e) {
-      return OperatorStatement.NONE;
-    }
-  }
-
   private static Outage outage(String text) {
     String[] brokerAndTimes = text.split("=", 2);
     if (brokerAndTimes[0].isEmpty()) {

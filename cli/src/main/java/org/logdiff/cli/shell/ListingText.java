@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.cli.console.Paint;
-import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 
@@ -22,15 +21,6 @@ public final class ListingText {
   /** A blank line between what came before and what follows. */
   public void blank() {
     page.blank();
-  }
-
-  /** A line that says what follows. */
-  public void heading(String text) throws IOException {
-    page.heading(0, Style.STRONG, text);
-  }
-
-  public void paragraph(String text) throws IOException {
-    page.paragraph(0, text);
   }
 
   /** Rows of equally many columns. */

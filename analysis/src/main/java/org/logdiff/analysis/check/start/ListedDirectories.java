@@ -41,10 +41,6 @@ final class ListedDirectories {
         && listed.stream().noneMatch(name -> given.stream().anyMatch(path -> isBeside(name, path)));
   }
 
-  Optional<Path> pathOf(String name) {
-    return Optional.ofNullable(matches.get(name));
-  }
-
   /** As the file spells it. */
   Optional<String> nameOf(Path path) {
     return listed.stream().filter(name -> path.equals(matches.get(name))).findFirst();

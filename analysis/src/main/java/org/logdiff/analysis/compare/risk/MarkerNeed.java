@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
-import org.logdiff.analysis.transaction.DataRange;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionEnd;
@@ -42,10 +41,6 @@ final class MarkerNeed {
 
   long offset() {
     return end.offset();
-  }
-
-  List<DataRange> data() {
-    return transaction.data();
   }
 
   /** The marker's batch was met. */

@@ -28,15 +28,6 @@ public final class ParallelWalk {
   private boolean[] endsAsPlanned;
 
   /**
-   * Plans the chunks.
-   *
-   * @throws IOException if the medium fails
-   */
-  public ParallelWalk(List<Replica> replicas, int threads) throws IOException {
-    this(replicas, threads, CHUNK_BYTES);
-  }
-
-  /**
    * Plans chunks of about a size.
    *
    * @throws IOException if the medium fails

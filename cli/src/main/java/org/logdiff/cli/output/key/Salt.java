@@ -55,10 +55,6 @@ public final class Salt {
     return new Salt(secret);
   }
 
-  static Salt of(byte[] secret) {
-    return new Salt(secret);
-  }
-
   /** 64 hexadecimal digits. */
   public String digest(byte[] bytes) {
     return HexFormat.of().formatHex(hash().apply(bytes));
